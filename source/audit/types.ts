@@ -38,6 +38,8 @@ export type FileSystem = {
 	 * The in-memory backend does not need this.
 	 */
 	readonly readHelmLog?: (start: JournalEntry) => Promise<Result<HelmLog | null>>;
+	/** Opens text in the user's editor and returns the result. Only the terminal UI provides this. */
+	readonly editText?: (text: string) => Promise<Result<string>>;
 	/** Replaces a Helm log with its redacted text and returns its new path. */
 	readonly replaceHelmLog?: (file: string, redacted: string) => Promise<Result<string>>;
 	/**

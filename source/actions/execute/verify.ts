@@ -87,7 +87,7 @@ const getBlockedPlanText = (plan: Plan): {readonly subject: string; readonly hin
 		: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
 
 /** Adds the resource's name if the message does not already include it. */
-const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string =>
+export const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string =>
 	`${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
 
 /**

@@ -63,7 +63,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	const formatValues = (changes: readonly PlannedValue[] = []): readonly string[] =>
 		limit(changes.map(change => formatValueChange(change, isFull)));
 	const warningRows = limit(warnings).map(text => ({label: 'Warning', text}));
-	if (policy === null) {
+	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
 		return warningRows;
 	}
 

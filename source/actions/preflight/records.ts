@@ -11,7 +11,9 @@ import {
 import type {Blocker, RollbackCheck} from './blocker.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
-export const checkRollbackArguments: RollbackCheck = facts => {
+export const checkRollbackArguments = (
+	facts: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>,
+): readonly Blocker[] => {
 	const validationError = validateRollbackArguments(facts);
 	return validationError === null
 		? []
@@ -68,7 +70,7 @@ export const checkRollbackTarget: RollbackCheck = ({history, to, release}) => {
  * If Helm cannot decode the latest record, `helm rollback` fails with `release: already exists` (verified on Helm
  * 3.22.0 and 4.3.1).
  */
-export const checkLatestRecordDecodable: RollbackCheck = ({history}) => {
+export const checkLatestRecordDecodable = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] => {
 	const newest = findNewestRecord(history);
 	if (newest === null || newest.record.decoded?.ok === true) {
 		return [];
@@ -97,7 +99,7 @@ export const checkLatestRecordDecodable: RollbackCheck = ({history}) => {
 };
 
 /** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. */
-export const checkRollbackRecordInfo: RollbackCheck = ({history, to}) => {
+export const checkRollbackRecordInfo = ({history, to}: Pick<RollbackFacts, 'history' | 'to'>): readonly Blocker[] => {
 	const touched = new Set([history.believed.last, history.believed.deployed, to]);
 	return history.revisions
 		.filter(

@@ -201,3 +201,18 @@ export const getBaseRevision = (facts: OperationFacts): number | null => {
 
 export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHooksForEvents> =>
 	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);
+
+/** The facts that are known before any manifest is read. */
+export type BaseRollbackFacts = Omit<
+	RollbackFacts,
+	| 'current'
+	| 'target'
+	| 'hooks'
+	| 'served'
+	| 'live'
+	| 'dryRunResult'
+	| 'hookObjects'
+	| 'denied'
+	| 'clusterContext'
+	| 'running'
+>;

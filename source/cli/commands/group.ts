@@ -232,15 +232,15 @@ const groupFlags: readonly Flag[] = [
 
 export const createGroupCommand = (): Command => ({
 	name: 'group',
-	summary: 'Roll back or uninstall releases in dependency order',
+	summary: 'Roll back, upgrade or uninstall in dependency order',
 	usage: listGroupActions().map(
 		({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`,
 	),
 	examples: ['group rollback shop/api shop/web@4 --dry-run'],
 	notes: [
 		'The order comes from `dependencies` in the config file, or else from the command line. ' +
-			'A rollback starts with dependencies, an uninstall with dependents. ' +
-			'Each release gets the same preflight checks as `rollback` or `uninstall`, and one blocked release ' +
+			'A rollback or upgrade starts with dependencies, an uninstall with dependents. ' +
+			'Each release gets the same preflight checks as it would alone, and one blocked release ' +
 			'blocks the group. To confirm, type the phrase shown in the plan, such as `3 releases in shop`.',
 		'Releases run one at a time, each with its own backup, journal entries and verification. ' +
 			'If a release fails or has changed since planning, the releases that must follow it are blocked; ' +

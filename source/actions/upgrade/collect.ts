@@ -1,0 +1,124 @@
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import type {History} from '../../release/history/types.ts';
+import type {PlanTarget} from '../action.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import type {Session} from '../../session/types.ts';
+import type {UpgradePlan, UpgradeRequest} from './types.ts';
+import {assembleUpgradePlan} from './plan.ts';
+import {collectBaseFacts, collectRollbackFacts, runPreflight} from '../rollback/collect.ts';
+import {collectReleaseFacts, createEmptyHistory} from '../../triage/collect.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import {finishPlanning} from '../preflight/collect.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {previewUpgrade} from './render.ts';
+
+type ReleaseState = Parameters<typeof collectBaseFacts>[1];
+
+/** Helm's dry run does not notice a missing namespace. */
+const readNewRelease = async (
+	session: Session,
+	target: PlanTarget,
+	signal: AbortSignal,
+): Promise<Result<ReleaseState>> => {
+	const name = target.namespace ?? session.location.namespace;
+	const [namespace] = await session.cluster!.read(
+		[{apiVersion: 'v1', kind: 'Namespace', namespace: null, name}],
+		signal,
+	);
+	return namespace?.ok === true && namespace.value.found === 'absent'
+		? fail('not-found', `Namespace ${name} does not exist.`, 'Create it first with `kubectl create namespace`.')
+		: ok({...createEmptyHistory(session, target), facts: {lock: null, owners: []}});
+};
+
+const selectOperation = (
+	history: History,
+	{install = false, flags = {}}: UpgradeRequest,
+): Result<'upgrade' | 'install'> => {
+	const isMissing = history.revisions.length === 0;
+	if (isMissing && !install) {
+		return fail(
+			'not-found',
+			`Cannot upgrade ${history.release.name}: it has no release records.`,
+			'Install it with --install --chart CHART.',
+		);
+	}
+
+	const isInstall = install && (isMissing || getLastRevision(history)?.status === 'uninstalled');
+	const [operation, recovery] = isInstall ? (['install', 'uninstall'] as const) : (['upgrade', 'rollback'] as const);
+	return [undefined, 'keep', recovery].includes(flags.onFailure)
+		? ok(operation)
+		: fail(
+				'usage',
+				`--on-failure=${flags.onFailure} does not apply to an ${operation}.`,
+				`Use ${recovery} or keep.`,
+			);
+};
+
+/** Renders the new revision with Helm and runs the rollback's preflight on it. Makes no changes. */
+export async function* planUpgrade(
+	session: Session,
+	input: UpgradeRequest & PlanTarget,
+	signal: AbortSignal,
+): AsyncTask<UpgradePlan> {
+	if (session.backend === 'folder' || session.helm?.render === undefined) {
+		return fail(
+			'read-only',
+			'An upgrade cannot be previewed from files, because Helm renders against the cluster.',
+			'Connect to the cluster and run it again.',
+		);
+	}
+
+	const {namespace, name, acknowledge, ...request} = input;
+	const cachedSession = createCachedSession(session);
+	const found = yield* forwardProgress(
+		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+	);
+	const read =
+		!found.ok && found.problem.code === 'not-found' && request.install === true
+			? await readNewRelease(session, input, signal)
+			: found;
+	if (!read.ok) {
+		return read;
+	}
+
+	const operation = selectOperation(read.value.history, request);
+	if (!operation.ok) {
+		return operation;
+	}
+
+	const rendered = {operation: operation.value, release: null};
+	const base = await collectBaseFacts(
+		cachedSession,
+		read.value,
+		{
+			to: (read.value.history.believed.last ?? 0) + 1,
+			rendered,
+			recommendation: null,
+			acknowledge,
+			keepPods: request.keepPods ?? false,
+			flags: {...request.flags, ...(request.force === true && {forceConflicts: true})},
+		},
+		signal,
+	);
+	if (!base.ok) {
+		return base;
+	}
+
+	yield createProgressStep('rendering the chart');
+	const preview = await previewUpgrade({session: cachedSession, facts: base.value, signal}, request);
+	if (!preview.ok) {
+		return preview;
+	}
+
+	// The user may have spent minutes in the editor since the cached reads.
+	const facts = yield* collectRollbackFacts(
+		request.edit === true ? createCachedSession(session) : cachedSession,
+		{...base.value, rendered: {...rendered, release: preview.value.release}},
+		signal,
+	);
+	const context = {request, preview: preview.value, redactor: session.redactor};
+	return finishPlanning(
+		yield* runPreflight(session, facts, (...parts) => assembleUpgradePlan(context, ...parts), signal),
+		signal,
+	);
+}

@@ -1,0 +1,293 @@
+import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import type {Health} from '../../health/types.ts';
+import {describeHelmExit, type HelmOutcome, type HelmResultEvaluator} from '../execute/helm-outcome.ts';
+import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {fail, type Result} from '../../shared/result.ts';
+import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
+import type {Session} from '../../session/types.ts';
+import type {UninstallPlan} from '../uninstall/types.ts';
+import type {UpgradePlan} from './types.ts';
+import {describeCurrentReleaseState} from '../../session/journal.ts';
+import {describeExpiredTimeout} from '../../config/describe-policy.ts';
+import {describeRecovery} from './plan.ts';
+import {executeRollback} from '../rollback/action.ts';
+import {executeUninstall} from '../uninstall/action.ts';
+import {
+	findConcurrentStatusChanges,
+	findWritesBeforeRollback,
+	findWritesDuringRollback,
+} from '../execute/concurrent-writes.ts';
+import {findStoredRelease} from '../rollback/facts.ts';
+import {formatBlockerWithResource} from '../execute/verify.ts';
+import {getPolicyFlags} from '../../config/policy.ts';
+import {getRevisionByNumber, getRollbackTarget} from '../../release/history/revisions.ts';
+import {inspectHealth} from '../../health/collect.ts';
+import {isJsonSuperset} from '../../shared/json.ts';
+import {limitItems, shortenAddress} from '../../diff/condense.ts';
+import {planRollback} from '../rollback/collect.ts';
+import {planUninstall} from '../uninstall/collect.ts';
+import {planUpgrade} from './collect.ts';
+import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
+import {readResourcesByAddress} from '../preflight/collect.ts';
+
+type UpgradeOutcome = HelmOutcome<UpgradePlan>;
+
+const maxEvidenceItems = 5;
+
+const findUpgradeRevision = ({to, inputs}: UpgradePlan, after: History | null): Revision | null => {
+	const revision = after === null ? null : getRevisionByNumber(after, to);
+	const values = revision?.record.decoded?.release?.config ?? null;
+	// Helm can add empty maps and drop nulls while it merges subchart values.
+	return revision !== null && getRollbackTarget(revision) === null && isJsonSuperset(values, inputs.values)
+		? revision
+		: null;
+};
+
+const hasEndedAs = (status: string, {plan, after}: UpgradeOutcome): boolean =>
+	findUpgradeRevision(plan, after)?.status === status && after?.believed.last === plan.to;
+
+const describeState = ({after, strangers}: UpgradeOutcome): readonly string[] => [
+	...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
+	...strangers.map(({what}) => what),
+];
+
+const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[] => {
+	const lines = [
+		...(chart === undefined || chart.from === chart.to ? [] : [`- use chart ${chart.to}`]),
+		...values.map(({path, change, to}) =>
+			change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(to)}`,
+		),
+	];
+	return lines.length === 0
+		? []
+		: ['Commit this to your repository, or the next pipeline run will revert it:', ...lines];
+};
+
+const describeSuccess = (outcome: UpgradeOutcome): readonly string[] => {
+	const {plan, after, backup} = outcome;
+	const isAsPreviewed =
+		plan.expectedManifest === null || plan.expectedManifest === findStoredRelease(after!, plan.to)?.manifest;
+	return [
+		...describeState(outcome),
+		...(isAsPreviewed
+			? []
+			: ['Warning: the deployed manifest differs from the preview. Review it with `helm-triage diff`.']),
+		...(backup === null || plan.from === null ? [] : [`The previous release records are backed up in ${backup}.`]),
+		...describeChangesToCommit(plan),
+	];
+};
+
+const willRecover = (outcome: UpgradeOutcome): boolean =>
+	outcome.plan.recovery !== null && outcome.strangers.length === 0 && hasEndedAs('failed', outcome);
+
+const upgradeEvaluator: HelmResultEvaluator<UpgradePlan> = {
+	atFirstWrite: findWritesBeforeRollback,
+	afterwards(plan, before, after) {
+		const own = findUpgradeRevision(plan, after);
+		return {
+			revision: own?.revision ?? null,
+			strangers: [
+				...findWritesDuringRollback(plan, after, own),
+				...findConcurrentStatusChanges(before, after, plan.action),
+			],
+		};
+	},
+	hasSucceeded: outcome => hasEndedAs('deployed', outcome),
+	alive: ({plan, before, after}) => (after === null ? [] : findConcurrentStatusChanges(before, after, plan.action)),
+	describeSuccess,
+	describeFailure(outcome) {
+		const {plan, exitCode, output, facts} = outcome;
+		return [
+			`The ${plan.action} of ${plan.release.name} failed: ${exitCode === 0 ? 'Helm reported success, but the release records do not confirm it.' : describeHelmExit(outcome)}`,
+			describeExpiredTimeout(plan.policy, output.lines.join('\n')) ?? [],
+			facts,
+			willRecover(outcome) ? [] : describeState(outcome),
+		]
+			.flat()
+			.join('\n');
+	},
+	failureHint: ({plan: {cluster, release}}) =>
+		`Run \`helm-triage triage ${cluster.namespace}/${release.name}\` for next steps.`,
+	wasDone: ({action, to}) => `The ${action} to revision ${to} completed`,
+};
+
+const describeHealth = (address: string, {status, reason, pods, events, log, logOf}: Health): readonly string[] => [
+	`${shortenAddress(address)}: ${reason ?? status}`,
+	...limitItems(
+		pods.filter(({ready}) => !ready).map(pod => `Pod ${pod.name}: ${pod.reason ?? pod.phase}`),
+		maxEvidenceItems,
+	),
+	...limitItems(
+		events.map(event => `Event ${event.reason}: ${event.message}`),
+		maxEvidenceItems,
+	),
+	...(logOf === null || log.length === 0 ? [] : [`Log of ${logOf.pod}/${logOf.container}:`, ...log]),
+];
+
+/** Adds the pod status, events and logs of a failed revision to the error, and so to the journal. */
+async function* captureFailure(session: Session, outcome: UpgradeOutcome): HelmRunSteps<UpgradePlan, UpgradeOutcome> {
+	const {plan, after, exitCode} = outcome;
+	const release = findUpgradeRevision(plan, after)?.record.decoded?.release ?? null;
+	if (exitCode === 0 || release === null || session.cluster === null) {
+		return outcome;
+	}
+
+	const {signal} = new AbortController();
+	const documents = [
+		...(await readManifestDocuments(release.manifest, signal)),
+		...(await readHookDocuments(release.hooks, signal)),
+	];
+	const objects = resolveManifestObjects(documents, plan.cluster.namespace, null);
+	const live = await readResourcesByAddress(objects, session.cluster, session.redactor, signal);
+	const targets = objects.flatMap(object => {
+		const found = live.get(object.address);
+		return found?.known === true && found.value !== null ? [{...object, live: found.value}] : [];
+	});
+	const inspected = yield* forwardProgress(inspectHealth(session, targets, signal));
+	const facts = inspected.ok
+		? [
+				...[...inspected.value.health]
+					.filter(([, {status}]) => status === 'failed' || status === 'progressing')
+					.flatMap(([address, health]) => describeHealth(address, health)),
+				...inspected.value.readErrors.map(({what}) => `Not captured: ${what}`),
+			]
+		: [`Not captured: ${inspected.problem.message}`];
+	return {...outcome, facts};
+}
+
+/** These acknowledgements are about the release or Helm. All others were given for specific resources. */
+const inheritedAcknowledgements = new Set([
+	'owned-elsewhere',
+	'helm-unsupported',
+	'helm3-drops-apply-method',
+	'helm-drops-sequence',
+]);
+
+/** The recovery is an ordinary action, with its own preflight, backup and journal entries. */
+async function* recover(session: Session, plan: UpgradePlan, signal: AbortSignal): AsyncTask<HelmOutcome> {
+	const recovery = plan.recovery!;
+	const input = {
+		namespace: plan.cluster.namespace,
+		name: plan.release.name,
+		acknowledge: getAcknowledgedCodes(plan).filter(code => inheritedAcknowledgements.has(code)),
+		flags: {...getPolicyFlags(plan.policy), forceConflicts: false},
+	};
+	const planned = yield* forwardProgress<RollbackPlan | UninstallPlan>(
+		recovery.kind === 'rollback'
+			? planRollback(
+					session,
+					{...input, to: recovery.to, keepPods: plan.resolvedRequest.keepPods ?? false},
+					signal,
+				)
+			: planUninstall(session, {...input, keepHistory: plan.from !== null}, signal),
+	);
+	if (!planned.ok) {
+		return planned;
+	}
+
+	if (planned.value.from !== plan.to) {
+		return fail('moved', 'Another client changed the release.');
+	}
+
+	const blockers = getUnacknowledgedBlockers(planned.value);
+	if (blockers.length > 0) {
+		return fail(
+			'plan-stopped',
+			`It is blocked by ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
+		);
+	}
+
+	return yield* planned.value.action === 'rollback'
+		? executeRollback(session, {plan: planned.value}, signal)
+		: executeUninstall(session, {plan: planned.value}, signal);
+}
+
+async function* mapPartials<T>(
+	task: AsyncTask<T>,
+	map: (value: T) => UpgradeOutcome,
+): HelmRunSteps<UpgradePlan, Result<T>> {
+	for (;;) {
+		const step = await task.next();
+		if (step.done) {
+			return step.value;
+		}
+
+		yield step.value.kind === 'partial' ? {kind: 'partial', value: map(step.value.value)} : step.value;
+	}
+}
+
+const asRunning = (outcome: UpgradeOutcome): UpgradeOutcome => ({
+	...outcome,
+	phase: 'run',
+	after: null,
+	pods: null,
+	facts: [],
+});
+
+/** Renders again, runs Helm and applies the `on_failure` policy. A recovered failure is still `action-failed`. */
+export async function* executeUpgrade(
+	session: Session,
+	{plan}: {readonly plan: UpgradePlan},
+	signal: AbortSignal,
+): AsyncTask<UpgradeOutcome> {
+	const {
+		resolvedRequest,
+		release: {namespace, name},
+		inputs,
+	} = plan;
+	let last = null as UpgradeOutcome | null;
+	const result = yield* mapPartials(
+		executeHelm(
+			session,
+			{
+				plan,
+				inputs,
+				replan: replanSignal =>
+					planUpgrade(
+						session,
+						{...resolvedRequest, namespace, name, acknowledge: getAcknowledgedCodes(plan)},
+						replanSignal,
+					),
+				evaluator: upgradeEvaluator,
+				pollIntervalMs: 1000,
+				inspectResult: captureFailure,
+			},
+			signal,
+		),
+		outcome => {
+			last = outcome;
+			// The front ends must not treat the run as finished while a recovery may follow.
+			const mayRecover =
+				outcome.phase === 'check' ? plan.recovery !== null && outcome.exitCode !== 0 : willRecover(outcome);
+			return mayRecover && !signal.aborted ? asRunning(outcome) : outcome;
+		},
+	);
+	if (result.ok || last === null || !willRecover(last) || signal.aborted) {
+		return result;
+	}
+
+	const failed = last;
+	let combined = failed;
+	const recovered = yield* mapPartials(recover(session, plan, signal), ({output, after}) => {
+		combined = {
+			...failed,
+			after: after ?? failed.after,
+			output: {lines: [...failed.output.lines, ...output.lines], total: failed.output.total + output.total},
+		};
+		return asRunning(combined);
+	});
+	const label = `The automatic ${describeRecovery(plan.recovery!)}`;
+	const facts = [
+		...failed.facts,
+		...(recovered.ok
+			? [`${label} succeeded.`, ...recovered.value.facts]
+			: `${label} did not succeed. ${recovered.problem.message}`.split('\n')),
+	];
+	yield {kind: 'partial', value: {...combined, facts}};
+	return fail(
+		'action-failed',
+		facts.join('\n'),
+		recovered.ok ? 'Fix the cause and try again. The journal keeps these details.' : result.problem.hint,
+	);
+}

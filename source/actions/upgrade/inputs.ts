@@ -1,0 +1,116 @@
+import type {ChartFiles, Release} from '../../helm/types.ts';
+import type {History} from '../../release/history/types.ts';
+import {isJsonEqual, type Mapping} from '../../shared/json.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import type {Session} from '../../session/types.ts';
+import type {UpgradeRequest} from './types.ts';
+import {applyValueChanges, parseValuesFile, restoreMaskedValues} from './values.ts';
+import {decodeTextFile} from '../../shared/read-input.ts';
+import {failStalePlan} from '../execute/verify.ts';
+import {findStoredRelease} from '../rollback/facts.ts';
+import {printYaml} from '../../shared/print-yaml.ts';
+import {rebuildChart, unpackChart} from './chart.ts';
+import {selectReadableRevision} from '../../session/load-history.ts';
+
+const maxValuesFileBytes = 16 * 1024 * 1024;
+
+const editorHeader =
+	'# Save and quit to preview the upgrade. Secrets are masked; an unchanged mask keeps its secret.\n';
+
+/** The last edit of each session, kept until it renders so that a mistake does not cost the whole edit. */
+const drafts = new WeakMap<Session['files'], {readonly original: string; readonly text: string}>();
+
+export const discardDraft = ({files}: Session): void => {
+	drafts.delete(files);
+};
+
+const editValues = async (
+	{files, redactor}: Session,
+	{release}: History,
+	values: Mapping,
+): Promise<Result<Mapping>> => {
+	const masked = redactor.json(values, ['config']);
+	const original = `# User-supplied values of ${release.namespace}/${release.name}.\n${editorHeader}${isJsonEqual(masked, {}) ? '' : printYaml(masked)}`;
+	const draft = drafts.get(files);
+	const edited =
+		(await files.editText?.(draft?.original === original ? draft.text : original)) ??
+		fail('no-terminal', 'The editor is available only in the terminal UI.', 'Use --set or --values.');
+	if (!edited.ok) {
+		return edited;
+	}
+
+	if (edited.value.trim() === '') {
+		return fail('declined', 'The file is empty, so the upgrade was canceled.', 'To remove all values, write {}.');
+	}
+
+	drafts.set(files, {original, text: edited.value});
+	const parsed = parseValuesFile(edited.value, 'the edited values');
+	return parsed.ok ? restoreMaskedValues(parsed.value, masked, values) : parsed;
+};
+
+const readValuesFile = async ({files}: Session, file: string, signal: AbortSignal): Promise<Result<Mapping>> => {
+	const bytes = await files.readInput(file, maxValuesFileBytes, signal);
+	if (!bytes.ok) {
+		return bytes;
+	}
+
+	const text = decodeTextFile(bytes.value);
+	return text === null
+		? fail('usage', `${file} is not a text file.`, 'Pass a YAML or JSON values file.')
+		: parseValuesFile(text, file);
+};
+
+export const resolveValues = async (
+	session: Session,
+	history: History,
+	request: UpgradeRequest,
+	signal: AbortSignal,
+): Promise<Result<Mapping>> => {
+	const {resolved, valuesFrom = null, valueFiles = []} = request;
+	const {last} = history.believed;
+	if (resolved !== undefined) {
+		return resolved.revision === last
+			? ok(resolved.values)
+			: failStalePlan([`the latest revision changed from ${resolved.revision ?? 'none'} to ${last ?? 'none'}.`]);
+	}
+
+	const source = valuesFrom === null ? ok(null) : selectReadableRevision(history, valuesFrom);
+	if (!source.ok) {
+		return source;
+	}
+
+	const files: Mapping[] = [];
+	for (const file of valueFiles) {
+		const read = await readValuesFile(session, file, signal);
+		if (!read.ok) {
+			return read;
+		}
+
+		files.push(read.value);
+	}
+
+	const values = applyValueChanges(findStoredRelease(history, last)?.config ?? {}, {
+		...request,
+		files,
+		restored: source.value?.release.config ?? {},
+	});
+	return values.ok && request.edit === true ? editValues(session, history, values.value) : values;
+};
+
+/** Loads the whole chart into memory, so that Helm deploys the same files that it rendered. */
+export const resolveChart = async (
+	{helm}: Session,
+	stored: Release | null,
+	{chart, version = null, dependencyUpdate = false}: UpgradeRequest,
+	signal: AbortSignal,
+): Promise<Result<ChartFiles>> => {
+	const source = chart ?? rebuildChart(stored!);
+	if (typeof source !== 'string' && !dependencyUpdate) {
+		return ok(source);
+	}
+
+	const archive =
+		(await helm?.fetchChart?.({source, version, dependencyUpdate}, signal)) ??
+		fail('usage', 'The demo can only use the stored chart.', 'Leave out --chart and --dependency-update.');
+	return archive.ok ? unpackChart(archive.value) : archive;
+};

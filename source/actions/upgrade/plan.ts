@@ -1,0 +1,254 @@
+import type {ManifestChanges} from '../../manifest/objects.ts';
+import type {ObjectDiff} from '../../diff/types.ts';
+import type {PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
+import type {Redactor} from '../../redact/types.ts';
+import type {Release} from '../../helm/types.ts';
+import {
+	findImageUsage,
+	findStoredRelease,
+	getOperation,
+	getRollbackApplyMethod,
+	type RollbackFacts,
+} from '../rollback/facts.ts';
+import type {UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
+import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../rollback/plan.ts';
+import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
+import {buildHelmUpgradeCommand} from '../../helm/command.ts';
+import {createObjectDiffRedactor} from '../../diff/format.ts';
+import {findUpgradeBlockers, getDiffLabel} from './preflight.ts';
+import {formatCount} from '../../shared/format.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
+import {getPolicyValues} from '../../config/policy.ts';
+import {isJsonEqual} from '../../shared/json.ts';
+import {limitItems, shortenAddress} from '../../diff/condense.ts';
+import {listValueChanges, replaceValue} from './values.ts';
+import {planRollbackPods} from '../rollback/pods.ts';
+import {predictPrunedRecords} from '../../release/history/revisions.ts';
+import {readChartCrds} from '../../release/record/chart-files.ts';
+import {recommendRevision} from '../../release/history/rollback-target.ts';
+import {toPlanBlocker} from '../preflight/blocker.ts';
+
+type UpgradeContext = {readonly request: UpgradeRequest; readonly preview: UpgradePreview; readonly redactor: Redactor};
+
+/** Leaves out what differs between renders, so that a plan with an acknowledged unstable render can run. */
+const hashRenderedOutput = (repeated: readonly ObjectDiff[]): string =>
+	hashJson(
+		repeated.map(({state, source, after, changes}) => {
+			if (state === 'added' || after === null) {
+				return source;
+			}
+
+			let {value} = after;
+			for (const {locations} of changes.toReversed()) {
+				value =
+					locations.after === null
+						? value
+						: replaceValue(
+								value,
+								locations.after,
+								typeof locations.after.at(-1) === 'number' ? null : undefined,
+							);
+			}
+
+			return value;
+		}),
+	);
+
+const listHookChanges = ({preview, redactor}: UpgradeContext): readonly PlannedValue[] =>
+	preview.changes
+		.filter(({hook}) => hook)
+		.flatMap(difference => {
+			const redact = createObjectDiffRedactor(redactor, difference);
+			return difference.changes.map(change => {
+				const {before, after} = redact(change);
+				return {
+					path: `${shortenAddress(getDiffLabel(difference))}${change.path.length === 0 ? '' : ` ${formatFieldPath(change.path)}`}`,
+					change: change.change,
+					from: before,
+					to: after,
+				};
+			});
+		});
+
+const selectRecovery = ({policy, history}: RollbackFacts): UpgradePlan['recovery'] => {
+	if (policy.onFailure.value === 'uninstall') {
+		return {kind: 'uninstall'};
+	}
+
+	const to = history.believed.deployed ?? recommendRevision(history).revision;
+	return policy.onFailure.value === 'rollback' && to !== null ? {kind: 'rollback', to} : null;
+};
+
+export const describeRecovery = (recovery: NonNullable<UpgradePlan['recovery']>): string =>
+	recovery.kind === 'rollback' ? `rollback to revision ${recovery.to}` : 'uninstall';
+
+const listRecoveryWarnings = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly string[] => {
+	const recovery = selectRecovery(facts);
+	if (recovery === null) {
+		return facts.policy.onFailure.value === 'keep'
+			? []
+			: ['No revision has succeeded, so a failure cannot be rolled back.'];
+	}
+
+	const existing = objects.filter(({live}) => live !== null).length;
+	return [
+		...(facts.policy.wait.value === 'hookOnly'
+			? [`With hookOnly, pods that never become ready do not trigger the ${recovery.kind}.`]
+			: []),
+		...(recovery.kind === 'uninstall' && existing > 0
+			? [`An uninstall after a failure also deletes ${formatCount(existing, 'existing resource')}.`]
+			: []),
+	];
+};
+
+const listWarnings = (
+	facts: RollbackFacts,
+	{release, changes, inputs}: UpgradePreview,
+	objects: readonly PlannedObject[],
+): readonly string[] => {
+	const {history, policy} = facts;
+	const stored = findStoredRelease(history, history.believed.last);
+	const warn = (text: string, items: readonly string[]): readonly string[] =>
+		items.length === 0 ? [] : [`${text}: ${limitItems(items, 4).join(', ')}.`];
+	if (release === null || stored === null || getOperation(facts) === 'install') {
+		const crds = Object.keys(inputs.chart).filter(name => /^(?:charts\/[^\/]+\/)*crds\//v.test(name));
+		return warn('Helm first applies these CRD files, which are not previewed', policy.skipCrds.value ? [] : crds);
+	}
+
+	const orphans = changes.filter(
+		({state, hook, address}) => state === 'removed' && !hook && objects.every(object => object.address !== address),
+	);
+	const installHooks = history.revisions.some(({completed}) => completed === true)
+		? []
+		: listHooksForEvents(release, ['pre-install', 'post-install']).filter(
+				({hook}) => !hook.events.some(event => event.endsWith('-upgrade')),
+			);
+	return [
+		...(changes.every(({state}) => state === 'equal') && !isJsonEqual(stored.config, inputs.values)
+			? ['The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.']
+			: []),
+		...warn(
+			`Helm does not delete what only revision ${history.believed.last} created`,
+			orphans.map(orphan => shortenAddress(getDiffLabel(orphan))),
+		),
+		...warn(
+			'The install never completed, and an upgrade does not run its hooks',
+			installHooks.map(({event, hook}) => formatHookLabel(event, hook)),
+		),
+		...(readChartCrds(stored) === readChartCrds(release)
+			? []
+			: ["The chart's crds/ directory changed, but Helm does not upgrade CRDs. Apply them yourself."]),
+	];
+};
+
+const buildRunStep = (facts: RollbackFacts, {flags}: UpgradePreview, effect: string): PlanStep => {
+	const {helm, release, cluster, helmFlags, to} = facts;
+	const {operation} = facts.rendered!;
+	const recovery = selectRecovery(facts);
+	const policy = getPolicyValues(facts.policy);
+	return {
+		id: 'run',
+		title: `${operation} as revision ${to}`,
+		command: buildHelmUpgradeCommand({
+			operation,
+			helm,
+			release: release.name,
+			namespace: cluster.namespace,
+			context: cluster.context,
+			flags: [...helmFlags, ...flags],
+			// The rollback deletes the new resources too, but only after their logs have been read.
+			policy: {...policy, cleanupOnFail: policy.cleanupOnFail && recovery === null},
+		}),
+		patch: null,
+		effect: `Helm creates revision ${to}, ${effect}${recovery === null ? '' : `; on failure: ${describeRecovery(recovery)}`}`,
+		precondition: 'the cluster, release records, chart and rendered output are unchanged since planning',
+		reverse: operation === 'install' ? 'uninstall the release' : 'roll back',
+	};
+};
+
+const formatChart = (release: Release | null): string =>
+	release === null ? 'none' : `${release.chart.name} ${release.chart.version}`;
+
+export const assembleUpgradePlan = (
+	context: UpgradeContext,
+	facts: RollbackFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+): UpgradePlan => {
+	const {request, preview, redactor} = context;
+	const {release, inputs, repeated} = preview;
+	const {history, to, policy} = facts;
+	const from = history.believed.last;
+	const stored = findStoredRelease(history, from);
+	const pods = planRollbackPods(facts, objects);
+	const hooks = listPlannedHookLabels(facts);
+	const prunes = predictPrunedRecords(history, policy.historyMax.value);
+	const images = findImageUsage(
+		facts.target.map(({value}) => value),
+		facts.running,
+	);
+	const recovery = selectRecovery(facts);
+	const checksums = {
+		chart: hashJson(inputs.chart),
+		values: hashJson(inputs.values),
+		'rendered output': hashRenderedOutput(repeated),
+		'action on failure': hashJson(recovery),
+	};
+	const steps =
+		release === null
+			? []
+			: [
+					from === null ? createBackupStep('save the plan') : createHistoryBackupStep(history),
+					buildRunStep(
+						facts,
+						preview,
+						describeRollbackEffect(objects, {hooks: hooks.length, prunes: prunes.length}),
+					),
+					...pods.steps,
+					createCheckStep(
+						`check that revision ${to} is the latest, deployed, and as previewed`,
+						'Helm has exited',
+					),
+				];
+	const reasons = [...findUpgradeBlockers(facts, preview, changes, objects), ...pods.blockers].map(blocker =>
+		toPlanBlocker(blocker, facts.acknowledge),
+	);
+	const randomlyNamed = new Set(repeated.filter(({state}) => state === 'added').map(({address}) => address));
+	const resolvedRequest = {...request, resolved: {values: inputs.values, revision: from}};
+	return {
+		...buildBasePlan(facts.rendered!.operation, facts.release, facts, {
+			reasons,
+			steps,
+			checksums,
+			objects: objects.filter(({address}) => !randomlyNamed.has(address)),
+		}),
+		objects,
+		from,
+		to,
+		hooks,
+		prunes,
+		images,
+		policy,
+		inputs,
+		checksums,
+		recovery,
+		resolvedRequest,
+		...(request.edit === true && release !== null && {request: resolvedRequest}),
+		expectedManifest: repeated.every(({state}) => state === 'equal') ? (release?.manifest ?? null) : null,
+		values: listValueChanges(stored?.config ?? {}, inputs.values, redactor),
+		hookChanges: listHookChanges(context),
+		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
+		method: getRollbackApplyMethod(facts),
+		rollouts: pods.rollouts,
+		warnings: [...listWarnings(facts, preview, objects), ...listRecoveryWarnings(facts, objects), ...pods.warnings],
+		notes:
+			release === null
+				? ['The chart was not rendered, so there is no preview.']
+				: [
+						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
+							`VALUES is a private file with ${from === null ? 'your values' : `the values of revision ${from} and your changes`}.`,
+						...buildApplyNotes(facts, objects, images),
+					],
+	};
+};

@@ -1,0 +1,261 @@
+import {
+	getBaseRevision,
+	getOperation,
+	getRollbackApplyMethod,
+	type BaseRollbackFacts,
+	type RollbackFacts,
+} from '../rollback/facts.ts';
+import type {Blocker, RollbackCheck} from '../preflight/blocker.ts';
+import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
+import type {PlannedObject} from '../plan/types.ts';
+import type {Release} from '../../helm/types.ts';
+import type {UpgradePreview} from './types.ts';
+import {
+	checkApiVersionDeletionBug,
+	checkApplyMethodPreserved,
+	checkHelmSupported,
+	checkManagedByOtherTool,
+	checkSequencingPreserved,
+} from '../preflight/environment.ts';
+import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../rollback/preflight.ts';
+import {checkKindsServed, checkManifestSyntax} from '../preflight/manifest.ts';
+import {
+	checkLatestRecordDecodable,
+	checkMisplacedRecords,
+	checkRollbackArguments,
+	checkRollbackRecordInfo,
+} from '../preflight/records.ts';
+import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
+import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {getNonEmptyStringField, getStringField} from '../../shared/json.ts';
+import {isOverlappingPath} from '../../drift/server-diff.ts';
+import {isPending} from '../../release/history/status.ts';
+import {limitItems, shortenAddress} from '../../diff/condense.ts';
+import {listDeclaredKinds} from '../../manifest/address.ts';
+import {listStoredDependencies} from './chart.ts';
+import {quoteCommand} from '../../helm/command.ts';
+import {readHelmOwnership} from '../../drift/desired.ts';
+import {stripControlCharacters} from '../../shared/safe-text.ts';
+
+const formatList = (items: readonly string[]): string => limitItems(items, 8).join(', ');
+
+const formatPaths = (changes: readonly DiffChange[]): string =>
+	formatList(changes.map(({path}) => formatFieldPath(path)));
+
+export const getDiffLabel = ({address, source}: ObjectDiff): string => address ?? source ?? 'an unnamed resource';
+
+const formatRelease = ({cluster, release}: BaseRollbackFacts): string => `${cluster.namespace}/${release.name}`;
+
+const checkUpgradeStatus = (facts: BaseRollbackFacts): readonly Blocker[] => {
+	const {history} = facts;
+	const {status = null, revision} = getLastRevision(history) ?? {};
+	const isUpgradable =
+		status === 'failed' ||
+		status === 'superseded' ||
+		(history.believed.deployed !== null && !isPending(status) && status !== 'uninstalling');
+	if (isUpgradable || getOperation(facts) === 'install') {
+		return [];
+	}
+
+	const nextStep =
+		status === 'uninstalled'
+			? 'Reinstall it with --install --chart, or roll back.'
+			: `Run \`helm-triage ${isPending(status) ? 'unlock' : 'triage'} ${formatRelease(facts)}\` first.`;
+	return [
+		{
+			code: 'not-upgradable',
+			message: `Helm cannot upgrade the release while revision ${revision ?? '?'} is ${status ?? 'unreadable'}. ${nextStep}`,
+			object: null,
+		},
+	];
+};
+
+/** Reports what prevents even a dry run. */
+export const checkCanRender = (facts: BaseRollbackFacts): readonly Blocker[] => [
+	...checkRollbackArguments(facts),
+	...checkLatestRecordDecodable(facts),
+	...checkMisplacedRecords(facts),
+	...checkRollbackRecordInfo(facts),
+	...checkUpgradeStatus(facts),
+	...checkHelmSupported(facts).filter(({isFatal}) => isFatal === true),
+];
+
+const getSubchart = ({source}: ObjectDiff): string | null =>
+	/^[^\/]+\/charts\/(?<name>[^\/]+)\//v.exec(source ?? '')?.groups?.['name'] ?? null;
+
+export const checkSubcharts = (
+	stored: Release,
+	resources: readonly ObjectDiff[],
+	dependencyUpdate: boolean,
+): readonly Blocker[] => {
+	const repositories = new Map(
+		listStoredDependencies(stored).map(dependency => [
+			getNonEmptyStringField(dependency, 'alias') ?? getStringField(dependency, 'name'),
+			getStringField(dependency, 'repository'),
+		]),
+	);
+	const bySubchart = Map.groupBy(resources, resource => getSubchart(resource));
+	return [...new Set([...repositories.keys(), ...bySubchart.keys()])].flatMap((name): Blocker[] => {
+		const repository = repositories.get(name) ?? '';
+		const canFetch = /^(?:https?:|oci:|alias:|@)/v.test(repository);
+		if (name === null || (canFetch && dependencyUpdate)) {
+			return [];
+		}
+
+		const lost = (bySubchart.get(name) ?? []).map(resource => shortenAddress(getDiffLabel(resource)));
+		const message =
+			`Helm does not store subcharts, so the release record lacks ${name}. ` +
+			(lost.length === 0 ? '' : `Without it the release would lose ${formatList(lost)}. `) +
+			`Pass the complete chart with --chart${canFetch ? `, or fetch it from ${repository} with --dependency-update` : ''}.`;
+		return [{code: 'subchart-missing', message, object: name}];
+	});
+};
+
+/** Reports differences from the stored manifest, except those that also occur between two renders. */
+export const checkStoredManifest = (
+	differences: readonly ObjectDiff[],
+	repeated: readonly ObjectDiff[],
+): readonly Blocker[] =>
+	differences.flatMap((difference): Blocker[] => {
+		const {state, source, before, after} = difference;
+		const unstable = repeated
+			.filter(
+				other =>
+					other.state === state &&
+					(state === 'differs'
+						? other.after === after
+						: other.source === source && (other.after ?? other.before)?.kind === (after ?? before)?.kind),
+			)
+			.flatMap(({changes}) => changes);
+		const changes = difference.changes.filter(({path}) => !unstable.some(other => isPathPrefix(other.path, path)));
+		if (state === 'equal' || (changes.length === 0 && difference.changes.length > 0)) {
+			return [];
+		}
+
+		const detail = {
+			added: 'adds this resource',
+			removed: 'does not render this resource',
+			differs: `changes ${formatPaths(changes)}`,
+		}[state];
+		return [
+			{
+				code: 'chart-mismatch',
+				message:
+					`Even with unchanged values, the stored chart ${detail}. The release may have used a post-renderer, ` +
+					'or the chart reads cluster state that has changed. Deploy from your pipeline, or pass --chart.',
+				object: getDiffLabel(difference),
+			},
+		];
+	});
+
+/** Secrets come first, because a regenerated password locks an application out of its data. */
+export const checkStableRender = (repeated: readonly ObjectDiff[], isInstall: boolean): readonly Blocker[] =>
+	repeated
+		.filter(({state}) => state !== 'equal')
+		.filter(
+			({state, source}) =>
+				state !== 'removed' || !repeated.some(other => other.state === 'added' && other.source === source),
+		)
+		.toSorted((a, b) => Number(b.after?.kind === 'Secret') - Number(a.after?.kind === 'Secret'))
+		.map(difference => ({
+			code: 'unstable-render',
+			message:
+				`The chart renders ${difference.state === 'differs' ? formatPaths(difference.changes) : "this resource's name"} differently each time, ` +
+				(difference.after?.kind === 'Secret' && !isInstall
+					? 'so this password or key would be regenerated and whatever uses the current one may stop working. '
+					: 'so Helm will not deploy the previewed value. ') +
+				'Set a fixed value if the chart allows it.',
+			object: getDiffLabel(difference),
+		}));
+
+/** Helm rejects an existing resource that is new to the manifest unless it has the release's ownership metadata. */
+const checkOwnership: RollbackCheck = (facts, changes, objects) => {
+	const added = new Set(changes.created.map(({address}) => address));
+	const conflicts = objects.filter(({address, live}) => {
+		const {managedBy, release, namespace} = readHelmOwnership(live);
+		return (
+			added.has(address) &&
+			live !== null &&
+			(managedBy !== 'Helm' || `${namespace}/${release}` !== formatRelease(facts))
+		);
+	});
+	return [
+		...conflicts.map(({address, owner}): Blocker => ({
+			code: 'ownership-conflict',
+			message:
+				`This resource exists and ${owner === null || owner === formatRelease(facts) ? 'lacks Helm ownership metadata' : `belongs to release ${owner}`}, so Helm would stop. ` +
+				`To take it over, run \`${quoteCommand(['helm-triage', 'adopt', formatRelease(facts), stripControlCharacters(address, 'mark')])}\`.`,
+			object: address,
+		})),
+		...checkOwnershipTakeover(
+			facts,
+			changes,
+			objects.filter(({address}) => !added.has(address)),
+		),
+	];
+};
+
+/** A client-side patch is computed from the deployed revision, so it never removes what only a failed one added. */
+const checkLeftoverFields = (
+	facts: RollbackFacts,
+	{changes}: UpgradePreview,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] => {
+	const {last} = facts.history.believed;
+	const base = getBaseRevision(facts);
+	if (base === null || base === last || getRollbackApplyMethod(facts) === 'ssa') {
+		return [];
+	}
+
+	return changes
+		.filter(({state, hook}) => state === 'differs' && !hook)
+		.flatMap(({address, changes: fieldChanges}): Blocker[] => {
+			const {live = null, fields = []} = objects.find(object => object.address === address) ?? {};
+			const leftovers = fieldChanges.filter(
+				({change, path}) =>
+					change === 'removed' &&
+					lookupField(live, path) !== null &&
+					!fields.some(field => field.outcome !== 'survives' && isOverlappingPath(field.path, path)),
+			);
+			const message =
+				`Helm will not remove ${formatPaths(leftovers)}, which revision ${last} added, because it computes ` +
+				`the patch from revision ${base}. Set another value instead, or roll back first.`;
+			return leftovers.length === 0 ? [] : [{code: 'leftover-fields', message, object: address}];
+		});
+};
+
+/** Helm's dry run has already checked that the manifests parse and that their kinds are served, but not the hooks. */
+const checkHookManifests: RollbackCheck = facts => {
+	const declared = listDeclaredKinds([...facts.target, ...facts.hooks]);
+	const documents = facts.policy.noHooks.value
+		? []
+		: facts.hooks.filter(({kind}) => declared.every(other => other.kind !== kind));
+	const groups = [{where: 'the new hooks', revision: null, documents, effect: 'Helm would fail at that hook'}];
+	return [...checkKindsServed(facts, groups, 'The hooks cannot be checked'), ...checkManifestSyntax(groups)];
+};
+
+const upgradeChecks: readonly RollbackCheck[] = [
+	checkOwnership,
+	checkHookManifests,
+	...resourceChecks,
+	checkAutoscaledReplicas,
+	checkLeftoverRollbackHooks,
+	checkApplyMethodPreserved,
+	checkSequencingPreserved,
+	checkApiVersionDeletionBug,
+	checkHelmSupported,
+];
+
+export const findUpgradeBlockers = (
+	facts: RollbackFacts,
+	preview: UpgradePreview,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] => [
+	...preview.blockers,
+	...checkManagedByOtherTool(facts),
+	...(preview.release === null ? [] : upgradeChecks.flatMap(check => check(facts, changes, objects))),
+	...checkLeftoverFields(facts, preview, objects),
+];

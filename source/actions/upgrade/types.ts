@@ -1,0 +1,57 @@
+import type {Blocker} from '../preflight/blocker.ts';
+import type {HelmInputs, Release} from '../../helm/types.ts';
+import type {Mapping} from '../../shared/json.ts';
+import type {ObjectDiff} from '../../diff/types.ts';
+import type {Plan, PlannedValue} from '../plan/types.ts';
+import type {Policy, PolicyFlags} from '../../config/policy.ts';
+
+export type UpgradeRequest = {
+	readonly kind: 'upgrade';
+	readonly set?: readonly string[];
+	readonly setString?: readonly string[];
+	readonly unset?: readonly string[];
+	readonly valueFiles?: readonly string[];
+	readonly valuesFrom?: number | null;
+	/** Opens the values in the user's editor. */
+	readonly edit?: boolean;
+	/** The result of all of the above, once known, and the latest revision at that time. */
+	readonly resolved?: {readonly values: Mapping; readonly revision: number | null};
+	/** Defaults to the chart stored in the latest revision. */
+	readonly chart?: string | null;
+	readonly version?: string | null;
+	readonly dependencyUpdate?: boolean;
+	readonly install?: boolean;
+	readonly flags?: PolicyFlags;
+	/** Adds `--force-conflicts` from the plan screen. */
+	readonly force?: boolean;
+	readonly keepPods?: boolean;
+};
+
+/** What rendering the chart showed. */
+export type UpgradePreview = {
+	readonly inputs: HelmInputs;
+	/** Null if a blocker prevented rendering. */
+	readonly release: Release | null;
+	/** The flags that affect rendering. */
+	readonly flags: readonly string[];
+	readonly blockers: readonly Blocker[];
+	/** Compares two renders of the same inputs, resource by resource. */
+	readonly repeated: readonly ObjectDiff[];
+	/** Compares the latest revision with the new one. */
+	readonly changes: readonly ObjectDiff[];
+};
+
+export type UpgradePlan = Plan & {
+	readonly action: 'upgrade' | 'install';
+	readonly to: number;
+	readonly policy: Policy;
+	readonly values: readonly PlannedValue[];
+	/** Unredacted. */
+	readonly inputs: HelmInputs;
+	/** Rebuilds this plan without reading standard input or opening the editor again. */
+	readonly resolvedRequest: UpgradeRequest;
+	/** The action to run if Helm fails. */
+	readonly recovery: {readonly kind: 'rollback'; readonly to: number} | {readonly kind: 'uninstall'} | null;
+	/** Null if the chart renders differently each time. */
+	readonly expectedManifest: string | null;
+};

@@ -1,0 +1,242 @@
+import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
+import type {PlannedValue} from '../plan/types.ts';
+import {createRedactedLookup, type Redactor} from '../../redact/types.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {lookupField, lookupSegment} from '../../shared/field-path.ts';
+import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
+import {suggestClosestMatch} from '../../shared/suggest.ts';
+
+type ValuePath = ReadonlyArray<string | number>;
+
+export type Assignment = {readonly path: ValuePath; readonly value: JsonValue};
+
+/** Helm's own limit. */
+const maxListIndex = 65_536;
+
+const removeEscapes = (text: string): string => text.replaceAll(/\\(?<character>.)/gsv, '$<character>');
+
+/** Parses a key in the syntax of `--set`, such as `a.b[0].c`. */
+export const parseValuePath = (key: string): ValuePath | null => {
+	const matches = key.matchAll(/(?<name>(?:\\.|[^.\[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsvy).toArray();
+	const path = matches.flatMap(({groups}) => [
+		removeEscapes(groups!['name']!),
+		...(groups!['indexes']!.match(/\d+/gv) ?? []).map(Number),
+	]);
+	const isComplete = key !== '' && matches.map(([text]) => text).join('') === key;
+	return isComplete && path.every(part => typeof part === 'string' || part <= maxListIndex) ? path : null;
+};
+
+export const formatValuePath = (path: ValuePath): string =>
+	path
+		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=\[\\]/gv, String.raw`\$&`)}`))
+		.join('')
+		.slice(1);
+
+/** Follows Helm's `typedVal`, except that an integer beyond 2^53 stays a string so that it keeps its digits. */
+const parseScalar = (text: string): JsonValue => {
+	if (/^(?:true|false|null)$/iv.test(text)) {
+		return parseJson(text.toLowerCase());
+	}
+
+	return /^(?:0|[1-9]\d*|[+\-]\d+)$/v.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
+};
+
+const assignmentPattern =
+	/(?<key>(?:\\.|[^,=\\])+)=(?:\{(?<list>(?:\\.|[^\\\}])*)\}|(?!\{)(?<scalar>(?:\\.|[^,\\])*))(?:,|$)/gsvy;
+
+type SetFlags = {readonly set?: readonly string[]; readonly setString?: readonly string[]};
+
+/** Errors never quote the input, which may be a secret. */
+export const parseAssignments = ({set = [], setString = []}: SetFlags): Result<readonly Assignment[]> => {
+	const assignments: Assignment[] = [];
+	for (const [flag, texts, convert] of [
+		['--set', set, parseScalar],
+		['--set-string', setString, String],
+	] as const) {
+		for (const [index, text] of texts.entries()) {
+			const matches = text.matchAll(assignmentPattern).toArray();
+			const paths = matches.map(({groups}) => parseValuePath(groups!['key']!));
+			if (text === '' || matches.map(([match]) => match).join('') !== text || paths.includes(null)) {
+				return fail(
+					'usage',
+					`${flag}${texts.length > 1 ? ` number ${index + 1}` : ''} is not of the form KEY=VALUE.`,
+					String.raw`Examples: image.tag=1.2, args={a,b}, env[0].name=MODE. Write a comma in a value as "\,".`,
+				);
+			}
+
+			for (const [position, {groups}] of matches.entries()) {
+				const {list, scalar = ''} = groups!;
+				const value =
+					list === undefined
+						? convert(removeEscapes(scalar))
+						: `${list},`
+								.match(/(?:\\.|[^,\\])*,/gsv)!
+								.map(item => convert(removeEscapes(item.slice(0, -1))));
+				assignments.push({path: paths[position]!, value});
+			}
+		}
+	}
+
+	return ok(assignments);
+};
+
+/** Returns a copy with the value replaced, or removed if it is undefined. */
+export const replaceValue = (root: JsonValue, [key, ...rest]: ValuePath, value?: JsonValue): JsonValue => {
+	const child = rest.length === 0 ? value : replaceValue(lookupSegment(root, key!)?.value ?? null, rest, value);
+	if (typeof key === 'number') {
+		const list = isList(root) ? root : [];
+		const padded = Array.from({length: Math.max(list.length, key + 1)}, (_, index) => list[index] ?? null);
+		return child === undefined ? list.toSpliced(key, 1) : padded.with(key, child);
+	}
+
+	const mapping = isMapping(root) ? root : {};
+	// An emptied parent goes too, because templates treat an empty map differently from a missing one.
+	return child === undefined || (value === undefined && isJsonEqual(child, {}))
+		? Object.fromEntries(Object.entries(mapping).filter(([name]) => name !== key))
+		: {...mapping, [key!]: child};
+};
+
+/** Merges as Helm merges values files: maps recursively, while lists and nulls replace. */
+const mergeValues = (base: Mapping, overrides: Mapping): Mapping => ({
+	...base,
+	...Object.fromEntries(
+		Object.entries(overrides).map(([key, value]) => {
+			const previous = lookupSegment(base, key)?.value;
+			return [key, isMapping(previous) && isMapping(value) ? mergeValues(previous, value) : value];
+		}),
+	),
+});
+
+export const parseValuesFile = (text: string, name: string): Result<Mapping> => {
+	let values: Mapping = {};
+	let start = 0;
+	for (const document of text.split(/^(?=---\s)/mv)) {
+		const parsed = parseHelmYaml(document);
+		if (!parsed.ok || parsed.rounded.length > 0) {
+			const {offset, message} = parsed.ok
+				? {offset: parsed.rounded[0]!, message: 'this integer is too large to keep its digits; quote it'}
+				: parsed;
+			const line = text.slice(0, start + offset).split('\n').length;
+			return fail('usage', `Cannot parse ${name}, line ${line}: ${message}.`, 'Correct the YAML.');
+		}
+
+		if (parsed.value !== null && !isMapping(parsed.value)) {
+			return fail('usage', `Cannot use ${name}: values must be a YAML mapping.`, 'Write lines of KEY: VALUE.');
+		}
+
+		values = mergeValues(values, parsed.value ?? {});
+		start += document.length;
+	}
+
+	return ok(values);
+};
+
+/** Empty maps count as leaves, and so do lists unless `entersLists` is set. */
+export const listLeaves = (value: JsonValue, entersLists: boolean, path: ValuePath = []): readonly Assignment[] => {
+	const children = isMapping(value)
+		? Object.entries(value)
+		: entersLists && isList(value)
+			? [...value.entries()]
+			: [];
+	return children.length === 0 && path.length > 0
+		? [{path, value}]
+		: children.flatMap(([key, child]) => listLeaves(child, entersLists, [...path, key]));
+};
+
+type ValueChanges = SetFlags & {
+	readonly restored?: Mapping;
+	readonly unset?: readonly string[];
+	readonly files?: readonly Mapping[];
+};
+
+export const applyValueChanges = (
+	current: Mapping,
+	{restored = {}, unset = [], files = [], ...flags}: ValueChanges,
+): Result<Mapping> => {
+	let values = mergeValues(restored, current);
+	for (const key of unset) {
+		const path = parseValuePath(key);
+		if (path === null || lookupField(values, path) === null) {
+			const suggestion = suggestClosestMatch(
+				key,
+				listLeaves(values, false).map(leaf => formatValuePath(leaf.path)),
+			);
+			return fail(
+				'usage',
+				`Cannot unset ${key}: it is not one of the release's user-supplied values.`,
+				suggestion === null ? 'To remove a chart default, use --set KEY=null.' : `Did you mean ${suggestion}?`,
+			);
+		}
+
+		values = replaceValue(values, path) as Mapping;
+	}
+
+	for (const file of files) {
+		values = mergeValues(values, file);
+	}
+
+	const assignments = parseAssignments(flags);
+	if (!assignments.ok) {
+		return assignments;
+	}
+
+	for (const {path, value} of assignments.value) {
+		values = replaceValue(values, path, value) as Mapping;
+	}
+
+	return ok(values);
+};
+
+/** Lists are reported whole, because that is how a values file overrides them. */
+export const listValueChanges = (before: Mapping, after: Mapping, redactor: Redactor): readonly PlannedValue[] => {
+	const index = (values: Mapping): ReadonlyMap<string, {readonly value: JsonValue; readonly redacted: JsonValue}> => {
+		const redact = createRedactedLookup(redactor, values, ['config']);
+		return new Map(
+			listLeaves(values, false).map(({path, value}) => [
+				formatValuePath(path),
+				{value, redacted: redact(path, value)},
+			]),
+		);
+	};
+
+	const [oldLeaves, newLeaves] = [index(before), index(after)];
+	return [...new Set([...newLeaves.keys(), ...oldLeaves.keys()])].flatMap((path): PlannedValue[] => {
+		const [from, to] = [oldLeaves.get(path), newLeaves.get(path)];
+		const change = from === undefined ? 'added' : to === undefined ? 'removed' : 'changed';
+		return from && to && isJsonEqual(from.value, to.value)
+			? []
+			: [{path, change, from: from?.redacted ?? null, to: to?.redacted ?? null}];
+	});
+};
+
+const unmask = (edited: JsonValue, masked: JsonValue, original: JsonValue): JsonValue => {
+	if (isJsonEqual(edited, masked)) {
+		return original;
+	}
+
+	const unmaskChild = (child: JsonValue, key: string | number): JsonValue =>
+		unmask(child, lookupSegment(masked, key)?.value ?? null, lookupSegment(original, key)?.value ?? null);
+	if (isList(edited) && isList(masked)) {
+		return edited.map((item, position) => {
+			const moved = masked.findIndex(candidate => isJsonEqual(candidate, item));
+			return unmaskChild(item, moved === -1 || isJsonEqual(masked[position] ?? null, item) ? position : moved);
+		});
+	}
+
+	return isMapping(edited) && isMapping(masked)
+		? Object.fromEntries(Object.entries(edited).map(([key, child]) => [key, unmaskChild(child, key)]))
+		: edited;
+};
+
+/** Puts the secrets back wherever the user left their masks unchanged. */
+export const restoreMaskedValues = (edited: Mapping, masked: JsonValue, original: Mapping): Result<Mapping> => {
+	const values = unmask(edited, masked, original) as Mapping;
+	const remaining = listLeaves(values, true).find(leaf => JSON.stringify(leaf).includes('⟨#'));
+	return remaining === undefined
+		? ok(values)
+		: fail(
+				'usage',
+				`${formatValuePath(remaining.path)} was edited or moved but still contains a masked secret.`,
+				'Leave the value as it was, or replace the mask with the secret.',
+			);
+};
