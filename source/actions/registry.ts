@@ -12,9 +12,10 @@ import {rollback} from './rollback/action.ts';
 import {undo} from './undo/action.ts';
 import {uninstall} from './uninstall/action.ts';
 import {unlock} from './unlock/action.ts';
+import {upgrade} from './upgrade/action.ts';
 
 /** In the order in which help lists them. */
-const builtInActions = [rollback, unlock, adopt, repair, restart, deletePod, uninstall, undo] as const;
+const builtInActions = [rollback, upgrade, unlock, adopt, repair, restart, deletePod, uninstall, undo] as const;
 
 export type ActionName = (typeof builtInActions)[number]['name'];
 
@@ -87,7 +88,7 @@ export const executeAction = (
 	executeAndRecheck(session, getAction(request.kind).execute(session, {...request, plan}, signal), signal);
 
 export const describeHelmRun = (plan: Plan): HelmText =>
-	findAction(plan.action)?.describePlan(plan).helm ?? {
+	findAction(plan.action === 'install' ? 'upgrade' : plan.action)?.describePlan(plan).helm ?? {
 		step: 'run Helm',
 		progress: 'Helm is running',
 		interruptedState: 'partly changed',

@@ -4,7 +4,9 @@ import {version} from './version.ts';
 
 const hasVersionFlag = (argv: readonly string[]): boolean => {
 	const end = argv.indexOf('--');
-	return argv.slice(0, end === -1 ? undefined : end).includes('--version');
+	const index = argv.slice(0, end === -1 ? undefined : end).indexOf('--version');
+	// After `upgrade`, the flag is the chart's version.
+	return index !== -1 && !argv.slice(0, index).includes('upgrade');
 };
 
 /** Runs the CLI and returns its exit code. `--version` is handled before other modules are loaded. */

@@ -21,7 +21,7 @@ export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 export const getCommandFlags = (command: Command): readonly Flag[] => [
 	...command.flags,
 	...(command.outputs.length > 1 ? [createOutputFlag(command.outputs)] : []),
-	...globalFlags,
+	...globalFlags.filter(({name}) => command.flags.every(flag => flag.name !== name)),
 ];
 
 const formatFlagValueSyntax = ({value, bare}: Flag): string =>

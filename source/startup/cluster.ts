@@ -32,9 +32,21 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
 			const runner = await getRunner();
 			return runner.running();
 		},
-		async *run(arguments_, signal) {
+		async help(subcommand, signal) {
 			const runner = await getRunner();
-			return yield* runner.run(arguments_, signal);
+			return runner.help!(subcommand, signal);
+		},
+		async render(request, signal) {
+			const runner = await getRunner();
+			return runner.render!(request, signal);
+		},
+		async fetchChart(request, signal) {
+			const runner = await getRunner();
+			return runner.fetchChart!(request, signal);
+		},
+		async *run(arguments_, signal, inputs) {
+			const runner = await getRunner();
+			return yield* runner.run(arguments_, signal, inputs);
 		},
 	};
 };

@@ -1,12 +1,12 @@
 import type {SessionOptions} from '../shared/session-options.ts';
-import process from 'node:process';
 import type {Session} from '../session/types.ts';
-import type {ExitCode} from '../shared/result.ts';
+import type {ExitCode, Result} from '../shared/result.ts';
 import type {InitialRelease} from './root/state.ts';
 import type {Terminal} from './run.tsx';
 import type {EffectHandlers} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
 import {isColorDisabled} from './theme.ts';
+import process from 'node:process';
 
 /** One folder up from this module, both in the source tree and in the bundle. */
 const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
@@ -15,6 +15,16 @@ const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' 
 const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> => {
 	const {createEffectHandlers} = await import('./runtime/effects.ts');
 	return createEffectHandlers(session);
+};
+
+const withEditor = (session: Session, environment: SessionOptions['environment']): Session => {
+	const {terminal = {borrow: null}} = session;
+	const editText = async (text: string): Promise<Result<string>> => {
+		const editor = await import('./runtime/editor.ts');
+		return terminal.borrow!(async () => editor.editText(text, environment));
+	};
+
+	return {...session, terminal, files: {...session.files, editText}};
 };
 
 /**
@@ -37,7 +47,8 @@ export const startTui = async (
 	const clusterOptions = session.backend === 'cluster' && 'kubeconfig' in options ? options : null;
 
 	// Each kube context gets its own session, worker and UI state, so a plan cannot reach another cluster.
-	const run = async (current: Session, release: InitialRelease | null): Promise<ExitCode> => {
+	const run = async (opened: Session, release: InitialRelease | null): Promise<ExitCode> => {
+		const current = withEditor(opened, environment);
 		// Started first, so that the releases are listed while Ink loads.
 		const useCases =
 			terminal === undefined ? startWorker(current, workerEntryUrl) : await loadInProcessUseCases(current);

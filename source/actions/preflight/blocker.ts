@@ -5,6 +5,12 @@ import type {RollbackFacts} from '../rollback/facts.ts';
 /** Every reason that can block a plan. Scripts depend on these codes, so never rename or remove one. */
 export const blockerCodes = [
 	'bad-name',
+	'not-upgradable',
+	'subchart-missing',
+	'chart-mismatch',
+	'unstable-render',
+	'ownership-conflict',
+	'leftover-fields',
 	'target-missing',
 	'target-undecodable',
 	'newest-undecodable',
@@ -94,6 +100,9 @@ export type BlockerCode = (typeof blockerCodes)[number];
 
 /** Blockers that the user can override with `--acknowledge CODE`. All others must be fixed. */
 export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<BlockerCode>([
+	'chart-mismatch',
+	'unstable-render',
+	'leftover-fields',
 	'owned-elsewhere',
 	'deletes-data-absent',
 	'prunes-fields',

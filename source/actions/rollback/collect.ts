@@ -2,9 +2,8 @@ import type {PolicyFlags} from '../../config/policy.ts';
 import {resolvePolicy} from '../../config/resolve-policy.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import {indexAutoscalers} from '../../drift/related-objects.ts';
-import type {Release} from '../../helm/types.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
-import {readHookDocuments} from '../../manifest/objects.ts';
+import {readHookDocuments, type ManifestChanges} from '../../manifest/objects.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {identifyCluster} from '../../session/identity.ts';
@@ -12,12 +11,11 @@ import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {isMapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
-import {fail, notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
+import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {refineRollbackTarget} from '../../triage/causes/recommend.ts';
 import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect.ts';
 import {triage} from '../../triage/evaluate.ts';
-import {isRollbackHook} from '../plan/hooks.ts';
-import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
+import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {isRolloutKind, listWorkloadPods} from '../pods/workloads.ts';
 import {
 	dryRunResources,
@@ -29,14 +27,20 @@ import {
 import {addPermissionBlockers, findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
 import {listNarrowedSchemas} from './crd-pruning.ts';
 import {
-	findStoredRevision,
+	findStoredRelease,
+	getBaseRevision,
+	getOperation,
 	getRollbackApplyMethod,
+	getTargetRelease,
+	listTargetHooks,
 	listWorkloadImages,
+	type BaseRollbackFacts,
 	type RollbackFacts,
 	type RunningImages,
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
+import type {LoadedHistory} from '../../session/load-history.ts';
 
 /** Enough for any release, while bounding the response in very large namespaces. */
 const maxImageScanResources = 500;
@@ -108,29 +112,18 @@ type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
 
 const readRollbackManifests = async (
 	{documents}: CachedSession,
-	current: Release | null,
-	target: Release | null,
+	facts: BaseRollbackFacts,
 	signal: AbortSignal,
 ): Promise<RollbackManifests> => {
-	const rollbackHooks = (target?.hooks ?? []).filter(hook => isRollbackHook(hook));
+	const target = getTargetRelease(facts);
+	const current = facts.rendered?.release === null ? null : findStoredRelease(facts.history, getBaseRevision(facts));
+	const hooks = [...new Set(listTargetHooks(facts).map(({hook}) => hook))];
 	return {
 		current: await documents(current?.manifest ?? '', signal),
 		target: await documents(target?.manifest ?? '', signal),
-		hooks: await readHookDocuments(rollbackHooks, signal),
+		hooks: await readHookDocuments(hooks, signal),
 	};
 };
-
-type BaseRollbackFacts = Omit<
-	RollbackFacts,
-	| keyof RollbackManifests
-	| 'served'
-	| 'live'
-	| 'dryRunResult'
-	| 'hookObjects'
-	| 'denied'
-	| 'clusterContext'
-	| 'running'
->;
 
 const emptyRollbackClusterFacts: Pick<
 	RollbackFacts,
@@ -148,17 +141,14 @@ const emptyRollbackClusterFacts: Pick<
  * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
  * namespace.
  */
-async function* collectRollbackFacts(
+export async function* collectRollbackFacts(
 	cachedSession: CachedSession,
 	facts: BaseRollbackFacts,
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, RollbackFacts, void> {
 	const {cluster, redactor, backend} = cachedSession;
-	const {history, to} = facts;
 	yield createProgressStep('reading the manifests');
-	const current = findStoredRevision(history, history.believed.last)?.record.decoded?.release ?? null;
-	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
-	const manifests = await readRollbackManifests(cachedSession, current, target, signal);
+	const manifests = await readRollbackManifests(cachedSession, facts, signal);
 	if (cluster === null) {
 		return {...facts, ...manifests, ...emptyRollbackClusterFacts, served: notRequested};
 	}
@@ -216,17 +206,18 @@ const listRollbackOperations = (objects: readonly PlannedObject[]): readonly Res
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
  * Returns null if aborted.
  */
-async function* runRollbackPreflight(
+export async function* runPreflight<P extends Plan>(
 	{cluster, backend}: Session,
 	facts: RollbackFacts,
+	assemble: (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => P,
 	signal: AbortSignal,
-): AsyncGenerator<ProgressStep, RollbackPlan | null, void> {
+): AsyncGenerator<ProgressStep, P | null, void> {
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
 	const dependents = cluster === null ? {} : await readDependents(cluster, predicted, signal);
 	if (cluster === null || backend === 'folder') {
-		return assembleRollbackPlan({...facts, ...dependents}, changes, predicted);
+		return assemble({...facts, ...dependents}, changes, predicted);
 	}
 
 	yield createProgressStep('checking permissions');
@@ -252,13 +243,13 @@ async function* runRollbackPreflight(
 		return null;
 	}
 
-	const plan = assembleRollbackPlan(preflightFacts, changes, verified);
+	const plan = assemble(preflightFacts, changes, verified);
 	return plan.steps.some(({id}) => id === 'write')
 		? addPermissionBlockers(
 				{cluster, backend},
 				plan,
 				blockers =>
-					assembleRollbackPlan(
+					assemble(
 						{...preflightFacts, deniedPodWrites: blockers.map(({object}) => object)},
 						changes,
 						verified,
@@ -267,6 +258,59 @@ async function* runRollbackPreflight(
 			)
 		: plan;
 }
+
+/** Identifies the cluster and Helm, and resolves the policy. */
+export const collectBaseFacts = async (
+	session: CachedSession,
+	{
+		history,
+		serverTime,
+		facts: triageFacts,
+	}: Pick<LoadedHistory, 'history' | 'serverTime'> & {readonly facts: Pick<RollbackFacts, 'lock' | 'owners'>},
+	{
+		flags,
+		...options
+	}: Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'acknowledge'> & {
+		readonly flags: PolicyFlags;
+	},
+	signal: AbortSignal,
+): Promise<Result<BaseRollbackFacts>> => {
+	const {release} = history;
+	const {backend, readOnly, clientDead, staleAfter, location} = session;
+	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	return ok({
+		release,
+		history,
+		lock: triageFacts.lock,
+		clientDead,
+		now: serverTime,
+		staleAfter,
+		...options,
+		owners: triageFacts.owners,
+		...(await findHelmForPlan(session, signal)),
+		cluster: cluster.value,
+		helmFlags: location.helmFlags,
+		policy: resolvePolicy(
+			getOperation(options),
+			{
+				context: cluster.value.context,
+				namespace: cluster.value.namespace,
+				name: release.name,
+				isOwned: triageFacts.owners.length > 0,
+			},
+			session.config.policies,
+			flags,
+		),
+		policies: session.config.policies,
+		protection: session.config.protection,
+		backend,
+		readOnly,
+	});
+};
 
 /**
  * Plans a rollback from the release's diagnosis, live resources and server-side dry runs. Makes no changes.
@@ -315,48 +359,17 @@ export async function* planRollbackFromFacts(
 		);
 	}
 
-	const {release} = history;
-	const {backend, readOnly, clientDead, staleAfter, location} = session;
 	yield createProgressStep('identifying the cluster');
-	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
-	const facts = yield* collectRollbackFacts(
+	const base = await collectBaseFacts(
 		session,
-		{
-			release,
-			history,
-			lock: triageFacts.lock,
-			clientDead,
-			now: serverTime,
-			staleAfter,
-			to: targetRevision,
-			recommendation,
-			owners: triageFacts.owners,
-			...(await findHelmForPlan(session, signal)),
-			cluster: cluster.value,
-			helmFlags: location.helmFlags,
-			keepPods,
-			acknowledge,
-			policy: resolvePolicy(
-				'rollback',
-				{
-					context: cluster.value.context,
-					namespace: cluster.value.namespace,
-					name: release.name,
-					isOwned: triageFacts.owners.length > 0,
-				},
-				session.config.policies,
-				flags,
-			),
-			policies: session.config.policies,
-			protection: session.config.protection,
-			backend,
-			readOnly,
-		},
+		{history, serverTime, facts: triageFacts},
+		{to: targetRevision, recommendation, keepPods, acknowledge, flags},
 		signal,
 	);
-	return finishPlanning(yield* runRollbackPreflight(session, facts, signal), signal);
+	if (!base.ok) {
+		return base;
+	}
+
+	const facts = yield* collectRollbackFacts(session, base.value, signal);
+	return finishPlanning(yield* runPreflight(session, facts, assembleRollbackPlan, signal), signal);
 }

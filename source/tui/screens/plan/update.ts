@@ -344,6 +344,8 @@ const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): Pl
 				: nextState({
 						...state,
 						plan,
+						actionRequest:
+							(plan.value === state.plan.value ? null : plan.value?.request) ?? state.actionRequest,
 						cursor:
 							plan.value !== null && plan.value !== state.plan.value
 								? getInitialPlanCursor(plan.value)

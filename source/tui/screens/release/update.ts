@@ -60,7 +60,7 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 	}
 
 	const request = opens.kind === 'plan' ? opens.request : findSuggestedAction(state, verb);
-	if (request !== null) {
+	if (request !== null && !(opens.kind === 'prompt' && opens.alwaysAsk === true)) {
 		return withIntents(state, openPlan(state, request));
 	}
 
