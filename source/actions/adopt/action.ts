@@ -157,6 +157,31 @@ export async function* executeAdopt(
 
 type AdoptRequest = AdoptOptions & Pick<AdoptSourceOptions, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
 
+/** Validates the input of the command or of the form in the UI. */
+export const createAdoptRequest = (options: Omit<AdoptRequest, 'kind'>): Result<AdoptRequest> => {
+	const {objects, manifest, log} = options;
+	const invalid = objects.find(object => !isResourceAddress(object));
+	if (invalid !== undefined) {
+		return fail(
+			'usage',
+			`"${invalid}" is not a valid resource reference.`,
+			'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.',
+		);
+	}
+
+	if (objects.length === 0 && manifest === null && log === null) {
+		return fail(
+			'usage',
+			'adopt requires at least one resource.',
+			'List the resources, or pass --manifest FILE or --log FILE.',
+		);
+	}
+
+	return manifest === '-' && log === '-'
+		? fail('usage', '--manifest and --log cannot both read standard input.', 'Pass one of them as a file.')
+		: ok({kind: 'adopt', ...options});
+};
+
 /** The plan keeps its parsed input, because standard input cannot be read again for the execution. */
 type PlanWithSources = AdoptPlan & {readonly sources: AdoptSources};
 
@@ -206,45 +231,16 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		key: 'A',
 		label: 'plan adopting a resource into this release',
 		hint: 'adopt',
-		opens: {
-			kind: 'prompt',
-			title: release => `Which resource should ${release} adopt?`,
-			help:
-				'Enter Deployment.apps/NAME or deployment/name, with spaces between resources. ' +
-				'The plan shows current owners and rejects resources owned by others.',
-			prompt: 'resource:',
-		},
+		opens: {kind: 'form', form: 'adopt'},
 	},
-	parse({positionals: objects, flags}): Result<AdoptRequest> {
-		const [manifest, log] = [flags.text('manifest'), flags.text('log')];
-		const invalid = objects.find(object => !isResourceAddress(object));
-		if (invalid !== undefined) {
-			return fail(
-				'usage',
-				`"${invalid}" is not a valid resource reference.`,
-				'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.',
-			);
-		}
-
-		if (objects.length === 0 && manifest === null && log === null) {
-			return fail(
-				'usage',
-				'adopt requires at least one resource.',
-				'List the resources, or pass --manifest FILE or --log FILE.',
-			);
-		}
-
-		return manifest === '-' && log === '-'
-			? fail('usage', '--manifest and --log cannot both read standard input.', 'Pass one of them as a file.')
-			: ok({
-					kind: 'adopt',
-					objects,
-					manifest,
-					log,
-					direction: flags.isSet('let-go') ? 'let-go' : 'adopt',
-					keep: flags.isSet('keep'),
-				});
-	},
+	parse: ({positionals: objects, flags}) =>
+		createAdoptRequest({
+			objects,
+			manifest: flags.text('manifest'),
+			log: flags.text('log'),
+			direction: flags.isSet('let-go') ? 'let-go' : 'adopt',
+			keep: flags.isSet('keep'),
+		}),
 	async *plan(session, input, signal) {
 		const sources = yield* forwardProgress(
 			readAdoptSources(
@@ -261,8 +257,10 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		return plan.ok ? ok({...plan.value, sources: sources.value}) : plan;
 	},
 	execute: (session, input, signal) => executeAdopt(session, {...input, sources: input.plan.sources}, signal),
-	describe({objects, direction}, {name}) {
-		const subject = objects.length === 1 ? objects[0]! : formatCount(objects.length, 'resource');
+	describe({objects, manifest, log, direction}, {name}) {
+		const file = manifest ?? log;
+		const named = objects.length === 1 ? objects[0]! : formatCount(objects.length, 'resource');
+		const subject = file ? `resources from ${file === '-' ? 'standard input' : file}` : named;
 		return direction === 'adopt'
 			? {
 					label: 'adopt',

@@ -11,6 +11,7 @@ import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {
+	bindOptions,
 	buildGoVerdict,
 	getBlockerHint,
 	getToggleBindings,
@@ -21,11 +22,12 @@ import {
 	type PreflightVerdictModel,
 } from '../plan/flow.ts';
 import type {PlanLineModel, PlanModel, PlanPreviewModel} from '../plan/model.ts';
-import {getRunStatusStyle, type RunModel} from '../plan/progress.ts';
+import {getRunStatusStyle, selectHealth, type RunModel} from '../plan/progress.ts';
 import {
 	findGroupBlockerToAcknowledge,
 	getGroupBlockers,
 	getGroupBusyReason,
+	getGroupPolicies,
 	getGroupRunDisabledReason,
 	getSelectedGroupLine,
 	listGroupLines,
@@ -82,6 +84,7 @@ const getGroupBindings = (state: GroupState): readonly Binding[] => {
 			label: state.withDependents ? 'exclude dependent releases' : undefined,
 			unavailable: busy,
 		}),
+		bindOptions(state, getGroupPolicies(state)),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];
@@ -157,6 +160,10 @@ const selectGroupRun = (state: GroupState, {now, height}: ScreenContext): RunMod
 			release: member.release,
 			text: `${describeMemberOutcome(member, outcome.plan.action)}${member.state === 'running' ? formatMemberPhase(member) : ''}`,
 		})),
+		health:
+			latestMember?.state === 'running' && latestMember.outcome !== null
+				? selectHealth(latestMember.outcome, {ended})
+				: null,
 		output: latestMember?.outcome?.output.lines.slice(-height) ?? [],
 		outputTitle: latestMember === undefined ? 'Helm output' : `Helm output for ${latestMember.release}`,
 		hint: ended ? (run.problem?.hint ?? null) : null,
@@ -256,11 +263,11 @@ const getGroupVerdict = (plan: GroupPlan): PreflightVerdictModel => {
 	return buildGoVerdict(remaining.flatMap(({reasons}) => reasons).length, plan.unavailable);
 };
 
-const selectGroupPreview = (state: GroupState, plan: GroupPlan, {now}: ScreenContext): PlanPreviewModel => {
+const selectGroupPreview = (state: GroupState, plan: GroupPlan): PlanPreviewModel => {
 	const lines = listGroupLines(plan);
 	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
 	return {
-		...selectPlanSummary(state.plan, plan.digest, getGroupVerdict(plan), now),
+		...selectPlanSummary(state.plan, plan.digest, getGroupVerdict(plan)),
 		where: `${plan.where}: ${getGroupSupport(plan.action).verb.base}`,
 		counts: null,
 		lines: lines.map((line, index) => toGroupLineModel(line, plan, index === cursor)),
@@ -279,7 +286,7 @@ const selectGroupBody = (state: GroupState, context: ScreenContext): GroupModel[
 
 	return plan.problem !== null || plan.value === null
 		? selectPlanningNotice(plan)
-		: selectGroupPreview(state, plan.value, context);
+		: selectGroupPreview(state, plan.value);
 };
 
 const selectGroup = (state: GroupState, context: ScreenContext): GroupModel => ({

@@ -2,6 +2,7 @@ import {getRemainingMembers} from '../../../actions/group/plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from '../../../actions/group/types.ts';
 import type {PlanBlocker} from '../../../actions/plan/types.ts';
 import {getGroupSupport} from '../../../actions/registry.ts';
+import type {Policy} from '../../../config/policy.ts';
 import {formatCount} from '../../../shared/format.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest, GroupPlanInput, ReleaseName} from '../../state/effect.ts';
@@ -72,12 +73,19 @@ export const findGroupBlockerToAcknowledge = (
 export const getGroupBlockers = ({plan}: GroupState): readonly PlanBlocker[] =>
 	plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
 
+export const getGroupPolicies = ({plan: {value}}: GroupState): readonly Policy[] =>
+	value === null ? [] : getRemainingMembers(value).flatMap(({plan}) => plan?.policy ?? []);
+
 /** Counts the fields that the group takes over from other field managers. */
 const countForcedFields = ({members}: GroupPlan): number =>
 	members.flatMap(({plan}) => (plan === null ? [] : listForcedFields(plan))).length;
 
 export const getGroupRunDisabledReason = (state: GroupState): string | null => {
 	const plan = state.plan.value;
+	if (state.plan.problem !== null) {
+		return 'planning failed; press ctrl-r to retry';
+	}
+
 	if (plan === null || state.plan.busy) {
 		return 'planning is in progress';
 	}
@@ -252,6 +260,7 @@ const groupFlow: Flow<GroupState, GroupPlan> = {
 	execute: (_, plan) => ({use: 'execute-group', key: 'run', mode: 'exclusive', input: {plan}}),
 	lines: listGroupLines,
 	blockers: getGroupBlockers,
+	policies: getGroupPolicies,
 	whyNotRun: getGroupRunDisabledReason,
 	confirmation: buildGroupConfirmation,
 	onEvent(state, event, now) {

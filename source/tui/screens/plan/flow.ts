@@ -2,9 +2,10 @@ import type {ActionRequest, Toggle} from '../../../actions/action.ts';
 import {minDigestLength} from '../../../actions/plan/build.ts';
 import type {PlanBlocker} from '../../../actions/plan/types.ts';
 import {getAction} from '../../../actions/registry.ts';
+import type {Policy} from '../../../config/policy.ts';
 import {formatSafeCount} from '../../../shared/format.ts';
-import {formatShortDuration} from '../../../shared/time.ts';
 import {bind, type Binding, type KeyCommand} from '../../keys/table.ts';
+import {applyOptions} from '../../modals/options.ts';
 import type {EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Question} from '../../state/intent.ts';
@@ -31,6 +32,8 @@ export type Flow<S extends FlowState<P>, P> = {
 	readonly execute: (state: S, plan: P) => EffectRequest;
 	readonly lines: (plan: P, state: S) => readonly unknown[];
 	readonly blockers: (state: S) => readonly PlanBlocker[];
+	/** The settings of each Helm run in the plan. */
+	readonly policies: (state: S) => readonly Policy[];
 	readonly whyNotRun: (state: S) => string | null;
 	readonly confirmation: (plan: P, actionRequest: ActionRequest) => Question;
 	/** Handles the events that the two screens do not share. */
@@ -52,6 +55,14 @@ export const getToggleBindings = (state: FlowState, blockers: readonly PlanBlock
 			unavailable: unavailable ?? (state.plan.busy ? 'planning is in progress' : null),
 		}),
 	);
+
+export const bindOptions = ({plan}: FlowState, policies: readonly Policy[]): Binding => {
+	const reason = plan.value === null ? 'there is no plan' : 'this plan does not run Helm';
+	return bind('options', {
+		hint: policies.length > 0,
+		unavailable: plan.busy ? 'planning is in progress' : policies.length === 0 ? reason : null,
+	});
+};
 
 export const replan = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): ScreenUpdate<S> =>
 	nextState(state, [flow.plan(state)], message === undefined ? [] : [{kind: 'flash', tone: 'said', text: message}]);
@@ -103,6 +114,10 @@ const handleFlowCommand = <S extends FlowState<P>, P>(
 			return askToConfirm(flow, state);
 		}
 
+		case 'options': {
+			return withIntents(state, {kind: 'options', request: state.actionRequest, policies: flow.policies(state)});
+		}
+
 		case 'reload': {
 			return restartFlow(flow, state);
 		}
@@ -127,6 +142,14 @@ export const createFlowUpdate =
 			return replan(flow, state);
 		}
 
+		if (event.kind === 'answer' && event.question === 'options') {
+			const actionRequest = applyOptions(
+				{request: state.actionRequest, policies: flow.policies(state)},
+				event.texts,
+			);
+			return restartFlow(flow, {...state, actionRequest});
+		}
+
 		if (event.kind === 'answer' && event.question === 'confirm') {
 			const plan = state.plan.value;
 			return plan === null || hasStarted(state)
@@ -147,7 +170,10 @@ export const buildGoVerdict = (acknowledged: number, unavailable: PlanBlocker | 
 		? {
 				glyph: 'fine',
 				tone: 'fine',
-				text: acknowledged === 0 ? 'GO' : `GO, with ${formatSafeCount(acknowledged, 'acknowledged blocker')}`,
+				text:
+					acknowledged === 0
+						? 'GO: all preflight checks passed'
+						: `GO, with ${formatSafeCount(acknowledged, 'acknowledged blocker')}`,
 			}
 		: {glyph: 'attention', tone: 'attention', text: 'GO, but preview only'};
 
@@ -163,15 +189,14 @@ export type PlanSummaryModel = {
 };
 
 export const selectPlanSummary = (
-	{at, busy}: LoadState<unknown>,
+	{busy}: LoadState<unknown>,
 	digest: string,
 	{glyph, tone, text}: PreflightVerdictModel,
-	now: number,
 ): PlanSummaryModel => ({
 	kind: 'planned',
 	glyph,
 	tone,
-	verdict: `Preflight${at === null ? '' : ` ${formatShortDuration((now - at) / 1000, 'sentence')} ago`}: ${text}`,
+	verdict: text,
 	digest: digest.slice(0, minDigestLength),
 	busy: busy ? 'replanning …' : null,
 });

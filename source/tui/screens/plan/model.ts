@@ -13,6 +13,7 @@ import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import type {NoticeModel} from '../../state/text-pane.ts';
 import {
+	bindOptions,
 	buildGoVerdict,
 	getBlockerHint,
 	getToggleBindings,
@@ -28,6 +29,7 @@ import {
 	findBlockerToAcknowledge,
 	getPlanBlockers,
 	getPlanBusyReason,
+	getPlanPolicies,
 	getRunDisabledReason,
 	getUndoBackupId,
 	listForcedFields,
@@ -105,6 +107,7 @@ const getPlanBindings = (state: PlanState): readonly Binding[] => {
 				(state.expanded === true ? 'collapse' : 'expand'),
 			label: 'show or hide every changed field',
 		}),
+		bindOptions(state, getPlanPolicies(state)),
 		bind('copy', {
 			hint: hasCopyableCommand(state),
 			unavailable: hasCopyableCommand(state) ? null : 'there is no command to copy',
@@ -216,15 +219,14 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
-			const {label: clientDeadOverride, tone} =
-				refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
+			const {label, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
 			const [first = why, ...others] = line.fields ?? [];
 			// The details pane has the container's name.
 			const summary = `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`;
 			return {
 				kind: 'object',
 				tone,
-				change: clientDeadOverride,
+				change: label,
 				address: line.fields === undefined ? address : shortenAddress(address),
 				why: summary,
 				current,
@@ -340,11 +342,11 @@ const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string =>
 	getAction(actionRequest.kind).describePlan(plan).heading ??
 	`${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
-const selectPlanPreview = (state: PlanState, plan: FormattedPlan, {now}: ScreenContext): PlanPreviewModel => {
+const selectPlanPreview = (state: PlanState, plan: FormattedPlan): PlanPreviewModel => {
 	const lines = listPlanLines(plan, state);
 	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
 	return {
-		...selectPlanSummary(state.plan, plan.digest, getPlanVerdict(plan), now),
+		...selectPlanSummary(state.plan, plan.digest, getPlanVerdict(plan)),
 		where: `${plan.where}: ${formatPlanHeading(state.actionRequest, plan)}`,
 		lines: lines.map((line, index) => toPlanLineModel(line, index === cursor)),
 		counts: formatPlanCounts(plan),
@@ -360,7 +362,7 @@ const selectPlanBody = (state: PlanState, context: ScreenContext): PlanModel['bo
 
 	return plan.problem !== null || plan.value === null
 		? selectPlanningNotice(plan)
-		: selectPlanPreview(state, plan.value, context);
+		: selectPlanPreview(state, plan.value);
 };
 
 const selectPlan = (state: PlanState, context: ScreenContext): PlanModel => ({

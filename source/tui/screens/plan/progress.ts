@@ -214,7 +214,10 @@ export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: 
 
 const progressBarWidth = 20;
 
-const selectHealth = ({pods = null, recheck}: ActionOutcome, {ended}: RunStatus): Required<RunModel>['health'] => {
+export const selectHealth = (
+	{pods = null, recheck}: ActionOutcome,
+	{ended}: Pick<RunStatus, 'ended'>,
+): Required<RunModel>['health'] => {
 	if (recheck !== undefined) {
 		const tone = recheck.status === 'resolved' ? 'fine' : 'attention';
 		return {glyph: tone, tone, text: recheck.summary};
@@ -224,7 +227,7 @@ const selectHealth = ({pods = null, recheck}: ActionOutcome, {ended}: RunStatus)
 		return null;
 	}
 
-	const bar = '#'.repeat(Math.floor((pods.ready / pods.total) * progressBarWidth)).padEnd(progressBarWidth, '-');
+	const bar = '█'.repeat(Math.floor((pods.ready / pods.total) * progressBarWidth)).padEnd(progressBarWidth, '─');
 	return {glyph: 'progress', tone: 'progress', text: `[${bar}] ${pods.ready}/${pods.total} pods updated and ready`};
 };
 

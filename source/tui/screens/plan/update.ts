@@ -5,6 +5,7 @@ import {buildPlanOverview, type FormattedPlan} from '../../../actions/plan/overv
 import {formatPlanPolicy} from '../../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedField, PlannedObject, PlanStep} from '../../../actions/plan/types.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
+import type {Policy} from '../../../config/policy.ts';
 import type {OverviewRow} from '../../../diff/condense.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
@@ -147,8 +148,15 @@ export const findBlockerToAcknowledge = (state: PlanState): PlanBlocker | null =
 
 export const getPlanBlockers = ({plan}: PlanState): readonly PlanBlocker[] => plan.value?.reasons ?? [];
 
+export const getPlanPolicies = ({plan: {value}}: PlanState): readonly Policy[] =>
+	value?.policy && runsHelm(value) ? [value.policy] : [];
+
 export const getRunDisabledReason = (state: PlanState): string | null => {
 	const plan = state.plan.value;
+	if (state.plan.problem !== null) {
+		return 'planning failed; press ctrl-r to retry';
+	}
+
 	if (plan === null || state.plan.busy) {
 		return 'planning is in progress';
 	}
@@ -373,6 +381,7 @@ const planFlow: Flow<PlanState, FormattedPlan> = {
 	}),
 	lines: listPlanLines,
 	blockers: getPlanBlockers,
+	policies: getPlanPolicies,
 	whyNotRun: getRunDisabledReason,
 	confirmation: buildPlanConfirmation,
 	onEvent(state, event, now) {
