@@ -85,6 +85,18 @@ describe('a sequenced release', () => {
 		});
 	});
 
+	it('suggests the checked rollback for a sequenced target', async () => {
+		const body = {sequenced: true};
+		const cluster = await openCluster(
+			[
+				{revision: 1, status: 'deployed', body, manifest: renderGroups({db: []})},
+				{revision: 2, status: 'failed', body, manifest: renderGroups({db: [], api: ['db']})},
+			],
+			[createLive('db', inGroup('db'))],
+		);
+		expect(JSON.stringify(await readJson('triage', cluster))).toContain('helm-triage rollback web 1 ');
+	});
+
 	it('still reports a resource that was deleted after the deploy', async () => {
 		const cluster = await openStuckRelease({status: 'deployed'}, 'Up');
 		expect(await readJson('triage', cluster)).toMatchObject({findings: [{row: 'drift'}]});
