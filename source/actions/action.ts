@@ -41,6 +41,7 @@ type KeyTarget<Request> =
 			/** Asks even if triage suggests a request. */
 			readonly alwaysAsk?: boolean;
 	  }
+	| {readonly kind: 'form'; readonly form: 'adopt'}
 	| {readonly kind: 'screen'; readonly screen: 'repairs' | 'backups'};
 
 /** A key on the plan screen that plans again with one option switched. */

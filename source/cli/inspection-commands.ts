@@ -24,6 +24,10 @@ export const inspectionCommands: CommandRegistry = {
 		const {driftCommand} = await import('./commands/drift.ts');
 		return driftCommand;
 	},
+	async sequence() {
+		const {sequenceCommand} = await import('./commands/sequence.ts');
+		return sequenceCommand;
+	},
 	async triage() {
 		const {triage} = await import('./commands/triage.ts');
 		return triage;

@@ -1,4 +1,5 @@
 import {waitStrategies, type WaitStrategy} from '../helm/options.ts';
+import {findGraphCycles, formatGraphCycle} from '../shared/graph.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
 import {
 	emptyPolicySection,
@@ -15,8 +16,6 @@ import {
 	createEnumReader,
 	createListReader,
 	createNonEmptyGlobReader,
-	findGraphCycles,
-	formatGraphCycle,
 	readConfigBoolean,
 	readConfigCount,
 	readConfigDuration,

@@ -1,13 +1,12 @@
 import {isValidReleaseName} from '../helm/command.ts';
 import {createGlob} from '../shared/glob.ts';
+import {findGraphCycles, formatGraphCycle} from '../shared/graph.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
 import {parseFieldPattern, type FieldPattern, type IgnoreRule, type IgnoreRuleTarget} from './ignore-rules.ts';
 import type {NamePatterns, ProtectionConfig} from './protected.ts';
 import {
 	createListReader,
 	createNonEmptyGlobReader,
-	findGraphCycles,
-	formatGraphCycle,
 	readConfigEntries,
 	readConfigGlob,
 	readConfigSection,

@@ -1,4 +1,5 @@
 import {formatCount} from '../shared/format.ts';
+import {findReachable, reverseGraph} from '../shared/graph.ts';
 import {emptyIgnoreRules, type IgnoreRules} from './ignore-rules.ts';
 import {emptyReleasePolicies, type ReleasePolicies} from './policy.ts';
 import {defaultProtection, type ProtectionConfig} from './protected.ts';
@@ -34,39 +35,12 @@ export type Dependencies = ReadonlyMap<string, readonly string[]>;
 
 export const noDependencies: Dependencies = new Map();
 
-/** The result excludes the starting release. */
-const findReachableReleases = (
-	from: string,
-	getNeighbors: (release: string) => readonly string[],
-): ReadonlySet<string> => {
-	const visited = new Set<string>();
-	const stack = [...getNeighbors(from)];
-	for (let current = stack.pop(); current !== undefined; current = stack.pop()) {
-		if (visited.has(current)) {
-			continue;
-		}
-
-		visited.add(current);
-		stack.push(...getNeighbors(current));
-	}
-
-	visited.delete(from);
-	return visited;
-};
-
 /** Includes indirect dependencies, so that a release outside a group still affects the order of its members. */
 export const findTransitiveDependencies = (release: string, dependencies: Dependencies): ReadonlySet<string> =>
-	findReachableReleases(release, current => dependencies.get(current) ?? []);
-
-const findDirectDependents = (release: string, dependencies: Dependencies): readonly string[] =>
-	dependencies
-		.entries()
-		.filter(([, needs]) => needs.includes(release))
-		.map(([dependent]) => dependent)
-		.toArray();
+	findReachable(dependencies, [release]);
 
 export const findTransitiveDependents = (release: string, dependencies: Dependencies): ReadonlySet<string> =>
-	findReachableReleases(release, current => findDirectDependents(current, dependencies));
+	findReachable(reverseGraph(dependencies), [release]);
 
 export type Config = {
 	/** The path as the user gave it, or null without a config file. */

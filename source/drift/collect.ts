@@ -3,6 +3,7 @@ import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
+import {readSequence} from '../sequence/collect.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {
@@ -29,6 +30,7 @@ import {
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
 import {readDriftRelatedResources} from './related-objects.ts';
+import {markWaitingResources, toObservations} from './sequence.ts';
 import type {DriftReport, ObjectDrift} from './types.ts';
 
 /**
@@ -170,12 +172,26 @@ async function* compareRelease(
 		return health;
 	}
 
-	const withHealth = compared.map(object => ({...object, health: health.value.health.get(object.address) ?? null}));
+	const observed = compared.map(object => ({...object, health: health.value.health.get(object.address) ?? null}));
+	const sequence = chosen.release.sequenced
+		? await readSequence(
+				session,
+				{
+					release: chosen.release,
+					namespace,
+					observations: toObservations(observed, history, chosen.release),
+					reverse: false,
+				},
+				signal,
+			)
+		: undefined;
+	const withHealth = markWaitingResources(observed, sequence);
 	return ok({
 		release: {...history.release, revision: chosen.revision.revision},
 		method: server ? 'server' : 'local',
 		objects: withHealth,
 		summary: summarizeDrift(withHealth),
+		...(sequence && {sequence}),
 		rulesFile: ignoreRules.file,
 		rules: summarizeRuleUsage(ignoreRules, withHealth),
 		unknown: [

@@ -1,3 +1,4 @@
+import {stripStoredOnlyAnnotation} from '../sequence/annotations.ts';
 import {getObjectField, getStringMapField, isApiObject, isMapping, type JsonValue} from '../shared/json.ts';
 
 type DesiredObjectOptions = {
@@ -46,7 +47,7 @@ export const buildDesiredObject = (
 				namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace,
 			}),
 			labels: mergeStringMap(metadata['labels'], {[managedByLabel]: 'Helm'}),
-			annotations: mergeStringMap(metadata['annotations'], {
+			annotations: mergeStringMap(stripStoredOnlyAnnotation(metadata['annotations']), {
 				[releaseNameAnnotation]: release,
 				[releaseNamespaceAnnotation]: namespace,
 			}),

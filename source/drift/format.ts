@@ -181,6 +181,7 @@ const driftStateStyles: Readonly<Record<DriftState, LineStyle>> = {
 	missing: 'bad',
 	foreign: 'bad',
 	unlisted: 'attention',
+	waiting: 'quiet',
 	unknown: 'quiet',
 };
 
@@ -310,7 +311,7 @@ export const formatDriftCounts = ({changes, folded: ignored, extras, unknown}: D
 
 export const formatDriftSummary = (summary: DriftSummary): string => {
 	const states = (Object.keys(driftStateStyles) as DriftState[])
-		.filter(state => summary[state] > 0)
+		.filter(state => (summary[state] ?? 0) > 0)
 		.map(state => `${summary[state]} ${state}`);
 	return [
 		`${formatCount(summary.objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,

@@ -117,6 +117,7 @@ export const summarizeDrift = (objects: readonly ObjectDrift[]): DriftSummary =>
 		foreign: countByState('foreign'),
 		unlisted: countByState('unlisted'),
 		unknown: countByState('unknown'),
+		...(countByState('waiting') > 0 && {waiting: countByState('waiting')}),
 		changes: sum(({changes}) => changes.length),
 		folded: sum(({folded}) => folded.length),
 		extras: sum(({extras}) => extras.length),

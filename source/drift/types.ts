@@ -1,6 +1,7 @@
 import type {Health} from '../health/types.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
+import type {SequenceReport} from '../sequence/types.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 
@@ -13,8 +14,9 @@ export type DriftChangeType = 'changed' | 'missing' | 'extra';
  * - `foreign`: owned by another release, or created manually without ownership metadata.
  * - `unlisted`: has this release's ownership metadata but is not in the manifest.
  * - `unknown`: could not be read.
+ * - `waiting`: in a batch of a sequenced release that Helm has not applied.
  */
-export type DriftState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown';
+export type DriftState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted' | 'unknown' | 'waiting';
 
 export type ApplyOutcomeStatus = 'restored' | 'survives' | 'fails' | 'unknown';
 
@@ -90,6 +92,8 @@ export type DriftSummary = {
 	readonly foreign: number;
 	readonly unlisted: number;
 	readonly unknown: number;
+	/** Absent if no resource is waiting. */
+	readonly waiting?: number;
 	readonly changes: number;
 	readonly folded: number;
 	readonly extras: number;
@@ -114,6 +118,8 @@ export type DriftReport = {
 	readonly method: 'local' | 'server';
 	readonly objects: readonly ObjectDrift[];
 	readonly summary: DriftSummary;
+	/** Set only for a sequenced revision. */
+	readonly sequence?: SequenceReport;
 	/** The config file that the ignore rules came from, or null if there is none. */
 	readonly rulesFile: string | null;
 	readonly rules: readonly IgnoreRuleUsage[];

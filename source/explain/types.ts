@@ -49,6 +49,7 @@ export type RuleId =
 	| 'upgrade-rolled-back'
 	| 'values-changed-alone'
 	| 'values-lost'
+	| 'sequence-stuck'
 	| 'wait-timed-out'
 	| 'wrong-rollback-target';
 

@@ -15,7 +15,12 @@ import {
 	type TriageCommandTarget,
 	type UnlockStrategy,
 } from '../helm/command.ts';
-import {findBlockingRecord, findRecordToRemove, getLastRevision} from '../release/history/revisions.ts';
+import {
+	findBlockingRecord,
+	findRecordToRemove,
+	getLastRevision,
+	getRevisionByNumber,
+} from '../release/history/revisions.ts';
 import type {Revision} from '../release/history/types.ts';
 import type {Facts, Option, Risk} from './types.ts';
 
@@ -89,6 +94,21 @@ const describeBlockingRecord = ({history}: Facts): string | null => {
 				'Helm cannot decode it and fails with "release: already exists"';
 };
 
+/** A released Helm may fail on a sequenced revision, so that rollback goes through the preflight. */
+const suggestRollbackCommand = (facts: Facts, to: number): OptionCommand =>
+	getRevisionByNumber(facts.history, to)?.record.decoded?.release?.sequenced
+		? suggestTriageCommand(facts, `rollback --revision=${to}`, ({release, namespace, connectionFlags}) => [
+				'helm-triage',
+				'rollback',
+				release,
+				String(to),
+				...connectionFlags,
+				`--namespace=${namespace}`,
+			])
+		: suggestHelmCommand(facts, target =>
+				buildHelmRollbackCommand({...target, to, policy: getPolicyValues(facts.policies.rollback)}),
+			);
+
 type RollbackOptionInput = {readonly to: number; readonly risk: Risk; readonly warning: string | null};
 
 /** `helm rollback` ignores a pending status, so this option also works on a locked release. */
@@ -97,9 +117,7 @@ export const buildRollbackOption = (facts: Facts, {to, risk, warning}: RollbackO
 	title: `Roll back to revision ${to}`,
 	risk,
 	...(describeBlockingRecord(facts) === null
-		? suggestHelmCommand(facts, target =>
-				buildHelmRollbackCommand({...target, to, policy: getPolicyValues(facts.policies.rollback)}),
-			)
+		? suggestRollbackCommand(facts, to)
 		: {command: null, needs: describeBlockingRecord(facts)}),
 	effect: [
 		`Helm creates revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} from revision ${to}, ` +

@@ -22,6 +22,7 @@ const failureCauseRuleIds: readonly RuleId[] = [
 	'cluster-blocks',
 	'forbidden',
 	'object-invalid',
+	'sequence-stuck',
 	'mixed-writers',
 ];
 

@@ -10,7 +10,7 @@ import {
 	type PolicyOperation,
 	type ReleasePolicies,
 } from '../../source/config/policy.ts';
-import {findGraphCycles} from '../../source/config/read-values.ts';
+import {findGraphCycles} from '../../source/shared/graph.ts';
 import {
 	hasConfiguredSettings,
 	resolveInheritanceOrder,

@@ -134,7 +134,7 @@ describe('redaction in the UI', () => {
 			ui.press('back');
 			await ui.see('WHEN');
 			ui.press('tab-history', 'first', 'down', 'rollback');
-			await ui.see('Preflight');
+			await ui.see('digest');
 			await scrollThroughPane(ui);
 			ui.press('first', 'acknowledge');
 			await ui.see('GO');

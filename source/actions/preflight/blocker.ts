@@ -57,6 +57,7 @@ export const blockerCodes = [
 	'namespace-leaving',
 	'helm3-drops-apply-method',
 	'helm-drops-sequence',
+	'sequence-annotation',
 	'helm-missing',
 	'helm-unsupported',
 	'no-lock',

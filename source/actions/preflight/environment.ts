@@ -111,23 +111,6 @@ export const checkApplyMethodPreserved: RollbackCheck = ({helm, history, to}) =>
 		: [];
 };
 
-/** No released Helm version preserves HIP-0025 resource ordering or its marker in the release record. */
-export const checkSequencingPreserved: RollbackCheck = ({history, to}) => {
-	const touched = [findStoredRevision(history, history.believed.last), findStoredRevision(history, to)];
-	const affected = touched.find(revision => revision?.record.decoded?.release?.sequenced === true);
-	return affected
-		? [
-				{
-					code: 'helm-drops-sequence',
-					message:
-						`Revision ${affected.revision} used resource sequencing from an unreleased Helm build. ` +
-						'This Helm applies all resources at once and drops the sequencing marker.',
-					object: null,
-				},
-			]
-		: [];
-};
-
 /**
  * Helm detects the conflict only after writing its record, leaving the last revision superseded and the new one failed
  * (verified on 4.3.1). Helm 3 has no such flag.

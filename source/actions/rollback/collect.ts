@@ -25,6 +25,7 @@ import {
 	readResourcesByAddress,
 } from '../preflight/collect.ts';
 import {addPermissionBlockers, findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
+import {detectSequencing} from '../preflight/sequencing.ts';
 import {listNarrowedSchemas} from './crd-pruning.ts';
 import {
 	findStoredRelease,
@@ -160,7 +161,12 @@ export async function* collectRollbackFacts(
 	const objects = [...created, ...changed, ...same, ...dropped];
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	const {namespace} = facts.cluster;
-	const partialFacts = {...facts, ...manifests, served};
+	const partialFacts = await detectSequencing(
+		cachedSession,
+		{...facts, ...manifests, served},
+		getOperation(facts),
+		signal,
+	);
 	const [live, hookObjects, autoscalers, running] = await Promise.all([
 		readResourcesByAddress(objects, cluster, redactor, signal),
 		backend === 'folder'

@@ -15,7 +15,6 @@ import {
 	checkForceConflictsSupported,
 	checkHelmSupported,
 	checkManagedByOtherTool,
-	checkSequencingPreserved,
 	checkUninstallInProgress,
 	checkWaitForJobs,
 } from '../preflight/environment.ts';
@@ -30,6 +29,7 @@ import {
 	checkRollbackTarget,
 	checkTargetCompleted,
 } from '../preflight/records.ts';
+import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {findStoredRevision, getOperation, type RollbackFacts} from './facts.ts';
 

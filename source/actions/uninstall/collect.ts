@@ -18,6 +18,7 @@ import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import {findHelmForPlan, finishPlanning} from '../preflight/collect.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {detectSequencing} from '../preflight/sequencing.ts';
 import {buildUninstallPlan} from './plan.ts';
 import {collectUninstallFacts} from './read-objects.ts';
 import {buildCancelUninstallPlan} from './restore.ts';
@@ -149,7 +150,9 @@ export async function* planUninstall(
 	signal: AbortSignal,
 ): AsyncTask<UninstallPlan> {
 	const read = yield* readUninstallFacts(session, input, signal);
-	return read.ok ? finishPlanning(buildUninstallPlan(read.value), signal) : read;
+	return read.ok
+		? finishPlanning(buildUninstallPlan(await detectSequencing(session, read.value, 'uninstall', signal)), signal)
+		: read;
 }
 
 /**

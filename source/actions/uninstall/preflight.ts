@@ -13,6 +13,7 @@ import {
 import {checkExistingHookResource, type HookExecution} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
 import {checkMisplacedRecords} from '../preflight/records.ts';
+import {checkOrderPreserved} from '../preflight/sequencing.ts';
 import {findNewestRecord} from '../rollback/facts.ts';
 import {checkUnhandledFinalizers} from './finalizers.ts';
 import {getUninstallHookMethod, isUninstallHook, listRetainedUninstallHooks, listUninstallHooks} from './objects.ts';
@@ -146,22 +147,6 @@ const checkUninstallApplyMethodLoss = (facts: UninstallFacts): readonly Blocker[
 			]
 		: [];
 };
-
-/**
- * No released Helm version deletes resources in HIP-0025 order, so dependencies may be deleted before their dependents.
- */
-const checkUninstallSequencing = (facts: UninstallFacts): readonly Blocker[] =>
-	getRevisionToUninstall(facts)?.record.decoded?.release?.sequenced === true
-		? [
-				{
-					code: 'helm-drops-sequence',
-					message:
-						`Revision ${getRevisionToUninstall(facts)!.revision} was applied with resource sequencing ` +
-						'by an unreleased Helm build. This Helm version deletes by kind and ignores dependencies.',
-					object: null,
-				},
-			]
-		: [];
 
 const checkDependentReleases = ({dependents}: Pick<UninstallFacts, 'dependents'>): readonly Blocker[] => {
 	if (dependents.length === 0) {
@@ -306,7 +291,7 @@ const uninstallChecks: readonly UninstallCheck[] = [
 	checkLeftoverUninstallHooks,
 	checkUninstallResourcesReadable,
 	checkUninstallApplyMethodLoss,
-	checkUninstallSequencing,
+	facts => checkOrderPreserved(facts, 'uninstall'),
 	checkHelmSupported,
 ];
 

@@ -1,3 +1,4 @@
+import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {
 	getBaseRevision,
 	getOperation,
@@ -16,7 +17,6 @@ import {
 	checkApplyMethodPreserved,
 	checkHelmSupported,
 	checkManagedByOtherTool,
-	checkSequencingPreserved,
 } from '../preflight/environment.ts';
 import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../rollback/preflight.ts';
 import {checkKindsServed, checkManifestSyntax} from '../preflight/manifest.ts';

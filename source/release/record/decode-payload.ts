@@ -1,7 +1,14 @@
 import {Buffer} from 'node:buffer';
 import type {Hook, Release} from '../../helm/types.ts';
 import {parseJsonSpan, type ByteSpan, type JsonSyntaxError} from '../../shared/go-json/reader.ts';
-import {isMapping, maxDisplayDepth, truncateToDepth, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {
+	isMapping,
+	maxDisplayDepth,
+	parseJson,
+	truncateToDepth,
+	type JsonValue,
+	type Mapping,
+} from '../../shared/json.ts';
 import {decodeBase64} from './base64.ts';
 import {createDecodeError, describeByte, diagnoseInvalidBase64, diagnoseInvalidJson} from './decode-errors.ts';
 import {gunzip, hasGzipMagic} from './gzip.ts';
@@ -70,6 +77,14 @@ const unmergedFieldPaths = [
 
 type UnmergedFieldPath = (typeof unmergedFieldPaths)[number];
 
+/** Earlier builds of HIP-0025 wrote `sequencing_info`. Go matches keys case-insensitively. */
+const isSequenced = (json: string): boolean =>
+	Object.entries(parseJson(json) ?? {}).some(([key, value]: [string, JsonValue]) =>
+		key.toLowerCase() === 'sequenced'
+			? value === true
+			: key.toLowerCase() === 'sequencing_info' && isMapping(value) && value['enabled'] === true,
+	);
+
 /**
  * Builds a release from JSON scanned by `scanReleaseJson`. Returns null unless it is an object or `null`, which Go
  * decodes as an empty release.
@@ -129,7 +144,9 @@ function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Rele
 		rollbackRevision: readNumberField('info.rollback_revision'),
 		applyMethod: readStringField('apply_method'),
 		hasInfo: info !== undefined && bytes[info.start] === 0x7b,
-		sequenced: scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())),
+		sequenced:
+			scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())) &&
+			isSequenced(json),
 		chart: {
 			name: readStringField('chart.metadata.name'),
 			version: readStringField('chart.metadata.version'),

@@ -156,7 +156,10 @@ function explainSymptom(facts: Facts, finding: Finding, symptoms: readonly Findi
 		...finding,
 		row: symptom.row,
 		severity: symptom.severity === 'critical' ? symptom.severity : finding.severity,
-		title: formatTitle(facts, finding, symptoms),
+		title:
+			symptom.row === 'sequence-stuck'
+				? `${symptom.title} ${finding.title}`
+				: formatTitle(facts, finding, symptoms),
 		meaning: isHook ? `${finding.meaning} ${symptom.meaning}` : finding.meaning,
 		evidence: mergeEvidence(facts, finding, symptom),
 		options: [

@@ -29,6 +29,7 @@ import {getWorkloads, listLiveResources} from './workloads.ts';
 /** Rules that report that resources are not ready without saying why. */
 export const unreadySymptoms: readonly RuleId[] = [
 	'no-deployed-release',
+	'sequence-stuck',
 	'wait-timed-out',
 	'failed-but-serving',
 	'not-ready',

@@ -114,7 +114,7 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 
 	const matchingBase = new Set(score.equalTo);
 	const changed = facts.drift.value.report.objects.filter(
-		({address, state}) => state !== 'missing' && state !== 'unlisted' && !matchingBase.has(address),
+		({address, state}) => !['missing', 'waiting', 'unlisted'].includes(state) && !matchingBase.has(address),
 	);
 	return score.equal === score.objects && changed.length === 0
 		? null
@@ -168,7 +168,7 @@ const warnAboutDataLoss = (facts: Facts, pending: Revision, to: number): string 
 		object =>
 			dataLossKinds.has(object.kind) &&
 			!hasKeepPolicy(object.document.annotations) &&
-			live.find(({address}) => address === object.address)?.state !== 'missing',
+			!['missing', 'waiting'].includes(live.find(({address}) => address === object.address)?.state ?? ''),
 	);
 	return lost.length === 0
 		? null

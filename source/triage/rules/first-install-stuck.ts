@@ -19,7 +19,11 @@ const findDataLossResources = ({drift}: Facts, {record}: Revision): readonly Dat
 	drift.known
 		? drift.value.report.objects
 				.filter(({kind, state}) => dataLossKinds.has(kind) && state !== 'unlisted')
-				.map(({kind, name, state}) => ({kind, name, there: state === 'unknown' ? null : state !== 'missing'}))
+				.map(({kind, name, state}) => ({
+					kind,
+					name,
+					there: state === 'unknown' ? null : state !== 'missing' && state !== 'waiting',
+				}))
 		: new Set(
 				(record.decoded?.release?.manifest ?? '')
 					.matchAll(manifestKindPattern)

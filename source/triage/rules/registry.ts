@@ -28,6 +28,7 @@ import {pendingRollbackRule} from './pending-rollback.ts';
 import {recordTooLargeRule} from './record-too-large.ts';
 import {removedApiRule} from './removed-api.ts';
 import {rollbackNoEffectRule} from './rollback-no-effect.ts';
+import {sequenceStuckRule} from './sequence-stuck.ts';
 import {staleUpgradeLockRule} from './stale-upgrade-lock.ts';
 import {stolenObjectRule} from './stolen-object.ts';
 import {unattendedActionRule} from './unattended-action.ts';
@@ -62,6 +63,7 @@ export const runbookRules: readonly Rule[] = [
 	recordTooLargeRule,
 	nameInUseRule,
 	wrongRollbackTargetRule,
+	sequenceStuckRule,
 	waitTimedOutRule,
 	failedButServingRule,
 	rollbackNoEffectRule,

@@ -128,10 +128,13 @@ const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boole
 
 /** On a narrow terminal, only the active tab keeps its label. */
 export const renderTabBar = (tabs: TabsModel, columns: number): LineSpec => {
-	const renderTabs = (withLabels: boolean): TextPiece[] => [
-		gap(1),
-		...tabs.flatMap((tab, index) => [...(index === 0 ? [] : [gap(2)]), ...renderTab(tab, withLabels)]),
-	];
-	const withLabels = renderTabs(true);
-	return {pieces: measurePieces(withLabels) <= columns ? withLabels : renderTabs(false)};
+	// The marker identifies the active tab without color.
+	const renderTabs = (withLabels: boolean, spacing = 2): TextPiece[] =>
+		tabs.flatMap((tab, index) => [
+			gap(index === 0 ? 0 : spacing - 1),
+			tab.current ? piece(safeLiteral('▸'), 'accent') : gap(1),
+			...renderTab(tab, withLabels),
+		]);
+	const layouts = [renderTabs(true), renderTabs(true, 1)];
+	return {pieces: layouts.find(pieces => measurePieces(pieces) <= columns) ?? renderTabs(false)};
 };

@@ -2,17 +2,22 @@ import {pickerModal, PickerView} from './picker.tsx';
 import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/span.ts';
 import type {Modal} from '../state/screen.ts';
+import {adoptModal} from './adopt.ts';
 import {promptModal, PromptView} from './ask.tsx';
 import {filterModal, FilterView} from './filter.tsx';
+import {FormView} from './form.tsx';
 import {helpModal, HelpView} from './help.tsx';
 import {stateDiagramModal, StateDiagramView} from './machine.tsx';
+import {optionsModal} from './options.ts';
 import {paletteModal, PaletteView} from './palette.tsx';
 
 const modals = {
+	adopt: {...adoptModal, view: FormView},
 	ask: {...promptModal, view: PromptView},
 	filter: {...filterModal, view: FilterView},
 	help: {...helpModal, view: HelpView},
 	machine: {...stateDiagramModal, view: StateDiagramView},
+	options: {...optionsModal, view: FormView},
 	palette: {...paletteModal, view: PaletteView},
 	picker: {...pickerModal, view: PickerView},
 };

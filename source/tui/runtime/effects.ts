@@ -21,11 +21,13 @@ import {
 	sortSectionsByAttention,
 	type ResourceSection,
 } from '../../drift/format.ts';
+import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {Hook} from '../../helm/types.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
+import {formatSequence} from '../../sequence/format.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
@@ -304,6 +306,10 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
 	'read-part': (input, signal) => loadRecordPart(session, input, signal),
 	'read-drift': (input, signal) => loadDriftText(session, input, signal),
+	async *'read-sequence'(input, signal) {
+		const report = yield* forwardProgress(inspectSequence(session, input, signal));
+		return report.ok ? ok(formatSequence(report.value)) : report;
+	},
 	'read-object': (input, signal) => loadResourceYaml(session, input, signal),
 	'read-diff': (input, signal) => loadRevisionDiff(session, input, signal),
 	'read-acts': input => loadAuditEntries(session, input),

@@ -19,6 +19,7 @@ const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'triage-release': 'diagnosing the release',
 	'read-part': 'reading the release record',
 	'read-drift': 'checking for drift',
+	'read-sequence': 'reading the order',
 	'read-object': 'formatting a resource',
 	'read-diff': 'comparing two revisions',
 	'read-acts': 'reading the journal',

@@ -7,6 +7,7 @@ import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
 import type {ResourceSection} from '../../drift/format.ts';
+import type {SequenceRequest} from '../../drift/inspect-sequence.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
 import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
 import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect.ts';
@@ -102,6 +103,7 @@ export type EffectSignatures = {
 		readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean};
 		readonly value: DriftText;
 	};
+	'read-sequence': {readonly input: SequenceRequest; readonly value: readonly StyledLine[]};
 	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
 	'read-diff': {

@@ -3,7 +3,17 @@ import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName} from './effect.ts';
 
-export const releaseTabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
+export const releaseTabs = [
+	'decision',
+	'history',
+	'drift',
+	'live',
+	'values',
+	'manifest',
+	'hooks',
+	'record',
+	'sequence',
+] as const;
 
 export type ReleaseTab = (typeof releaseTabs)[number];
 
@@ -17,6 +27,7 @@ export const tabDigits: Readonly<Record<ReleaseTab, string>> = {
 	manifest: '6',
 	hooks: '7',
 	record: '8',
+	sequence: '9',
 };
 
 /** The severity of a status message: information, success or error. */

@@ -10,7 +10,7 @@ import {
 } from '../../../source/actions/group/outcome.ts';
 import {buildGroupPlan, formatGroupScope, sortReleasesByDependencies} from '../../../source/actions/group/plan.ts';
 import type {GroupMember, GroupOutcome, MemberState} from '../../../source/actions/group/types.ts';
-import {findGraphCycles} from '../../../source/config/read-values.ts';
+import {findGraphCycles} from '../../../source/shared/graph.ts';
 import {
 	findTransitiveDependencies,
 	findTransitiveDependents,

@@ -17,6 +17,7 @@ import {at, buildHistory, type RecordInput} from '../../support/builders/record.
 import {failureCases} from './failure-cases.ts';
 import {historyCases} from './history-cases.ts';
 import {additionalLiveCases, liveCases} from './live-cases.ts';
+import {sequenceCases} from './sequence-cases.ts';
 import {upgradeCases} from './upgrade-cases.ts';
 
 const facts = (...inputs: readonly RecordInput[]): Facts => buildFacts(buildHistory(...inputs));
@@ -81,6 +82,7 @@ const healthy: readonly [string, Facts] = [
 
 const cases: Readonly<Record<string, Case>> = {
 	...upgradeCases,
+	...sequenceCases,
 	...liveCases,
 	...failureCases,
 	...historyCases,

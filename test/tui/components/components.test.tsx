@@ -127,8 +127,8 @@ describe('tab bar', () => {
 	];
 
 	it('labels only the current tab on a narrow screen', () => {
-		expect(plain(renderTabBar(tabs, 80))).toBe(' 1 Decision  2 History  5 Values');
-		expect(plain(renderTabBar(tabs, 20))).toBe(' 1  2 History  5');
+		expect(plain(renderTabBar(tabs, 80))).toBe(' 1 Decision ▸2 History  5 Values');
+		expect(plain(renderTabBar(tabs, 20))).toBe(' 1 ▸2 History  5');
 	});
 });
 

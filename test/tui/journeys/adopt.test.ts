@@ -51,10 +51,10 @@ describe('adopt in the UI', () => {
 		ui.press('open');
 		await ui.see('1 Triage', '● live');
 		ui.press('adopt');
-		await ui.see('Which resource should web adopt?');
+		await ui.see('Adopt existing resources into a release');
 		ui.type('loose\r');
 		await ui.see('"loose" is not a valid resource reference');
-		ui.press('adopt');
+		ui.key('ctrl-u');
 		ui.type('cm/loose\r');
 		await ui.see(
 			'GO',

@@ -76,6 +76,6 @@ describe('stale plan', () => {
 		await ui.see('was not started', 'ctrl-r replan');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.api.v3')).toBe(false);
 		ui.press('reload');
-		await ui.see('Preflight', 'GO');
+		await ui.see('GO: all preflight checks passed');
 	});
 });

@@ -60,7 +60,7 @@ describe('repair in the UI', () => {
 		await openRelease(ui, 'legacy/billing');
 		await ui.see('Labels and body disagree');
 		ui.press('open');
-		await ui.see('repair: sync labels', 'Preflight');
+		await ui.see('repair: sync labels', 'digest');
 	});
 
 	it('reports that a healthy release has no repairs', async () => {

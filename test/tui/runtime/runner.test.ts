@@ -63,6 +63,7 @@ const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'triage-release': unused,
 	'read-part': unused,
 	'read-drift': unused,
+	'read-sequence': unused,
 	'read-object': unused,
 	'read-diff': unused,
 	'read-acts': unused,

@@ -32,6 +32,7 @@ const tabBindings: readonly Binding[] = [
 	bind('tab-manifest'),
 	bind('tab-hooks'),
 	bind('tab-record'),
+	bind('tab-sequence'),
 ];
 
 const getLoadingReason = ({opened}: ReleaseState): string | null =>
@@ -190,6 +191,9 @@ const getTextTabBindings = (state: ReleaseState, tab: ReleaseTab): readonly Bind
 		bind('filter', {hint: 'search', label: 'search the text'}),
 		bind('next-match'),
 		bind('previous-match'),
+		...(tab === 'sequence'
+			? [bind('all', {hint: 'reverse', label: 'switch between deploy and uninstall order'})]
+			: []),
 		bind('previous', {hint: 'older', label: 'show the previous revision', unavailable: singleItemReason}),
 		bind('next', {hint: 'newer', label: 'show the next revision', unavailable: singleItemReason}),
 		bind('wrap', {hint: true}),
@@ -254,7 +258,9 @@ export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
 	...(state.tab === 'decision' ? getTriageBindings(state) : []),
 	...(state.tab === 'history' ? getHistoryBindings(state) : []),
 	...(isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : []),
-	...(isRecordPartTab(state.tab) || state.tab === 'record' ? getTextTabBindings(state, state.tab) : []),
+	...(isRecordPartTab(state.tab) || state.tab === 'record' || state.tab === 'sequence'
+		? getTextTabBindings(state, state.tab)
+		: []),
 	...(state.tab === 'decision' ? [] : [bind('logs', {hint: state.tab === 'hooks' || state.tab === 'live'})]),
 	bind('events', {hint: state.tab === 'decision' || state.tab === 'live'}),
 	...getActionBindings(state),

@@ -8,6 +8,7 @@ import {getReleaseBindings} from './bindings.ts';
 import {selectDrift} from './drift.ts';
 import {selectHistory, type HistoryModel} from './history/model.ts';
 import {buildRecordTabLines} from './record.ts';
+import {selectSequence} from './sequence.ts';
 import {
 	createReleaseState,
 	getLoadedRevisions,
@@ -33,6 +34,7 @@ const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 	manifest: 'Manifest',
 	hooks: 'Hooks',
 	record: 'Record',
+	sequence: 'Order',
 };
 
 const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
@@ -131,6 +133,10 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 		case 'drift':
 		case 'live': {
 			return {kind: 'release', body: selectDrift(state, state.tab, context)};
+		}
+
+		case 'sequence': {
+			return {kind: 'release', body: selectSequence(state, context)};
 		}
 
 		case 'record': {

@@ -9,6 +9,7 @@ import {clampListPosition} from '../../state/scroll.ts';
 import {setPaneText} from '../../state/text-pane.ts';
 import {ensureDriftCheck} from './drift.ts';
 import {buildRecordTabLines} from './record.ts';
+import {ensureSequence} from './sequence.ts';
 import {
 	getHistoryPageSize,
 	getLoadedRevisions,
@@ -91,6 +92,10 @@ const syncRecordTab = (state: ReleaseState): ReleaseState => {
 export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 	if (state.tab === 'history') {
 		return ensureAuditEntries(state);
+	}
+
+	if (state.tab === 'sequence') {
+		return ensureSequence(state);
 	}
 
 	return isDriftTab(state.tab) ? ensureDriftCheck(state) : ensureRecordPart(syncRecordTab(state));

@@ -1,3 +1,4 @@
+import type {SequenceRequest} from '../../../drift/inspect-sequence.ts';
 import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {AuditEntry} from '../../../audit/entries.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
@@ -47,6 +48,11 @@ export type ReleaseState = {
 	readonly hooks: RecordPartTabState;
 	readonly record: TextPane;
 	readonly comparison: DriftTabsState;
+	readonly sequence: {
+		readonly request: SequenceRequest | null;
+		readonly text: LoadState<readonly StyledLine[]>;
+		readonly pane: TextPane;
+	};
 };
 
 /** A line of the Drift or Live tab. `block` is the index of the resource it belongs to, if any. */
@@ -113,6 +119,7 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	hooks: emptyRecordPartTab,
 	record: {...emptyPane, wrap: true},
 	comparison: emptyDriftTabs,
+	sequence: {request: null, text: notLoaded, pane: emptyWrappedPane},
 });
 
 export type RecordPartTabName = 'values' | 'manifest' | 'hooks';

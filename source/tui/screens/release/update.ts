@@ -13,6 +13,7 @@ import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.
 import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
 import {handleHistoryCommand} from './history/model.ts';
 import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
+import {ensureSequence, handleSequenceEffect} from './sequence.ts';
 import {
 	getHistoryPageSize,
 	getLoadedRevisions,
@@ -64,6 +65,10 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 		return withIntents(state, openPlan(state, request));
 	}
 
+	if (opens.kind === 'form') {
+		return withIntents(state, {kind: opens.form, release});
+	}
+
 	return opens.kind === 'prompt'
 		? withIntents(state, {
 				kind: 'ask',
@@ -88,7 +93,7 @@ const getActivePane = (state: ReleaseState): TextPane | null => {
 		return state.comparison[state.tab].pane;
 	}
 
-	return isRecordPartTab(state.tab) ? state[state.tab].pane : null;
+	return isRecordPartTab(state.tab) || state.tab === 'sequence' ? state[state.tab].pane : null;
 };
 
 const setActivePane = (state: ReleaseState, pane: TextPane): ReleaseState => {
@@ -101,7 +106,7 @@ const setActivePane = (state: ReleaseState, pane: TextPane): ReleaseState => {
 		return {...state, comparison: {...state.comparison, [tab]: {...state.comparison[tab], pane}}};
 	}
 
-	return isRecordPartTab(tab) ? {...state, [tab]: {...state[tab], pane}} : state;
+	return isRecordPartTab(tab) || tab === 'sequence' ? {...state, [tab]: {...state[tab], pane}} : state;
 };
 
 const searchActivePane = (state: ReleaseState, query: string, context: ScreenContext): ReleaseState => {
@@ -113,6 +118,10 @@ const searchActivePane = (state: ReleaseState, query: string, context: ScreenCon
 const handleTextTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
 	if (verb === 'next' || verb === 'previous') {
 		return goToRevision(state, state.history.cursor + (verb === 'previous' ? 1 : -1), context);
+	}
+
+	if (verb === 'all' && state.tab === 'sequence') {
+		return ensureSequence(state, state.sequence.request?.reverse !== true);
 	}
 
 	if (verb === 'all' && state.tab === 'values') {
@@ -155,6 +164,7 @@ const tabsByCommand: Readonly<Partial<Record<KeyCommand, ReleaseTab>>> = {
 	'tab-manifest': 'manifest',
 	'tab-hooks': 'hooks',
 	'tab-record': 'record',
+	'tab-sequence': 'sequence',
 };
 
 /** Returns null if the active tab does not handle the command. */
@@ -295,6 +305,10 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 		case 'read-drift': {
 			const checked = handleDriftEffect(state, event, context);
 			return event.report.kind === 'ended' ? loadActiveTab(checked) : nextState(checked);
+		}
+
+		case 'read-sequence': {
+			return nextState(handleSequenceEffect(state, event, context.now));
 		}
 
 		case 'read-acts': {

@@ -211,6 +211,10 @@ const handleReleaseListCommand = (
 					]);
 		}
 
+		case 'adopt': {
+			return nextState(state, [], [{kind: 'adopt', release: row && {namespace: row.namespace, name: row.name}}]);
+		}
+
 		case 'undo': {
 			return nextState(state, [], [{kind: 'open-backups', release: null}]);
 		}
