@@ -11,10 +11,10 @@ import {parseBackup} from '../session/backups.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {decodeBackupRecords, readReleaseJournal} from '../session/journal.ts';
 import type {Session} from '../session/types.ts';
-import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
-import {fail, ok} from '../shared/result.ts';
+import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../shared/progress.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
 import {formatUtcTime} from '../shared/time.ts';
-import {collectReleaseFacts, createEmptyHistory} from '../triage/collect.ts';
+import {collectReleaseFacts, createEmptyHistory, type TriagedRelease, triageRelease} from '../triage/collect.ts';
 import {triage} from '../triage/evaluate.ts';
 import {
 	listExecutedCommands,
@@ -23,6 +23,7 @@ import {
 	type IncidentReport,
 	type ReportedAction,
 } from './report.ts';
+import {buildTimeline, compareStates, listPreventionTasks, summarizeIncident} from './summary.ts';
 
 /** Older actions are only counted. */
 const maxReportedActions = 10;
@@ -55,13 +56,42 @@ const readStateBeforeAction = async (
 	};
 };
 
+async function* readEarlierState(
+	session: Session,
+	earlier: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<TriagedRelease>, void> {
+	const [before, after] = await Promise.all(
+		[earlier, session].map(async ({cluster}) => {
+			const identity = await cluster?.identity(signal);
+			return identity?.ok ? identity.value.uid : null;
+		}),
+	);
+	if (before !== null && after !== null && before !== after) {
+		return fail(
+			'usage',
+			`The snapshot to compare is from another cluster (context ${earlier.location.context ?? 'unknown'}).`,
+			'Select that cluster with --context.',
+		);
+	}
+
+	session.redactor.sync.apply(earlier.redactor.sync.take());
+	const read = yield* forwardProgress(
+		triageRelease({...earlier, redactor: session.redactor}, {...query, live: true}, signal),
+	);
+	return read.ok
+		? read
+		: fail(read.problem.code, `Cannot compare with the snapshot: ${read.problem.message}`, read.problem.hint);
+}
+
 /**
  * Builds an incident report from the current release, the local journal and backups. It covers the diagnosis before
  * each action, the commands run, the history before and after, and follow-up work.
  */
 export async function* createReleaseReport(
 	session: Session,
-	query: ReleaseQuery,
+	{earlier: earlierSession, ...query}: ReleaseQuery & {readonly earlier?: Session | undefined},
 	signal: AbortSignal,
 ): AsyncTask<IncidentReport> {
 	const read = yield* forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
@@ -76,8 +106,16 @@ export async function* createReleaseReport(
 	}
 
 	const mutations = buildAuditEntries(entries.value).filter(entry => isMutation(entry));
-	if (!read.ok && mutations.length === 0) {
+	if (!read.ok && mutations.length === 0 && earlierSession === undefined) {
 		return read;
+	}
+
+	const earlier =
+		earlierSession === undefined
+			? ok(null)
+			: yield* readEarlierState(session, earlierSession, history.release, signal);
+	if (!earlier.ok) {
+		return earlier;
 	}
 
 	const actions: ReportedAction[] = [];
@@ -94,10 +132,12 @@ export async function* createReleaseReport(
 		return fail('interrupted', 'The report was interrupted.');
 	}
 
-	const time = formatUtcTime(session.clock.now());
-	const currentDiagnosis = read.ok
-		? toSavedDiagnosis(triage(read.value.facts), time)
-		: {...notInstalledDiagnosis, time};
+	const time = formatUtcTime(session.location.snapshotTime ?? session.clock.now());
+	const current = read.ok ? {...read.value, triage: triage(read.value.facts)} : null;
+	const currentDiagnosis =
+		current === null ? {...notInstalledDiagnosis, time} : toSavedDiagnosis(current.triage, time);
+	const incident = {current, earlier: earlier.value, now: currentDiagnosis, actions, redactor: session.redactor};
+	const summary = summarizeIncident(incident);
 	return ok({
 		release: history.release,
 		cluster: {context: session.location.context, server: session.location.server},
@@ -105,6 +145,12 @@ export async function* createReleaseReport(
 		older: mutations.length - actions.length,
 		now: currentDiagnosis,
 		after: toReportedRevisions(history),
-		left: listFollowUpTasks(currentDiagnosis, read.ok ? read.value.facts.owners : [], actions),
+		left: [
+			...listFollowUpTasks(currentDiagnosis, read.ok ? read.value.facts.owners : [], actions),
+			...listPreventionTasks(summary, actions),
+		],
+		summary,
+		timeline: buildTimeline(incident),
+		comparison: earlier.value === null ? null : compareStates(earlier.value, current),
 	});
 }

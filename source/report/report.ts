@@ -24,6 +24,29 @@ export type ReportedAction = AuditEntry & {
 /** `command` is null for a manual task. */
 export type FollowUpTask = {readonly what: string; readonly command: string | null};
 
+/** The latest incident in a few sentences. The nullable fields are null if there was no finding. */
+export type IncidentSummary = {
+	readonly status: 'ongoing' | 'resolved' | 'healthy' | 'unverified' | 'uninstalled';
+	readonly problem: string | null;
+	readonly impact: string | null;
+	readonly cause: string | null;
+	readonly confidence: string | null;
+	readonly evidence: readonly string[];
+	readonly otherFindings: readonly string[];
+	/** The changes that touch what failed. */
+	readonly trigger: readonly string[];
+	/** What the latest revision changed, which may be unrelated. */
+	readonly latestChange: string | null;
+	/** How many of the most recent actions belong to this incident. */
+	readonly actionCount: number;
+	readonly result: string;
+	readonly notChecked: readonly string[];
+};
+
+export type TimelineEvent = {readonly time: string; readonly event: string};
+
+export type ComparisonRow = {readonly field: string; readonly before: string | null; readonly after: string | null};
+
 /** The diagnosis, actions and follow-up tasks for a release. Its text must be redacted before display. */
 export type IncidentReport = {
 	readonly release: ReleaseReference;
@@ -35,6 +58,9 @@ export type IncidentReport = {
 	readonly now: SavedDiagnosis;
 	readonly after: readonly ReportedRevision[];
 	readonly left: readonly FollowUpTask[];
+	readonly summary: IncidentSummary;
+	readonly timeline: readonly TimelineEvent[];
+	readonly comparison: readonly ComparisonRow[] | null;
 };
 
 /** Summarizes the release history, newest revision first. */
@@ -102,5 +128,9 @@ export const listFollowUpTasks = (
 		wasResumedLater(auditEntry, auditEntries.slice(index + 1)) ? [] : buildUnfinishedActionTasks(auditEntry),
 	),
 	...buildRecommendedTasks(diagnosis),
+	...diagnosis.findings
+		.slice(1)
+		.filter(({severity}) => diagnosis.recommended !== null && severity !== 'info')
+		.map(({title}) => ({what: `Check afterwards: ${title}`, command: null})),
 	...buildResumeTasks(owners, auditEntries),
 ];

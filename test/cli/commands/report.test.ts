@@ -31,30 +31,28 @@ describe('report', () => {
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		const [head] = stdout.split('\n');
 		expect(head).toBe('# shop/web');
-		const headings = stdout
-			.split('\n')
-			.filter(line => line.startsWith('#'))
-			.map(line => line.replace(/\d{4}-\S+Z/v, 'TIME'));
+		const headings = stdout.split('\n').filter(line => line.startsWith('#'));
 		expect(headings).toEqual([
 			'# shop/web',
-			'## TIME: unlock, succeeded',
-			'### Findings before the action',
-			'### Decision',
-			'### Steps taken',
-			'### Outcome',
-			'### History before the action',
-			'## Current state',
-			'### Current history',
-			'## Follow-up tasks',
+			'## Impact',
+			'## Cause',
+			'## Triggering change',
+			'## Timeline',
+			'## Response',
+			'### Unlock: succeeded',
+			'## Result',
+			'## Follow-ups',
+			'## History before the response',
+			'## Current history',
 		]);
-		expect(stdout).toContain('user: oidc:jo@example.test');
+		expect(stdout).toContain('Chosen by oidc:jo@example.test');
 		expect(stdout).toContain(
 			String.raw`Reason given that the Helm client holding the lock was dead: the runner was \| evicted.`,
 		);
 		expect(stdout).toContain('| 3 | pending-upgrade | Preparing upgrade |');
 		expect(stdout).toContain('| 3 | failed | Marked failed by helm-triage, was pending-upgrade |');
-		expect(stdout).toContain('The rollback target is revision **2**: the last successful revision.');
-		expect(stdout).toMatch(/- \d{4}-\S+Z write Secret\/shop\/sh\.helm\.release\.v1\.web\.v3: done/v);
+		expect(stdout).toContain('Triage recommended: Roll back to revision 2.');
+		expect(stdout).toMatch(/- write Secret\/shop\/sh\.helm\.release\.v1\.web\.v3: done/v);
 	});
 
 	it('prints the documented JSON', async () => {
@@ -68,6 +66,9 @@ describe('report', () => {
 			'now',
 			'after',
 			'left',
+			'summary',
+			'timeline',
+			'comparison',
 		]);
 		const [entry] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;
 		expect(Object.keys(entry!)).toEqual([
@@ -86,6 +87,7 @@ describe('report', () => {
 			'steps',
 			'seen',
 			'before',
+			'recheck',
 		]);
 		expect(report).toMatchObject({
 			format: 'helm-triage/report/v1',
@@ -96,7 +98,7 @@ describe('report', () => {
 
 	it('reports that no actions were run', async () => {
 		const {stdout} = await cli(['report', 'shop/web'], createUnlockFixture('failed'));
-		expect(stdout).toContain('No helm-triage actions were run from this machine.');
+		expect(stdout).toContain('The journal has no helm-triage actions for this incident.');
 		expect(stdout).toContain('- [ ] Roll back to revision 2\n\n```sh\nhelm rollback web 2');
 	});
 

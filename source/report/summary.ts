@@ -1,0 +1,250 @@
+import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
+import {formatAuditResult} from '../audit/entries.ts';
+import {describeRevisionChanges} from '../diff/revision-changes.ts';
+import type {Redactor} from '../redact/types.ts';
+import {isPending} from '../release/history/status.ts';
+import type {Revision} from '../release/history/types.ts';
+import {describeCurrentReleaseState} from '../session/journal.ts';
+import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
+import type {TriagedRelease} from '../triage/collect.ts';
+import type {ComparisonRow, FollowUpTask, IncidentSummary, ReportedAction, TimelineEvent} from './report.ts';
+
+type IncidentFacts = {
+	/** Null if the release is not installed. */
+	readonly current: TriagedRelease | null;
+	/** The release in the snapshot to compare with. */
+	readonly earlier: TriagedRelease | null;
+	readonly now: SavedDiagnosis;
+	readonly actions: readonly ReportedAction[];
+	readonly redactor: Redactor;
+};
+
+const incidentGapMs = 24 * 60 * 60 * 1000;
+const maxTimelineRevisions = 10;
+const maxListedChanges = 20;
+
+const listProblems = (diagnosis: SavedDiagnosis | null): readonly SavedFinding[] =>
+	diagnosis?.findings.filter(({severity}) => severity !== 'info') ?? [];
+
+/** Unlike the status, the outcome does not change when a later revision supersedes this one. */
+export function describeOutcome({status, completed, scar, fault, record}: Revision): string {
+	if (fault !== null && record.decoded?.ok !== true) {
+		return 'unreadable';
+	}
+
+	if (isPending(status) && scar !== null) {
+		return 'interrupted';
+	}
+
+	if (status === 'superseded' && completed !== null) {
+		return completed ? 'succeeded' : 'failed';
+	}
+
+	return status === 'deployed' ? 'succeeded' : (status ?? 'unknown');
+}
+
+/** Says what a revision changed, or why that is unknown. */
+export function listChanges(revision: Revision, previous: Revision | undefined, redactor: Redactor): readonly string[] {
+	const [before, after] = [previous?.record.decoded?.release, revision.record.decoded?.release];
+	if (!after) {
+		return [`changes unknown: ${revision.fault?.message ?? 'the record cannot be read'}`];
+	}
+
+	if (before) {
+		return describeRevisionChanges(before, after, redactor, maxListedChanges);
+	}
+
+	const chart = `chart ${after.chart.name ?? 'unnamed'} ${after.chart.version ?? 'unknown'}`;
+	return revision.revision === 1
+		? [`first install of ${chart}`]
+		: [chart, 'no readable previous revision to compare'];
+}
+
+/** The latest revision when an action began. The journal has it even if the backup is gone. */
+function getStartRevision(action: ReportedAction | undefined): number | null {
+	const revision = /^from (\d+)/v.exec(action?.about ?? '')?.[1];
+	return revision === undefined ? null : Number(revision);
+}
+
+/** An incident ends when triage confirms the fix and a new problem appears, or after a day without an action. */
+function selectIncidentActions({actions, now}: IncidentFacts): readonly ReportedAction[] {
+	const previous = actions.findLastIndex(({began, recheck}, index) => {
+		const next = actions[index + 1];
+		const isStale = Date.parse(next?.began ?? now.time) - Date.parse(began) > incidentGapMs;
+		return listProblems(next === undefined ? now : next.seen).length > 0
+			? isStale || recheck?.status === 'resolved'
+			: isStale && next !== undefined;
+	});
+	return actions.slice(previous + 1);
+}
+
+function describeResult(
+	{current, now}: IncidentFacts,
+	hadProblem: boolean,
+): Pick<IncidentSummary, 'status' | 'result'> {
+	if (current === null) {
+		return {status: 'uninstalled', result: 'The release is not installed.'};
+	}
+
+	const state = describeCurrentReleaseState(current.history).join(' ');
+	const [problem] = listProblems(now);
+	if (problem !== undefined) {
+		return {status: 'ongoing', result: `Triage reports: ${problem.title} ${state}`};
+	}
+
+	if (current.history.revisions[0]?.status === 'uninstalled') {
+		return {status: 'uninstalled', result: 'The release was uninstalled, and its history was kept.'};
+	}
+
+	const {live} = current.triage;
+	const readiness =
+		live === null ? 'Live resources were not checked.' : `Ready resources: ${live.ready} of ${live.objects}.`;
+	return {
+		status: live === null || live.ready < live.objects ? 'unverified' : hadProblem ? 'resolved' : 'healthy',
+		result: `Triage finds nothing that needs attention. ${state} ${readiness}`,
+	};
+}
+
+/** Includes the revisions that were pruned or deleted since the snapshot. */
+const listRevisions = ({current, earlier}: IncidentFacts): readonly Revision[] =>
+	new Map([earlier, current].flatMap(state => state?.history.revisions ?? []).map(item => [item.revision, item]))
+		.values()
+		.toArray()
+		.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0));
+
+function describeRevision(facts: IncidentFacts, number: number | null | undefined): string | null {
+	const revisions = listRevisions(facts);
+	const index = revisions.findIndex(({revision}) => revision === number);
+	const changes = index === -1 ? [] : listChanges(revisions[index]!, revisions[index + 1], facts.redactor);
+	return changes.length === 0 ? null : `Revision ${number}: ${changes.join(', ')}`;
+}
+
+/** Describes the problem as it was first diagnosed, because a successful fix leaves nothing to diagnose. */
+export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
+	const {current, earlier, now} = facts;
+	const actions = selectIncidentActions(facts);
+	const first = [
+		{diagnosis: earlier && toSavedDiagnosis(earlier.triage, now.time), revision: earlier?.history.release.revision},
+		...actions.map(action => ({diagnosis: action.seen, revision: getStartRevision(action)})),
+		{diagnosis: now, revision: current?.history.release.revision},
+	].find(({diagnosis}) => listProblems(diagnosis).length > 0);
+	const problems = listProblems(first?.diagnosis ?? null);
+	const [finding, ...others] = problems;
+	return {
+		...describeResult(facts, finding !== undefined),
+		problem: finding?.title ?? null,
+		impact: finding?.meaning ?? null,
+		cause: finding?.cause ?? finding?.title ?? null,
+		confidence: finding?.confidence ?? null,
+		evidence:
+			finding?.evidence.map(({what, where, seen}) => `${seen ? '' : 'not checked: '}${what} (${where})`) ?? [],
+		otherFindings: others.map(({title}) => title),
+		// An age would be wrong by the time the report is read. The timeline has the times.
+		trigger: finding?.changes?.map(change => change.replace(/, \d[\w ]* ago\b/v, '')) ?? [],
+		latestChange: describeRevision(facts, first?.revision),
+		actionCount: actions.length,
+		notChecked: current?.triage.unknown.map(({what}) => what) ?? [],
+	};
+}
+
+export function buildTimeline(facts: IncidentFacts): readonly TimelineEvent[] {
+	const events: Array<{time: number; event: string}> = [];
+	const add = (timestamp: string | null, event: string): void => {
+		const time = parseTimestamp(timestamp);
+		if (time !== null) {
+			// Records have whole seconds, and must not sort before the action that created them.
+			events.push({time: Math.floor(time / 1000) * 1000, event});
+		}
+	};
+
+	const {actions, earlier, current, redactor} = facts;
+	const revisions = listRevisions(facts);
+	const addRevisions = (after: number, upTo: number): void => {
+		for (const [index, item] of [...revisions.slice(0, maxTimelineRevisions).entries()].toReversed()) {
+			if ((item.revision ?? 0) > after && (item.revision ?? 0) <= upTo) {
+				const changes = listChanges(item, revisions[index + 1], redactor).join(', ') || 'no changes';
+				const writer = item.record.object.writers[0]?.manager ?? 'an unknown client';
+				add(
+					item.created,
+					`Revision ${item.revision ?? '?'} by ${writer} (${describeOutcome(item)}): ${changes}`,
+				);
+			}
+		}
+	};
+
+	let added = getStartRevision(actions[0]) ?? Infinity;
+	addRevisions(-1, added);
+	const manualEdits = [earlier, current]
+		.flatMap(state => state?.triage.findings ?? [])
+		.flatMap(({changes = []}) => changes.filter(({revision}) => revision === null));
+	for (const {time, summary} of new Map(manualEdits.map(edit => [`${edit.time} ${edit.path}`, edit])).values()) {
+		add(time, summary);
+	}
+
+	add(formatApiTimestamp(earlier?.serverTime ?? null), 'Snapshot taken');
+	for (const [index, entry] of actions.entries()) {
+		add(entry.began, `${entry.person ?? 'An unknown user'} started ${entry.action}`);
+		const upTo = Math.max(added, getStartRevision(actions[index + 1]) ?? Infinity);
+		addRevisions(added, upTo);
+		added = upTo;
+		add(entry.ended, `Result of ${entry.action}: ${formatAuditResult(entry)}`);
+		if (entry.recheck !== undefined) {
+			add(entry.recheck.time, entry.recheck.summary);
+		}
+	}
+
+	return events
+		.toSorted((a, b) => a.time - b.time)
+		.map(({time, event}) => ({time: formatApiTimestamp(time)!, event}));
+}
+
+/** A fix made in the cluster does not change the repository that the next deploy comes from. */
+export const listPreventionTasks = (
+	{trigger, actionCount}: IncidentSummary,
+	actions: readonly ReportedAction[],
+): readonly FollowUpTask[] =>
+	trigger.length > 0 &&
+	actions.slice(actions.length - actionCount).some(({action}) => ['rollback', 'upgrade'].includes(action))
+		? [
+				{
+					what: `Correct the change at its source, so that it is not applied again: ${trigger.join('; ')}`,
+					command: null,
+				},
+			]
+		: [];
+
+function describeState(state: TriagedRelease | null): ReadonlyMap<string, string | null> {
+	if (state === null) {
+		return new Map([['Status', 'not installed']]);
+	}
+
+	const {live, match, findings} = state.triage;
+	const [latest] = state.history.revisions;
+	return new Map([
+		['Time', formatApiTimestamp(state.serverTime)],
+		['Revision', latest?.revision?.toString() ?? null],
+		['Status', latest?.status ?? null],
+		['Chart', latest?.chart ? `${latest.chart} ${latest.chartVersion ?? ''}` : null],
+		['Ready resources', live === null ? 'not checked' : `${live.ready} of ${live.objects}`],
+		['Drifted resources', live === null ? 'not checked' : String(live.differs)],
+		...(match[0]?.images ?? []).map(
+			({address, container, running}) =>
+				[
+					`Pod images of ${address} (${container})`,
+					running === null ? 'not checked' : running.join(', ') || null,
+				] as const,
+		),
+		...Map.groupBy(findings, ({row}) => row)
+			.entries()
+			.map(([rule, group]) => [`Finding ${rule}`, group.map(({title}) => title).join(' ')] as const),
+	]);
+}
+
+export function compareStates(earlier: TriagedRelease, current: TriagedRelease | null): readonly ComparisonRow[] {
+	const [before, after] = [describeState(earlier), describeState(current)];
+	return [...new Set([...before.keys(), ...after.keys()])].map(field => ({
+		field,
+		before: before.get(field) ?? null,
+		after: after.get(field) ?? null,
+	}));
+}

@@ -1,0 +1,76 @@
+import {describe, expect, it} from 'vitest';
+import {createReleaseReport} from '../../source/report/collect.ts';
+import {formatReportMarkdown} from '../../source/report/markdown.ts';
+import {takeSnapshot} from '../../source/scan/snapshot/collect.ts';
+import {replaySnapshot} from '../../source/scan/snapshot/replay.ts';
+import type {Session} from '../../source/session/types.ts';
+import {openScenario} from '../../source/startup/session.ts';
+import {unwrapResult} from '../actions/writes/setup.ts';
+import {cli, previewPlan} from '../cli/command-line.ts';
+import {valueOf} from '../scenarios/value-of.ts';
+import {getRecordingPath} from '../support/builders/recording.ts';
+import {sessionOptions} from '../support/builders/session-options.ts';
+import {stoppedClock} from '../support/contracts/stopped-clock.ts';
+
+const {signal} = new AbortController();
+const api = {namespace: 'payments', name: 'api'};
+
+const open = async () =>
+	unwrapResult(await openScenario(getRecordingPath('image-changed-helm4'), sessionOptions(), stoppedClock(0)));
+const report = async (session: Session, earlier?: Session) =>
+	valueOf(createReleaseReport(session, {...api, earlier}, signal));
+
+const rollBack = async (session: Session): Promise<void> => {
+	const {digest} = await previewPlan(['rollback', 'api'], {session});
+	expect(await cli(['rollback', 'api', '--confirm=api', `--digest=${digest}`], {session})).toMatchObject({code: 0});
+};
+
+const freeze = async (session: Session, uid?: string): Promise<Session> => {
+	const snapshot = await valueOf(takeSnapshot(session, api, signal));
+	const identity = {...snapshot.identity, ...(uid && {uid})};
+	return {...session, ...replaySnapshot({...snapshot, identity}, session, null), cache: new Map()};
+};
+
+describe('incident summary', () => {
+	it('keeps the cause and the triggering change after the fix', async () => {
+		const {session} = await open();
+		const {summary: before} = await report(session);
+		expect(before).toMatchObject({status: 'ongoing', trigger: [expect.stringContaining('Revision 2: image')]});
+		await rollBack(session);
+		const after = await report(session);
+		expect(after).toMatchObject({
+			summary: {status: 'resolved', impact: before.impact, cause: before.cause, trigger: before.trigger},
+			acts: [{action: 'rollback', recheck: {status: 'resolved'}}],
+			left: [{what: expect.stringContaining('Correct the change at its source') as string}],
+		});
+		expect(after.timeline.map(({event}) => event).join('\n')).toMatch(
+			/^Revision 1 .*\nRevision 2 .*image.*\n.*started rollback\nRevision 3 .*\nResult of rollback: succeeded\nThe problem is gone/v,
+		);
+		const markdown = formatReportMarkdown(after, session.redactor);
+		expect(markdown).toContain('Why revision 1: ');
+		expect(markdown).toMatch(/```sh\n.*helm rollback api 1/v);
+	});
+
+	it('does not blame a new problem on an incident that was resolved', async () => {
+		const [{session: fixed}, {session: broken}] = [await open(), await open()];
+		await rollBack(fixed);
+		expect(await report({...broken, files: fixed.files})).toMatchObject({
+			acts: {length: 1},
+			summary: {status: 'ongoing', actionCount: 0},
+		});
+	});
+
+	it('takes the problem from a snapshot when the fix is not in the journal', async () => {
+		const {session} = await open();
+		const earlier = await freeze(session);
+		await rollBack(session);
+		const result = await report({...session, files: earlier.files}, earlier);
+		expect(result.summary).toMatchObject({status: 'resolved', actionCount: 0, trigger: {length: 1}});
+		expect(formatReportMarkdown(result, session.redactor)).toContain('| Revision | 2 | 3 |');
+	});
+
+	it('rejects a snapshot of another cluster', async () => {
+		const {session} = await open();
+		await expect(report(session, await freeze(session, 'other'))).rejects.toThrow('from another cluster');
+	});
+});
