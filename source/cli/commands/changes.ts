@@ -1,0 +1,131 @@
+import {listFleetChanges, type FleetChanges} from '../../scan/changes.ts';
+import {formatReleaseName} from '../../scan/shared-reads.ts';
+import {defineValueFlag} from '../../shared/flags.ts';
+import {formatCount} from '../../shared/format.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, splitSafeLines, type SafeText} from '../../shared/safe-text.ts';
+import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {formatUtcTime} from '../../shared/time.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {toSafeJson, type Output} from '../output/output.ts';
+import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {checkArgumentCount, parseReleaseArgument} from '../parse/arguments.ts';
+
+const defaultWindowSeconds = 3600;
+
+async function readChanges({
+	positionals,
+	flags,
+	options,
+	open,
+	output,
+	signal,
+}: CommandContext): Promise<Result<FleetChanges>> {
+	const checked = checkArgumentCount(positionals, 0, 0, changesCommand);
+	if (!checked.ok) {
+		return checked;
+	}
+
+	const since = flags.number('since') ?? defaultWindowSeconds;
+	if (since <= 0) {
+		return fail('usage', '--since must be greater than zero.', 'Pass a duration such as 30m or 24h.');
+	}
+
+	const name = flags.text('around');
+	const around =
+		name === null ? ok(null) : parseReleaseArgument(name, {namespace: options.namespace, revisions: false});
+	if (!around.ok) {
+		return around;
+	}
+
+	const session = await open();
+	if (!session.ok) {
+		return session;
+	}
+
+	const {location} = session.value;
+	const namespace = location.allNamespaces || name !== null ? null : location.namespace;
+	return output.drain(listFleetChanges(session.value, {namespace, since, around: around.value}, signal));
+}
+
+async function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Output): Promise<SafeText> {
+	const wrap = (text: string): readonly SafeText[] =>
+		output.columns === null ? [output.line(text)] : wrapText(output.line(text), output.columns - 2);
+	const heading = wrap(
+		`${formatCount(revisions.length, 'change')} from ${formatUtcTime(from)} to ${formatUtcTime(to)}` +
+			(anchor === null ? '.' : `, when ${anchor}.`),
+	);
+	const table = await formatTerminalTable(
+		['TIME', 'RELEASE', 'REV', 'OUTCOME', 'WRITER'].map(title => ({
+			title: output.line(title),
+			align: 'left',
+			least: title === 'WRITER' ? 8 : null,
+		})),
+		revisions.map(item => [
+			createTableCell(formatUtcTime(item.time)),
+			createTableCell(output.line(formatReleaseName(item)), 'strong'),
+			createTableCell(output.line(String(item.revision ?? '?'))),
+			createTableCell(output.line(item.outcome), item.outcome === 'succeeded' ? 'good' : 'attention'),
+			createTableCell(output.line(item.writer ?? 'unknown')),
+		]),
+		output,
+	);
+	const [header, ...rows] = splitSafeLines(table);
+	const body = revisions.flatMap(({changes}, index) => [
+		rows[index]!,
+		...indentLines(wrap(changes.join(', ') || 'no changes')),
+	]);
+	return joinSafeText(
+		[
+			...heading,
+			...(body.length === 0
+				? [safeLiteral('Use --since for a longer window.')]
+				: [safeLiteral(''), header!, ...body]),
+		],
+		safeLiteral('\n'),
+	);
+}
+
+export const changesCommand: Command = {
+	name: 'changes',
+	summary: 'List recent revisions of all releases and what they changed',
+	usage: ['changes', 'changes --around NAME'],
+	examples: ['changes --since 24h', 'changes --around payments/api'],
+	notes: ['Covers all namespaces unless you pass -n. With --around, -n only says where that release is.'],
+	flags: [
+		defineValueFlag('since DURATION', 'duration', 'Length of the time window (default 1h)'),
+		defineValueFlag('around NAME', 'text', 'End the window when this release broke, instead of now'),
+	],
+	outputs: ['text', 'json'],
+	async run(context) {
+		const {format, output} = context;
+		const result = await readChanges(context);
+		if (!result.ok) {
+			return output.problem(result.problem);
+		}
+
+		const {from, to, anchor, revisions, notChecked} = result.value;
+		if (format === 'json') {
+			output.json(
+				toSafeJson(
+					{
+						format: 'helm-triage/changes/v1',
+						from: formatUtcTime(from),
+						to: formatUtcTime(to),
+						anchor,
+						revisions: revisions.map(item => ({...item, time: formatUtcTime(item.time)})),
+						notChecked,
+					},
+					output.text,
+				),
+			);
+		} else {
+			output.print(await formatChanges(result.value, output));
+			for (const message of notChecked) {
+				output.remark(output.line(message));
+			}
+		}
+
+		return 0;
+	},
+};

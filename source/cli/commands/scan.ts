@@ -1,0 +1,238 @@
+import {loadKubeconfig, resolveKubeconfigSource} from '../../kubernetes/kubeconfig/load.ts';
+import {latestKnownMinor, parseKubeVersion} from '../../scan/api-removals.ts';
+import {groupByRule, scanCluster, scanContexts, type ClusterScan, type ScanFinding} from '../../scan/scan.ts';
+import {formatReleaseName} from '../../scan/shared-reads.ts';
+import {defineChoiceFlag, defineValueFlag} from '../../shared/flags.ts';
+import {formatCount} from '../../shared/format.ts';
+import {createGlob, matchesGlob} from '../../shared/glob.ts';
+import {createMarkdownWriter} from '../../shared/markdown.ts';
+import {fail, getErrorExitCode, ok, type Result} from '../../shared/result.ts';
+import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import type {SessionOptions} from '../../shared/session-options.ts';
+import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {severitiesDescending} from '../../triage/precedence.ts';
+import type {Severity} from '../../triage/types.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {colorize} from '../output/color.ts';
+import {toSafeJson, type Output} from '../output/output.ts';
+import {checkArgumentCount} from '../parse/arguments.ts';
+
+const maxNamedReleases = 3;
+const severityTones = {critical: 'bad', warning: 'attention', info: 'strong'} as const;
+
+function matchContexts(patterns: readonly string[], options: SessionOptions): Result<readonly string[]> {
+	const {demo, from, context, kubeconfig, environment} = options;
+	if (demo || from !== null || context !== null) {
+		return fail('usage', '--contexts cannot be used with --context, --from or --demo.', 'Remove one of the flags.');
+	}
+
+	const override = ['HELM_KUBEAPISERVER', 'HELM_KUBETOKEN'].find(name => (environment[name] ?? '') !== '');
+	if (override !== undefined) {
+		return fail(
+			'usage',
+			`${override} is for one cluster, but would apply to every context.`,
+			'Unset it to use --contexts.',
+		);
+	}
+
+	const loaded = loadKubeconfig(resolveKubeconfigSource(kubeconfig, environment));
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const names = [...loaded.value.config.contexts.keys()].toSorted();
+	const match = (pattern: string): string[] => names.filter(name => matchesGlob(createGlob(pattern), name));
+	const unmatched = patterns.find(pattern => match(pattern).length === 0);
+	return unmatched === undefined
+		? ok([...new Set(patterns.flatMap(pattern => match(pattern)))])
+		: fail(
+				'usage',
+				`No kubeconfig context matches "${unmatched}".`,
+				`Available contexts: ${names.join(', ') || 'none'}.`,
+			);
+}
+
+async function runScan({
+	positionals,
+	flags,
+	options,
+	open,
+	output,
+	signal,
+}: CommandContext): Promise<Result<readonly ClusterScan[]>> {
+	const checked = checkArgumentCount(positionals, 0, 0, scanCommand);
+	if (!checked.ok) {
+		return checked;
+	}
+
+	if (options.clientDead !== null) {
+		return fail('usage', '--client-dead applies to one release.', 'Use it with `helm-triage triage NAME`.');
+	}
+
+	const version = flags.text('kube-version');
+	const minor = version === null ? ok(null) : parseKubeVersion(version);
+	if (!minor.ok) {
+		return minor;
+	}
+
+	if ((minor.value ?? 0) > latestKnownMinor) {
+		output.remark(
+			output.line(`Only API removals that were scheduled as of Kubernetes 1.${latestKnownMinor} are known.`),
+		);
+	}
+
+	const scanOptions = {kubeMinor: minor.value};
+	if (flags.given('contexts')) {
+		const contexts = matchContexts(flags.list('contexts'), options);
+		return contexts.ok
+			? output.drain(scanContexts(contexts.value, async context => open({context}), scanOptions, signal))
+			: contexts;
+	}
+
+	const session = await open();
+	const scan = session.ok ? await output.drain(scanCluster(session.value, scanOptions, signal)) : session;
+	return scan.ok ? ok([scan.value]) : scan;
+}
+
+function formatTotals(scans: readonly ClusterScan[]): string {
+	const releases = formatCount(
+		scans.reduce((sum, scan) => sum + scan.releases, 0),
+		'release',
+	);
+	const findings = scans.flatMap(scan => scan.findings);
+	const counts = severitiesDescending.map(
+		level => `${findings.filter(({severity}) => severity === level).length} ${level}`,
+	);
+	const reached = scans.filter(scan => scan.releases > 0 || scan.errors.length === 0).length;
+	const location = scans.length === 1 ? (scans[0]!.context ?? 'the input') : `${reached} of ${scans.length} contexts`;
+	return `Scanned ${releases} in ${location}. ${findings.length === 0 ? 'No findings' : `Findings: ${counts.join(', ')}`}.`;
+}
+
+const formatSubject = (finding: ScanFinding, scans: readonly ClusterScan[]): string =>
+	`${scans.length > 1 ? `[${finding.context}] ` : ''}${formatReleaseName(finding)}`;
+
+function listGaps(scans: readonly ClusterScan[]): ReadonlyArray<{title: string; items: readonly string[]}> {
+	const describe = (context: string | null, message: string, releases: readonly string[]): string => {
+		const more = releases.length > maxNamedReleases ? ` and ${releases.length - maxNamedReleases} more` : '';
+		const names = releases.length === 0 ? '' : ` (${releases.slice(0, maxNamedReleases).join(', ')}${more})`;
+		return `${scans.length > 1 ? `[${context}] ` : ''}${message}${names}`;
+	};
+
+	return [
+		{
+			title: 'Not scanned',
+			items: scans.flatMap(({context, errors}) =>
+				errors.map(({message, hint, releases}) =>
+					describe(context, `${message} ${hint ?? ''}`.trim(), releases),
+				),
+			),
+		},
+		{
+			title: 'Not checked',
+			items: scans.flatMap(({context, notChecked}) =>
+				notChecked.map(({what, verb, releases}) =>
+					describe(
+						context,
+						verb === null || what.includes(verb) ? what : `${what} (needs ${verb})`,
+						releases,
+					),
+				),
+			),
+		},
+	].filter(({items}) => items.length > 0);
+}
+
+function formatText(scans: readonly ClusterScan[], output: Output): SafeText {
+	const wrap = (text: string): readonly SafeText[] => {
+		const line = output.line(text);
+		const [first = line, ...rest] = output.columns === null ? [line] : wrapText(line, output.columns - 4);
+		return indentLines([first, ...indentLines(rest)]);
+	};
+
+	const groups = groupByRule(scans);
+	const blocks = [
+		...groups.map(({rule, title, severity, findings}) => [
+			colorize(output.line(`${title} (${rule})`), output.color ? severityTones[severity] : 'plain'),
+			...findings.flatMap(item => wrap(`${formatSubject(item, scans)} (${item.severity}): ${item.title}`)),
+		]),
+		...listGaps(scans).map(({title, items}) => [output.line(title), ...items.flatMap(item => wrap(item))]),
+		[
+			output.line(formatTotals(scans)),
+			...(groups.length === 0
+				? []
+				: [safeLiteral('Run `helm-triage triage NAMESPACE/NAME` for evidence and options.')]),
+		],
+	];
+	return joinSafeText(
+		blocks.map(lines => joinSafeText(lines, safeLiteral('\n'))),
+		safeLiteral('\n\n'),
+	);
+}
+
+function formatMarkdown(scans: readonly ClusterScan[], output: Output): SafeText {
+	const page = createMarkdownWriter(output.text);
+	page.heading(1, 'Helm release scan');
+	page.paragraph(formatTotals(scans));
+	for (const {rule, title, findings} of groupByRule(scans)) {
+		page.heading(2, `${title} (${rule})`);
+		page.table(
+			['Release', 'Revision', 'Severity', 'Finding'],
+			findings.map(item => [formatSubject(item, scans), item.revision, item.severity, item.title]),
+		);
+	}
+
+	for (const {title, items} of listGaps(scans)) {
+		page.heading(2, title);
+		page.list(items);
+	}
+
+	return page.toText();
+}
+
+export const scanCommand: Command = {
+	name: 'scan',
+	summary: 'Triage every release and group the findings by rule',
+	usage: ['scan'],
+	examples: ['scan', "scan --contexts 'prod-*' --fail-on critical -o markdown", 'scan --kube-version 1.32'],
+	notes: [
+		'Covers all namespaces unless you pass -n. Exits 3 on findings. Otherwise, if a cluster or release could not ' +
+			'be read, exits with the code of that error.',
+	],
+	flags: [
+		{
+			...defineChoiceFlag(
+				'fail-on',
+				[...severitiesDescending, 'never'],
+				'Lowest severity that exits 3: critical, warning, info or never (default warning)',
+			),
+			value: 'SEVERITY',
+		},
+		defineValueFlag('kube-version VERSION', 'text', 'Also find stored APIs that this Kubernetes version removes'),
+		defineValueFlag('contexts GLOB', 'list', 'Scan every kubeconfig context that matches; can be repeated'),
+	],
+	outputs: ['text', 'json', 'markdown'],
+	async run(context) {
+		const {flags, format, output} = context;
+		const result = await runScan(context);
+		if (!result.ok) {
+			return output.problem(result.problem);
+		}
+
+		const scans = result.value;
+		const rules = groupByRule(scans);
+		if (format === 'json') {
+			const clusters = scans.map(({findings: _findings, ...cluster}) => cluster);
+			output.json(toSafeJson({format: 'helm-triage/scan/v1', clusters, rules}, output.name));
+		} else {
+			output.print((format === 'markdown' ? formatMarkdown : formatText)(scans, output));
+		}
+
+		const threshold = severitiesDescending.indexOf((flags.text('fail-on') ?? 'warning') as Severity);
+		if (rules.some(({severity}) => severitiesDescending.indexOf(severity) <= threshold)) {
+			return 3;
+		}
+
+		const [error] = scans.flatMap(({errors}) => errors);
+		return error === undefined ? 0 : getErrorExitCode(error);
+	},
+};

@@ -1,0 +1,191 @@
+import pLimit from 'p-limit';
+import type {RuleId} from '../explain/types.ts';
+import type {ReleaseRow} from '../release/history/types.ts';
+import {listReleases} from '../session/list-releases.ts';
+import type {ReadFailure} from '../session/read-errors.ts';
+import type {Session} from '../session/types.ts';
+import {mergeGenerators} from '../shared/concurrency.ts';
+import {chainComparisons} from '../shared/format.ts';
+import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import {collectReleaseFacts} from '../triage/collect.ts';
+import {triage} from '../triage/evaluate.ts';
+import {getImpact, severitiesDescending} from '../triage/precedence.ts';
+import {runbookRules} from '../triage/rules/registry.ts';
+import {impactLevels, type Finding, type Impact, type Severity} from '../triage/types.ts';
+import {findApiRemovals} from './api-removals.ts';
+import {formatReleaseName, visitReleases} from './shared-reads.ts';
+
+export type ScanFinding = Pick<ReleaseRow, 'namespace' | 'name' | 'revision'> &
+	Pick<Finding, 'severity' | 'confidence' | 'title'> & {
+		readonly context: string | null;
+		readonly rule: RuleId;
+		readonly impact: Impact['level'];
+		readonly cause: string | null;
+	};
+
+/** Its text is already redacted, because each cluster has its own redactor. */
+export type ClusterScan = {
+	readonly context: string | null;
+	/** The number of releases that were triaged. */
+	readonly releases: number;
+	readonly findings: readonly ScanFinding[];
+	readonly notChecked: ReadonlyArray<ReadFailure & {readonly releases: readonly string[]}>;
+	/** Why the cluster, or some of its releases, could not be scanned. */
+	readonly errors: ReadonlyArray<AppError & {readonly releases: readonly string[]}>;
+};
+
+export type RuleGroup = {
+	readonly rule: RuleId;
+	readonly title: string;
+	readonly severity: Severity;
+	readonly findings: readonly ScanFinding[];
+};
+
+/** `kubeMinor` is the minor version of a planned cluster upgrade. */
+type ScanOptions = {readonly kubeMinor: number | null};
+
+const maxConcurrentClusters = 4;
+
+async function scanRelease(
+	session: Session,
+	{namespace, name, driver}: ReleaseRow,
+	{kubeMinor}: ScanOptions,
+	signal: AbortSignal,
+): Promise<Result<{findings: readonly ScanFinding[]; unknown: readonly ReadFailure[]}>> {
+	const read = await drainSteps(collectReleaseFacts({...session, driver}, {namespace, name, live: true}, signal));
+	if (!read.ok) {
+		return read;
+	}
+
+	const {facts} = read.value;
+	const {findings, unknown} = triage(facts);
+	const {text} = session.redactor;
+	// A substring keeps its whole manifest in memory, and a copy does not.
+	return ok(
+		structuredClone({
+			findings: [...findings, ...(kubeMinor === null ? [] : findApiRemovals(facts, kubeMinor))].map(finding => ({
+				context: session.location.context,
+				namespace,
+				name,
+				revision: facts.release.revision,
+				rule: finding.row,
+				severity: finding.severity,
+				confidence: finding.confidence,
+				impact: getImpact(finding).level,
+				cause: finding.cause?.code ?? null,
+				title: text(finding.title),
+			})),
+			unknown: unknown.map(({what, verb}) => ({what: text(what), verb})),
+		}),
+	);
+}
+
+/** Reports a problem that many releases share only once. */
+const mergeReleases = <T>(
+	items: ReadonlyArray<readonly [ReleaseRow, T]>,
+	getKey: (item: T) => string,
+): Array<T & {releases: string[]}> =>
+	[...Map.groupBy(items, ([, item]) => getKey(item)).values()].map(group => ({
+		...group[0]![1],
+		releases: [...new Set(group.map(([release]) => formatReleaseName(release)))],
+	}));
+
+/** Triages every release that the session can list. Fails only if the list fails or the scan is interrupted. */
+export async function* scanCluster(
+	session: Session,
+	options: ScanOptions,
+	signal: AbortSignal,
+): AsyncTask<ClusterScan> {
+	const {context, namespace, allNamespaces} = session.location;
+	const listed = yield* forwardProgress(
+		listReleases(session, {namespace: allNamespaces ? null : namespace, check: false}, signal),
+	);
+	if (!listed.ok) {
+		return listed;
+	}
+
+	const {rows, listing} = listed.value;
+	const results = yield* visitReleases(
+		session,
+		{releases: rows, listing, label: `scanning ${context ?? 'releases'}`},
+		async (shared, row) => scanRelease(shared, row, options, signal),
+		signal,
+	);
+	if (signal.aborted) {
+		return fail('interrupted', 'The scan was interrupted.');
+	}
+
+	const {text} = session.redactor;
+	const scanned = results.flatMap(([row, result]) => (result.ok ? [{row, ...result.value}] : []));
+	return ok({
+		context,
+		releases: scanned.length,
+		findings: scanned.flatMap(({findings}) => findings),
+		notChecked: [
+			...listing.readErrors.map(({message}) => ({what: text(message), verb: null, releases: []})),
+			...mergeReleases(
+				scanned.flatMap(({row, unknown}) => unknown.map(item => [row, item] as const)),
+				({what, verb}) => verb ?? what,
+			),
+		],
+		errors: mergeReleases(
+			results.flatMap(([row, result]) =>
+				result.ok ? [] : [[row, {...result.problem, message: text(result.problem.message)}] as const],
+			),
+			({message}) => message,
+		),
+	});
+}
+
+/** Scans a few clusters at a time. A cluster that fails is reported with its error, and the others continue. */
+export async function* scanContexts(
+	contexts: readonly string[],
+	open: (context: string) => Promise<Result<Session>>,
+	options: ScanOptions,
+	signal: AbortSignal,
+): AsyncTask<readonly ClusterScan[]> {
+	const scans: ClusterScan[] = [];
+	const queue = contexts.entries();
+	// A credential plugin may prompt, so logins run one at a time.
+	const login = pLimit(1);
+	async function* work(): AsyncGenerator<ProgressStep, void, void> {
+		for (const [index, context] of queue) {
+			if (signal.aborted) {
+				return;
+			}
+
+			const session = await login(open, context);
+			const scan = session.ok ? yield* forwardProgress(scanCluster(session.value, options, signal)) : session;
+			scans[index] = scan.ok
+				? scan.value
+				: {context, releases: 0, findings: [], notChecked: [], errors: [{...scan.problem, releases: []}]};
+		}
+	}
+
+	for await (const {step} of mergeGenerators(Array.from({length: maxConcurrentClusters}, work))) {
+		if (!step.done) {
+			yield step.value;
+		}
+	}
+
+	return signal.aborted ? fail('interrupted', 'The scan was interrupted.') : ok(scans);
+}
+
+/** Orders rules, and the findings of each, by severity and then by impact. */
+export function groupByRule(scans: readonly ClusterScan[]): readonly RuleGroup[] {
+	const sorted = scans
+		.flatMap(({findings}) => findings)
+		.toSorted((a, b) =>
+			chainComparisons(
+				severitiesDescending.indexOf(a.severity) - severitiesDescending.indexOf(b.severity),
+				impactLevels.indexOf(a.impact) - impactLevels.indexOf(b.impact),
+			),
+		);
+	return [...Map.groupBy(sorted, ({rule}) => rule)].map(([rule, findings]) => ({
+		rule,
+		title: runbookRules.find(({id}) => id === rule)?.title ?? rule,
+		severity: findings[0]!.severity,
+		findings,
+	}));
+}

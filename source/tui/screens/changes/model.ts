@@ -1,0 +1,183 @@
+import type {FleetChanges, RevisionChange} from '../../../scan/changes.ts';
+import {formatCount} from '../../../shared/format.ts';
+import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
+import {bind, navigationBindings, type KeyCommand} from '../../keys/table.ts';
+import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import {handleListCommand} from '../../state/list-actions.ts';
+import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import type {Tone} from '../../state/model.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenUpdate} from '../../state/screen.ts';
+import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
+import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
+
+type ChangesState = {
+	readonly kind: 'changes';
+	/** The release that was selected in the list. */
+	readonly release: ReleaseName | null;
+	readonly isAround: boolean;
+	/** An index into `windowHours`. */
+	readonly window: number;
+	readonly changes: LoadState<FleetChanges>;
+	readonly position: ListPosition;
+};
+
+type ChangeRow = Readonly<Record<'time' | 'release' | 'outcome' | 'writer' | 'changes', string>> & {
+	readonly tone: Tone;
+	readonly current: boolean;
+};
+
+export type ChangeListModel = {
+	readonly kind: 'list';
+	readonly title: string;
+	readonly warning: string;
+	readonly rows: readonly ChangeRow[];
+};
+
+export type ChangesModel = {readonly kind: 'changes'; readonly body: ChangeListModel | NoticeModel};
+
+const windowHours = [0.25, 1, 6, 24, 7 * 24, 30 * 24];
+
+const getWindowSeconds = ({window}: ChangesState): number => windowHours[window]! * 3600;
+
+/** The heading and each revision take two lines. */
+const getPageSize = ({height}: ScreenContext): number => Math.max(1, Math.floor(height / 2) - 1);
+
+const getRevisions = ({changes}: ChangesState): readonly RevisionChange[] => changes.value?.revisions ?? [];
+
+const requestChanges = (state: ChangesState, {location}: ScreenContext): EffectRequest => ({
+	use: 'list-changes',
+	key: 'changes',
+	mode: 'latest',
+	input: {
+		namespace: location.allNamespaces || state.isAround ? null : location.namespace,
+		since: getWindowSeconds(state),
+		around: state.isAround ? state.release : null,
+	},
+});
+
+function handleCommand(state: ChangesState, verb: KeyCommand, context: ScreenContext): ScreenUpdate<ChangesState> {
+	const load = (query: Partial<ChangesState>): ScreenUpdate<ChangesState> => {
+		const next = {...state, ...query, changes: notLoaded, position: initialListPosition};
+		return nextState(next, [requestChanges(next, context)]);
+	};
+
+	if (verb === 'next' || verb === 'previous') {
+		return load({window: state.window + (verb === 'next' ? 1 : -1)});
+	}
+
+	if (verb === 'changes') {
+		return load({isAround: !state.isAround});
+	}
+
+	const position = moveCursor(state.position, verb, getRevisions(state).length, getPageSize(context));
+	const selected = getRevisions(state)[state.position.cursor] ?? null;
+	return position === null
+		? handleListCommand(state, verb, {
+				opens: selected && {
+					kind: 'open-release',
+					release: {namespace: selected.namespace, name: selected.name},
+					row: null,
+					tab: 'history',
+					revision: selected.revision,
+				},
+				text: null,
+				reading: requestChanges(state, context),
+			})
+		: nextState({...state, position});
+}
+
+function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['body'] {
+	const {value, problem, progress} = state.changes;
+	if (problem !== null) {
+		return createNotice(problem.message, 'bad', problem.hint);
+	}
+
+	if (value === null) {
+		return createNotice(`${progress?.what ?? 'reading release records'} …`);
+	}
+
+	const {revisions, anchor, notChecked} = value;
+	const duration = formatShortDuration(getWindowSeconds(state));
+	const title = `${formatCount(revisions.length, 'change')} in the ${anchor === null ? `last ${duration}` : `${duration} before ${anchor}`}`;
+	if (revisions.length === 0) {
+		return createNotice(`${title}.`, 'plain', [...notChecked, 'Press ] for a longer window.'].join(' '));
+	}
+
+	const {cursor, top} = clampListPosition(state.position, revisions.length, getPageSize(context));
+	return {
+		kind: 'list',
+		title,
+		warning: notChecked.join(' '),
+		rows: revisions
+			.slice(top, top + getPageSize(context))
+			.map((item, index) => ({
+				time: formatUtcTime(item.time),
+				release: `${getReleaseBreadcrumbs(item).join('/')}@${item.revision ?? '?'}`,
+				outcome: item.outcome,
+				tone: item.outcome === 'succeeded' ? 'fine' : item.outcome === 'failed' ? 'bad' : 'attention',
+				writer: `by ${item.writer ?? 'unknown'}`,
+				changes: item.changes.join(', ') || 'no changes',
+				current: top + index === cursor,
+			})),
+	};
+}
+
+export const changesScreen: Screen<ChangesState, ChangesModel, Pick<ChangesState, 'release'>> = {
+	open: ({release}) => ({
+		kind: 'changes',
+		release: release && {namespace: release.namespace, name: release.name},
+		isAround: false,
+		window: 1,
+		changes: notLoaded,
+		position: initialListPosition,
+	}),
+	update(state, event, context) {
+		if (event.kind === 'verb') {
+			return handleCommand(state, event.verb, context);
+		}
+
+		if (event.kind === 'effect' && event.event.use === 'list-changes') {
+			const changes = applyEffectReport(state.changes, event.event.report, context.now);
+			const count = changes.value?.revisions.length ?? 0;
+			return nextState({
+				...state,
+				changes,
+				position: clampListPosition(state.position, count, getPageSize(context)),
+			});
+		}
+
+		return nextState(
+			state,
+			event.kind === 'opened' || event.kind === 'changed' ? [requestChanges(state, context)] : [],
+		);
+	},
+	select: (state, context) => ({kind: 'changes', body: selectBody(state, context)}),
+	bindings: state => [
+		...navigationBindings,
+		bind('open', {
+			hint: 'history',
+			label: 'open the revision in its history',
+			unavailable: getRevisions(state).length === 0 ? 'no revision is selected' : null,
+		}),
+		bind('next', {
+			hint: 'longer',
+			label: 'show a longer time window',
+			unavailable: state.window === windowHours.length - 1 ? 'this is the longest window' : null,
+		}),
+		bind('previous', {
+			hint: 'shorter',
+			label: 'show a shorter time window',
+			unavailable: state.window === 0 ? 'this is the shortest window' : null,
+		}),
+		bind('changes', {
+			hint: state.isAround ? 'until now' : `around ${state.release?.name ?? 'a release'}`,
+			label: 'end the window when the release broke, or now',
+			unavailable: state.release === null ? 'no release was selected in the list' : null,
+		}),
+		bind('reload'),
+		bind('back', {hint: true}),
+	],
+	helpTitle: () => 'changes',
+	header: ({changes}) => ({crumbs: ['changes'], loading: changes}),
+};
