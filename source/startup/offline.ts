@@ -1,5 +1,5 @@
 /** Wires up the file-based backends, including the demo. */
-import {openDirectory} from '../offline/files/open.ts';
+import {isSnapshotFile, openDirectory} from '../offline/files/open.ts';
 import {filterDriver} from '../offline/files/storage.ts';
 import {createMemoryBackend} from '../offline/memory/backend.ts';
 import {createRecordedCluster} from '../offline/memory/cluster.ts';
@@ -44,8 +44,32 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
 	return opened.ok ? ok({...opened.value, driver: driver.value}) : opened;
 };
 
+const createSnapshotBackend = async (
+	path: string,
+	options: SessionOptions,
+	services: LocalServices,
+): Promise<Result<Backend>> => {
+	const driver = await resolveDriverFilter(options);
+	if (!driver.ok) {
+		return driver;
+	}
+
+	const [{unpackSnapshot}, {replaySnapshot}, bytes] = await Promise.all([
+		import('../scan/snapshot/archive.ts'),
+		import('../scan/snapshot/replay.ts'),
+		services.files.readInput(path, maxFileBytes, new AbortController().signal),
+	]);
+	const snapshot = bytes.ok ? unpackSnapshot(bytes.value, path) : bytes;
+	if (!snapshot.ok) {
+		return snapshot;
+	}
+
+	const backend = replaySnapshot(snapshot.value, services, options.namespace);
+	return ok({...backend, store: applyDriverFilter(backend.store, driver.value), clock: services.clock});
+};
+
 /**
- * Opens a directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
+ * Opens a snapshot, directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
  * `input-unreadable`.
  */
 export const createFileBackend = async (
@@ -53,6 +77,10 @@ export const createFileBackend = async (
 	options: SessionOptions,
 	services: LocalServices,
 ): Promise<Result<Backend>> => {
+	if (await isSnapshotFile(path)) {
+		return createSnapshotBackend(path, options, services);
+	}
+
 	const opened = await openInputPath(path, options, services);
 	if (!opened.ok) {
 		return opened;

@@ -1,4 +1,7 @@
-import {readFile} from 'node:fs/promises';
+import {createReadStream} from 'node:fs';
+import {buffer} from 'node:stream/consumers';
+import {hasSnapshotHeader} from '../../scan/snapshot/archive.ts';
+import {readFile, stat} from 'node:fs/promises';
 import path from 'node:path';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
@@ -75,6 +78,16 @@ const readScenario = async (
 	}
 
 	return ok({...facts, records, objects});
+};
+
+/** Only regular files are inspected, because a pipe cannot be read twice. `openDirectory` reports any read error. */
+export const isSnapshotFile = async (file: string): Promise<boolean> => {
+	try {
+		const stats = await stat(file);
+		return stats.isFile() && hasSnapshotHeader(await buffer(createReadStream(file, {end: 1023})));
+	} catch {
+		return false;
+	}
 };
 
 /**

@@ -1,0 +1,98 @@
+import {packSnapshot} from '../../scan/snapshot/archive.ts';
+import {takeSnapshot} from '../../scan/snapshot/collect.ts';
+import {saveFile} from '../../shared/files.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
+import {formatBytes, formatCount} from '../../shared/format.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {safeText} from '../../shared/safe-text.ts';
+import type {Command, CommandContext} from '../command.ts';
+import {resolveReleaseArgument} from '../parse/arguments.ts';
+import {readTriageLog} from './triage.ts';
+
+async function saveSnapshot(context: CommandContext): Promise<Result<null>> {
+	const {positionals, flags, format, open, output, signal} = context;
+	const release =
+		positionals.length === 0 ? ok(null) : resolveReleaseArgument(context, snapshotCommand, {revisions: 'ignore'});
+	if (!release.ok) {
+		return release;
+	}
+
+	const file = flags.text('file') ?? '';
+	if (file === '' || file === '-') {
+		return fail('usage', 'snapshot needs a file to write to.', 'Pass --file FILE.tar.gz.');
+	}
+
+	if (flags.given('log') && release.value === null) {
+		return fail('usage', '--log applies to one release.', 'Pass its name.');
+	}
+
+	const files = flags.given('log') ? await context.openLocal() : null;
+	const session = await open();
+	if (!session.ok) {
+		return session;
+	}
+
+	const log = await readTriageLog(session.value, files, context);
+	const taken = log.ok
+		? await output.drain(takeSnapshot(session.value, release.value && {...release.value, log: log.value}, signal))
+		: log;
+	if (!taken.ok) {
+		return taken;
+	}
+
+	const snapshot = taken.value;
+	const archive = packSnapshot(snapshot);
+	if (!archive.ok) {
+		return archive;
+	}
+
+	const saved = await saveFile(file, archive.value, flags.isSet('overwrite'));
+	if (!saved.ok) {
+		return saved;
+	}
+
+	const counts = {
+		releases: snapshot.releases.length,
+		records: snapshot.records.filter(({result}) => result.ok).length,
+		objects: snapshot.objects.length,
+		logs: snapshot.logs.filter(({result}) => result.ok && result.value !== null).length,
+	};
+	const warnings = snapshot.warnings.map(warning => output.line(warning));
+	if (format === 'json') {
+		output.json({file: output.command(saved.value), bytes: archive.value.length, ...counts, warnings});
+		return ok(null);
+	}
+
+	const contents = Object.entries(counts).map(([name, count]) => formatCount(count, name.slice(0, -1)));
+	output.print(
+		safeText`Saved ${output.command(file)} (${formatBytes(archive.value.length)}): ${output.line(contents.join(', '))}.`,
+	);
+	output.print(safeText`Open it with --from. Outside Secrets, redaction is heuristic: share it with care.`);
+	for (const warning of warnings) {
+		output.remark(warning);
+	}
+
+	return ok(null);
+}
+
+export const snapshotCommand: Command = {
+	name: 'snapshot',
+	summary: 'Save releases and their live state to a redacted archive',
+	usage: ['snapshot --file FILE.tar.gz', 'snapshot NAME --file FILE.tar.gz'],
+	examples: ['snapshot payments/api --file before.tar.gz', 'snapshot -n payments --file payments.tar.gz'],
+	notes: [
+		'Saves release records, live objects, events, the logs of failing pods, API discovery and the server time. ' +
+			'Open the file with --from, or pass it to `report --compare`.',
+		'A snapshot is not a backup: its secrets are removed, and it cannot be written to a cluster.',
+	],
+	flags: [
+		defineValueFlag('file FILE', 'text', 'Archive to create, with mode 0600'),
+		defineValueFlag('log FILE', 'text', 'Also save the resources that `triage --log FILE` reads'),
+		defineBooleanFlag('overwrite', 'Replace an existing file'),
+	],
+	outputs: ['text', 'json'],
+	async run(context) {
+		const result = await saveSnapshot(context);
+		return result.ok ? 0 : context.output.problem(result.problem);
+	},
+};
