@@ -69,6 +69,8 @@ export type AuditEntry = {
 	readonly why: string | null;
 	/** What the user was told about the outcome. Older journals do not have it. */
 	readonly details?: readonly string[];
+	/** What triage found after the action. */
+	readonly recheck?: {readonly time: string; readonly status: string; readonly summary: string};
 	/** The source and target revisions, and any acknowledged blockers. */
 	readonly about: string | null;
 	/** The reason given with `--client-dead`, or null if no override was needed. */
@@ -138,7 +140,7 @@ const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
 /**
  * Groups journal entries into actions, oldest first.
  * An action opens with a `started` entry that has no step, and closes with the next entry that has the same digest and
- * no step. A `client-dead` entry belongs to the action that follows it.
+ * no step. A `client-dead` entry belongs to the action that follows it, and a `recheck` to the one before it.
  */
 export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly AuditEntry[] => {
 	const auditEntries: AuditEntry[] = [];
@@ -147,6 +149,16 @@ export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly Au
 		const {action, digest, step, result, reason} = entry;
 		if (action === 'client-dead') {
 			clientDeadReasons.set(digest, reason);
+			continue;
+		}
+
+		if (action === 'recheck') {
+			const checked = auditEntries.findLastIndex(auditEntry => auditEntry.digest === digest);
+			if (checked !== -1) {
+				const recheck = {time: entry.time, status: result, summary: reason ?? result};
+				auditEntries[checked] = {...auditEntries[checked]!, recheck};
+			}
+
 			continue;
 		}
 

@@ -1,7 +1,7 @@
 import type {Config} from '../config/types.ts';
 import type {LocalSession} from '../session/decode-file.ts';
 import type {Session} from '../session/types.ts';
-import {ok, type ExitCode, type Result} from '../shared/result.ts';
+import {fail, ok, type ExitCode, type Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import type {Command, CommandContext} from './command.ts';
@@ -145,11 +145,20 @@ const createCommandContext = (
 	flags,
 	format,
 	options,
-	async open() {
-		const session = await factories.compose(options);
+	async open(overrides) {
+		const session = await factories.compose({...options, ...overrides});
 
 		if (!session.ok) {
 			return session;
+		}
+
+		const exportFlag = ['reveal', 'recover', 'extract'].find(name => flags.given(name));
+		if (session.value.location.snapshotTime !== undefined && exportFlag !== undefined) {
+			return fail(
+				'usage',
+				`--${exportFlag} cannot be used with a snapshot: its secrets were removed when it was taken.`,
+				'Run the command against the cluster, without --from.',
+			);
 		}
 
 		output.redactWith(session.value.redactor);

@@ -21,7 +21,7 @@ export type CommandContext = {
 	readonly format: string;
 	readonly options: SessionOptions;
 	/** Opens a session on the backend that the flags select. All later output uses that session's redactor. */
-	readonly open: () => Promise<Result<Session>>;
+	readonly open: (overrides?: Partial<SessionOptions>) => Promise<Result<Session>>;
 	/** Opens a session with only file access and a redactor, for commands that need no cluster. */
 	readonly openLocal: () => Promise<LocalSession>;
 	/** Loads only the config file, without connecting to a cluster. */

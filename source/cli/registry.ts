@@ -32,6 +32,18 @@ export const commands: CommandRegistry = {
 		const {reportCommand} = await import('./commands/report.ts');
 		return reportCommand;
 	},
+	async scan() {
+		const {scanCommand} = await import('./commands/scan.ts');
+		return scanCommand;
+	},
+	async changes() {
+		const {changesCommand} = await import('./commands/changes.ts');
+		return changesCommand;
+	},
+	async snapshot() {
+		const {snapshotCommand} = await import('./commands/snapshot.ts');
+		return snapshotCommand;
+	},
 	async explain() {
 		const {explainCommand} = await import('./commands/explain.ts');
 		return explainCommand;

@@ -51,8 +51,8 @@ const helpExamples: readonly HelpEntry[] = [
 
 /** Commands that are not listed here are actions, so a new action needs no entry. */
 const commandGroups: ReadonlyArray<readonly [title: string, names: readonly string[] | 'actions']> = [
-	['Diagnose problems', ['list', 'triage', 'status', 'explain', 'runbook']],
-	['Inspect a release', ['history', 'diff', 'drift', 'show', 'get', 'decode', 'report']],
+	['Diagnose problems', ['list', 'triage', 'status', 'scan', 'changes', 'explain', 'runbook']],
+	['Inspect a release', ['history', 'diff', 'drift', 'show', 'get', 'decode', 'report', 'snapshot']],
 	['Fix a release (shows a plan and asks first)', 'actions'],
 	['Other commands', ['completion', 'version']],
 ];

@@ -85,6 +85,7 @@ export const createCachedSession = (session: Session): CachedSession => {
 	const cluster = session.cluster === null ? null : createCachedCluster(session.cluster);
 	const cachedSession: CachedSession = {
 		...session,
+		clock: {...session.clock, now: () => session.location.snapshotTime ?? session.clock.now()},
 		cluster,
 		helm: session.helm === null ? null : cacheHelmDetection(session.helm),
 		documents: async (manifest, signal) => documents(manifest, async () => readManifestDocuments(manifest, signal)),

@@ -27,6 +27,8 @@ export type ClusterLocation = {
 	readonly allNamespaces: boolean;
 	/** The header label for an offline backend, such as `DEMO`. Null for a live cluster. */
 	readonly mark: string | null;
+	/** Set for a snapshot archive: the server time when it was taken, in epoch milliseconds. */
+	readonly snapshotTime?: number;
 	/**
 	 * Helm flags that select this cluster in addition to context and namespace, such as `--kubeconfig` or
 	 * `--kube-apiserver`. Never includes a token.

@@ -42,7 +42,7 @@ const failSave = (file: string, error: unknown): ReturnType<typeof fail> =>
 		? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
 		: fail('usage', `Cannot write ${file}: ${describeFileError(error)}.`, 'Choose another path.');
 
-const createPrivateFile = async (file: string, content: string): Promise<void> => {
+const createPrivateFile = async (file: string, content: string | Uint8Array): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
 	try {
 		await handle.writeFile(content);
@@ -56,7 +56,7 @@ const createPrivateFile = async (file: string, content: string): Promise<void> =
 };
 
 /** Writes a temporary file and renames it, so that a crash never leaves a partial or world-readable file. */
-const replaceFileAtomically = async (file: string, content: string): Promise<void> => {
+const replaceFileAtomically = async (file: string, content: string | Uint8Array): Promise<void> => {
 	const temporaryFile = path.join(path.dirname(file), `.${path.basename(file)}.${randomBytes(6).toString('hex')}`);
 	await createPrivateFile(temporaryFile, content);
 	try {
@@ -81,7 +81,11 @@ const isReplaceableFile = async (file: string): Promise<boolean> => {
  * An existing file is replaced only with `overwrite`. A symbolic link is replaced, not followed. Errors: `usage` if the
  * path exists, is not a regular file or cannot be written.
  */
-export const saveFile = async (file: string, content: string, overwrite: boolean): Promise<Result<string>> => {
+export const saveFile = async (
+	file: string,
+	content: string | Uint8Array,
+	overwrite: boolean,
+): Promise<Result<string>> => {
 	const target = path.resolve(file);
 	try {
 		if (overwrite && !(await isReplaceableFile(target))) {

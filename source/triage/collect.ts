@@ -48,11 +48,11 @@ import type {Facts, LiveHook, LogFacts, Triage} from './types.ts';
  * may never have been exported, because `kubectl get all` omits both kinds.
  */
 const includesReleaseStorage = async (
-	{backend, cluster, store, driver}: Pick<Session, 'backend' | 'cluster' | 'store' | 'driver'>,
+	{backend, cluster, store, driver, location}: Session,
 	namespace: string,
 	signal: AbortSignal,
 ): Promise<boolean> => {
-	if (backend !== 'folder') {
+	if (backend !== 'folder' || location.snapshotTime !== undefined) {
 		return true;
 	}
 

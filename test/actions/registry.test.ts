@@ -200,7 +200,10 @@ describe('a newly registered action', () => {
 		expect(code).toBe(0);
 		expect(stdout).toContain('Annotate revision 1: GO');
 		expect(payloads()).not.toEqual(before);
-		expect(memory.files.journalled.at(-1)).toMatchObject({action: 'annotate', result: 'succeeded'});
+		expect(memory.files.journalled.slice(-2)).toMatchObject([
+			{action: 'annotate', result: 'succeeded'},
+			{action: 'recheck'},
+		]);
 
 		// Backups are named after the time.
 		await clock.pass(1000);

@@ -119,6 +119,9 @@ describe('report', () => {
 				'now',
 				'after',
 				'left',
+				'summary',
+				'timeline',
+				'comparison',
 			]);
 			expect(result['acts']).toEqual([]);
 			expectIn(listKeySets([result['now']]), ['time,verdict,findings,recommended,target']);

@@ -329,9 +329,9 @@ describe.skipIf(!isOwnCluster())('read-only commands', () => {
 			};
 			// The journal records the user name that the cluster reports.
 			expect(new Set(journal.map(({person}) => person))).toEqual(new Set(['admin']));
-			expect(journal.at(-1)).toMatchObject({action: 'unlock', result: 'succeeded'});
+			expect(journal.slice(-2)).toMatchObject([{action: 'unlock', result: 'succeeded'}, {action: 'recheck'}]);
 			const written = await run(['report', release]);
-			expect(written.stdout).toContain('### Findings before the action');
+			expect(written.stdout).toContain('### Unlock: succeeded');
 			expect(written.stdout).toContain('| 2 | failed | Marked failed by helm-triage, was pending-upgrade |');
 		})();
 	});

@@ -1,3 +1,4 @@
+import {writeJournal} from './audit.ts';
 import type {Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {drainSteps, type AsyncTask} from '../../shared/progress.ts';
@@ -88,5 +89,12 @@ export async function* executeAndRecheck<T extends ActionOutcome>(
 	const recheck: Recheck = triaged.ok
 		? compareDiagnoses(priorFindings, triaged.value.triage, pods)
 		: {status: 'unknown', summary: `Could not triage again: ${triaged.problem.message}`, findings: [], next: null};
-	return ok({...outcome, pods, recheck});
+	const written = await writeJournal(session, plan, {
+		action: 'recheck',
+		step: null,
+		result: recheck.status,
+		reason: session.redactor.text(recheck.summary),
+	});
+	const summary = written.ok ? recheck.summary : `${recheck.summary} ${written.problem.message}`;
+	return ok({...outcome, pods, recheck: {...recheck, summary}});
 }

@@ -77,6 +77,9 @@ export type SavedFinding = {
 	readonly title: string;
 	readonly meaning: string;
 	readonly evidence: ReadonlyArray<{readonly what: string; readonly where: string; readonly seen: boolean}>;
+	/** The root cause and the changes behind it. Older backups have neither. */
+	readonly cause?: string;
+	readonly changes?: readonly string[];
 };
 
 /** The diagnosis of a release at one point in time. Not redacted. */
@@ -89,6 +92,7 @@ export type SavedDiagnosis = {
 		readonly title: string;
 		readonly command: string | null;
 		readonly needs: string | null;
+		readonly effect?: string;
 	} | null;
 	/** The recommended rollback target and the revisions that were skipped. */
 	readonly target: Recommendation;
@@ -97,18 +101,25 @@ export type SavedDiagnosis = {
 export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triage, time: string): SavedDiagnosis => ({
 	time,
 	verdict,
-	findings: findings.map(({row, severity, confidence, title, meaning, evidence}) => ({
+	findings: findings.map(({row, severity, confidence, title, meaning, evidence, cause, changes = []}) => ({
 		row,
 		severity,
 		confidence,
 		title,
 		meaning,
 		evidence: evidence.map(({what, where, seen}) => ({what, where, seen})),
+		...(cause && {cause: cause.summary}),
+		...(changes.length > 0 && {changes: [...new Set(changes.map(({summary}) => summary))]}),
 	})),
 	recommended:
 		recommended === null
 			? null
-			: {title: recommended.title, command: recommended.command, needs: recommended.needs},
+			: {
+					title: recommended.title,
+					command: recommended.command,
+					needs: recommended.needs,
+					effect: recommended.effect,
+				},
 	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},
 });
 
@@ -124,6 +135,10 @@ const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | nu
 
 const isSavedFinding = (value: JsonValue): boolean =>
 	hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning') &&
+	isMapping(value) &&
+	isStringOrNull(value['cause'] ?? null) &&
+	(value['changes'] === undefined ||
+		getArrayField(value, 'changes')?.every(item => typeof item === 'string') === true) &&
 	getArrayField(value, 'evidence')?.every(
 		item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean',
 	) === true;

@@ -35,7 +35,7 @@ export const triage: Command = {
 };
 
 /** Reads the `--log` file from the local disk, whatever the backend, and redacts it with the session's redactor. */
-const readTriageLog = async (
+export const readTriageLog = async (
 	session: Session,
 	files: LocalSession | null,
 	{flags, output, signal}: CommandContext,

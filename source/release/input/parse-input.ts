@@ -96,6 +96,13 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		return createEmptyInput('empty');
 	}
 
+	if (/^\{\s*"format": ?"helm-triage\/snapshot\//v.test(text)) {
+		return rejectInput(
+			`${name} is a helm-triage snapshot, which can only be opened with --from FILE.tar.gz.`,
+			'To decode one of its records, run `helm-triage decode sh.helm.release.v1.NAME.vREVISION --from FILE.tar.gz`.',
+		);
+	}
+
 	if (countLineBreaks(text) > maxInputLines) {
 		return rejectInput(`${name} has more than ${maxInputLines} lines, the limit for one input.`);
 	}

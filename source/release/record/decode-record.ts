@@ -115,12 +115,19 @@ const createHelm2Result = (record: StoredRecord): Omit<DecodedRecord, 'object' |
 	helm2: readHelm2Metadata(record.object),
 });
 
+/** A record from a snapshot. It has no payload, so there is nothing that could be written to a cluster. */
+export type RedactedRecord = StoredRecord & {readonly payload: null; readonly redacted: DecodedRecord};
+
 /**
  * Decodes a stored record as Helm would and reports the layer that failed, if any.
  * `ok` means that Helm can decode it. The result can have both a release and an error: when `info` is missing (`helm
  * list` panics), when a field has the wrong type, or when Helm did not write the object.
  */
-export function decodeRecord(record: StoredRecord, limits: DecodeLimits): DecodedRecord {
+export function decodeRecord(record: StoredRecord | RedactedRecord, limits: DecodeLimits): DecodedRecord {
+	if ('redacted' in record) {
+		return record.redacted;
+	}
+
 	const {object} = record;
 	const identity = {
 		object: {kind: object.kind, namespace: object.namespace, name: object.name === '' ? null : object.name},

@@ -40,7 +40,7 @@ const readPermissions = async (
 	history: History,
 	signal: AbortSignal,
 ): Promise<MaybeKnown<readonly Permission[]>> => {
-	if (session.backend === 'folder') {
+	if (session.backend === 'folder' && session.location.snapshotTime === undefined) {
 		return notRequested;
 	}
 
@@ -160,7 +160,9 @@ const checkWebhookService = async (
 				ok: true,
 				value:
 					slices.value.some(slice => hasReadyEndpoint(slice)) ||
-					(session.backend === 'folder' && slices.value.length === 0)
+					(session.backend === 'folder' &&
+						session.location.snapshotTime === undefined &&
+						slices.value.length === 0)
 						? null
 						: 'no-endpoints',
 			}

@@ -80,7 +80,7 @@ export const keyTable = {
 
 	open: defineViewKey(['enter'], 'open the selected item', 'open'),
 	sort: defineViewKey(['s'], 'sort by the next column', 'sort'),
-	changes: defineViewKey(['c'], 'show what the latest revision changed', 'changes'),
+	changes: defineViewKey(['c'], 'show recent changes across releases', 'changes'),
 	evidence: defineViewKey(['o'], 'open the release record with the evidence', 'evidence'),
 	runbook: defineViewKey(['b'], 'open the runbook page', 'runbook'),
 	logs: defineViewKey(['L'], 'show pod and hook logs', 'logs'),

@@ -32,6 +32,7 @@ import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
 import {readRevisionPart} from '../../session/show-part.ts';
+import {listFleetChanges} from '../../scan/changes.ts';
 import type {Session} from '../../session/types.ts';
 import {isList, type JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
@@ -319,6 +320,7 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'describe-revisions': history => readRevisionChanges(session, history),
 	'list-namespaces': (_, signal) => listNamespaces(session, signal),
 	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
+	'list-changes': (input, signal) => listFleetChanges(session, input, signal),
 	'list-backups': ({release}) => loadBackupList(session, release),
 	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),
 	'plan-group': ({releases, ...input}, signal) =>

@@ -28,6 +28,7 @@ const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'read-log': 'reading a log',
 	'describe-revisions': 'comparing revisions',
 	'list-namespaces': 'listing namespaces',
+	'list-changes': 'reading recent changes',
 	'list-repairs': 'checking for available repairs',
 	'list-backups': 'listing backups',
 	planAction: 'planning an action',

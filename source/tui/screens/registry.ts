@@ -1,3 +1,5 @@
+import {changesScreen} from './changes/model.ts';
+import {ChangesView} from './changes/view.tsx';
 import {RulesView} from './rules/view.tsx';
 import {rulesScreen} from './rules/model.ts';
 import {eventsScreen} from './events/model.ts';
@@ -25,6 +27,7 @@ import {RunbookView} from './runbook/view.tsx';
 
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},
+	changes: {...changesScreen, view: ChangesView},
 	diff: {...diffScreen, view: TextScreenView},
 	events: {...eventsScreen, view: TextScreenView},
 	group: {...groupScreen, view: PlanView},

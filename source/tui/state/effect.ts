@@ -15,6 +15,7 @@ import type {HelmBinary} from '../../helm/types.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
+import type {ChangesQuery, FleetChanges} from '../../scan/changes.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
@@ -128,6 +129,7 @@ export type EffectSignatures = {
 	/** What each revision changed, by revision number. */
 	'describe-revisions': {readonly input: History; readonly value: ReadonlyMap<number, string>};
 	'list-namespaces': {readonly input: null; readonly value: readonly string[]};
+	'list-changes': {readonly input: ChangesQuery; readonly value: FleetChanges};
 	'list-repairs': {
 		readonly input: ReleaseName & {readonly clientDead: string | null};
 		readonly value: readonly RepairSuggestion[];

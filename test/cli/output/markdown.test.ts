@@ -4,7 +4,7 @@ import {
 	formatMarkdownCodeBlock,
 	formatMarkdownList,
 	renderSafeMarkdownTable,
-} from '../../../source/cli/commands/report.ts';
+} from '../../../source/shared/markdown.ts';
 import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 
 const asSafeText = (text: string): SafeText => text as SafeText;
@@ -17,7 +17,7 @@ describe('Markdown', () => {
 		['&lt;', '&amp;lt;'],
 		['# no head', String.raw`\# no head`],
 		['- no list', String.raw`\- no list`],
-		['1. no list', String.raw`\1. no list`],
+		['1. no list', String.raw`1\. no list`],
 		['[x](https://example.test)', String.raw`\[x\](https://example.test)`],
 		['two\nlines\t here ', 'two lines here'],
 		[String.raw`a\b`, String.raw`a\\b`],

@@ -25,9 +25,9 @@ export const mayHaveStartedHelm = (lines: readonly JournalLine[]): boolean => li
 
 export const hasHelmSucceeded = (lines: readonly JournalLine[]): boolean => lines.some(matchStep('run', 'exit 0'));
 
-/** Excludes `client-dead` declarations, which are not steps of the action. */
+/** Excludes `client-dead` and `recheck` entries, which are not steps of the action. */
 const readActionLines = (home: string): readonly JournalLine[] =>
-	readJournal({home}).filter(({action}) => action !== 'client-dead');
+	readJournal({home}).filter(({action}) => action !== 'client-dead' && action !== 'recheck');
 
 /** On a busy machine the signal may arrive late, so `lines` can go past the requested point. */
 export type InterruptedRun = {readonly ended: ProcessResult; readonly lines: readonly JournalLine[]};

@@ -67,6 +67,7 @@ const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'read-object': unused,
 	'read-diff': unused,
 	'read-acts': unused,
+	'list-changes': unused,
 	'list-repairs': unused,
 	'list-containers': unused,
 	'list-events': unused,

@@ -46,7 +46,7 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 						unavailable: noSelectionReason,
 					}),
 				]),
-		bind('changes', {hint: !hasMarked, unavailable: noSelectionReason}),
+		bind('changes', {hint: !hasMarked}),
 		bind('adopt', {hint: state.rows.length === 0, label: 'adopt resources, also before a first install'}),
 		bind('undo', {label: 'list and restore backups for this cluster'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),

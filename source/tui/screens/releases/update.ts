@@ -2,16 +2,8 @@ import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../../release/history/types.ts';
-import {getRevisionNumbers} from '../../../shared/format.ts';
 import type {KeyCommand} from '../../keys/table.ts';
-import type {
-	EffectEvent,
-	EffectReport,
-	EffectRequest,
-	LoadedRelease,
-	LoadedReleaseList,
-	ReleaseName,
-} from '../../state/effect.ts';
+import type {EffectEvent, EffectReport, EffectRequest, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
@@ -199,16 +191,7 @@ const handleReleaseListCommand = (
 		}
 
 		case 'changes': {
-			return row === null
-				? nextState(state)
-				: nextState(state, [
-						{
-							use: 'triage-release',
-							key: 'changes',
-							mode: 'latest',
-							input: {namespace: row.namespace, name: row.name, clientDead: null, settle: true},
-						},
-					]);
+			return nextState(state, [], [{kind: 'open-changes', release: row}]);
 		}
 
 		case 'adopt': {
@@ -335,24 +318,6 @@ const handleRecordWatch = (
 	);
 };
 
-/** Opens the diff of the two latest revisions. */
-const openLatestChanges = (report: EffectReport<LoadedRelease>): readonly Intent[] => {
-	if (report.kind !== 'ended') {
-		return [];
-	}
-
-	if (!report.result.ok) {
-		return [{kind: 'flash', tone: 'wrong', text: report.result.problem.message}];
-	}
-
-	const {history} = report.result.value;
-	const {namespace, name} = history.release;
-	const [after, before] = new Set(getRevisionNumbers(history.revisions));
-	return after === undefined || before === undefined
-		? [{kind: 'flash', tone: 'said', text: `${name} has only one revision, so there is nothing to compare.`}]
-		: [{kind: 'open-diff', release: {namespace, name}, history, before, after}];
-};
-
 const handleReleaseListEffect = (
 	state: ReleasesState,
 	event: EffectEvent,
@@ -398,10 +363,6 @@ const handleReleaseListEffect = (
 		}
 
 		case 'triage-release': {
-			if (event.key === 'changes') {
-				return nextState(state, [], openLatestChanges(event.report));
-			}
-
 			return nextState(
 				state.preview === null
 					? state
