@@ -50,6 +50,7 @@ export const replayRender = (
 	return ok(
 		setReleaseFields(JSON.stringify(body), {
 			version: history.at(-1)!.version + 1,
+			chart: (JSON.parse(revisions.at(-1)!.release.json) as Mapping)['chart'] ?? null,
 			config: inputs.values,
 			manifest: render?.manifest ?? base.release.manifest,
 			hooks: isList(hooks) ? hooks.filter(isMapping).map(hook => ({...hook, last_run: {phase: ''}})) : [],
