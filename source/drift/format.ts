@@ -17,9 +17,7 @@ import type {
 	DriftReport,
 	DriftState,
 	DriftSummary,
-	ExtraField,
 	FieldOwner,
-	IgnoredDifference,
 	IgnoreRuleUsage,
 	ObjectDrift,
 } from './types.ts';
@@ -116,26 +114,65 @@ const formatFieldOwner = (blame: FieldOwner | null): string => {
 	].join(', ');
 };
 
-/** Formats a change with both values, its field manager and the effect of the next upgrade or rollback. */
-const formatDriftChange = (change: DriftChange, redactors: DriftRedactors): readonly StyledLine[] => {
-	const {upgrade, rollback} = change.next;
+const describeOutcomes = ({next: {upgrade, rollback}}: DriftChange): readonly string[] => [
+	`next upgrade: ${outcomeLabels[upgrade.outcome]}. ${upgrade.reason}`,
+	`rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`,
+];
+
+/** Returns the predictions that hold for every change, if the changes fall into several groups. */
+const findSharedOutcomes = (groups: ReadonlyArray<readonly DriftChange[]>): readonly string[] => {
+	const [first = [], ...rest] = groups.flat().map(change => describeOutcomes(change));
+	return groups.filter(group => group.length > 0).length < 2
+		? []
+		: first.filter(text => rest.every(outcomes => outcomes.includes(text)));
+};
+
+/** The predictions that a report states once, and that `buildDriftSection` can therefore leave out. */
+export const findReportOutcomes = ({objects}: Pick<DriftReport, 'objects'>): readonly string[] =>
+	findSharedOutcomes(objects.map(({changes}) => changes));
+
+export const formatReportOutcomes = (outcomes: readonly string[]): readonly StyledLine[] =>
+	outcomes.length === 0
+		? []
+		: [createStyledLine('For every difference:'), ...outcomes.map(text => createStyledLine(`  ${text}`))];
+
+/** Lists fields together if they have the same field manager and fare the same in the next upgrade or rollback. */
+const formatDriftChanges = (
+	changes: readonly DriftChange[],
+	redactors: DriftRedactors,
+	stated: readonly string[],
+): readonly StyledLine[] => {
+	const groups = [
+		...Map.groupBy(changes, change =>
+			[formatFieldOwner(change.blame), ...describeOutcomes(change)].join('\n'),
+		).values(),
+	];
+	const shared = findSharedOutcomes(groups).filter(text => !stated.includes(text));
 	return [
-		...formatFieldValues(change, redactors),
-		...(change.blame === null ? [] : [createStyledLine(`      ${formatFieldOwner(change.blame)}`)]),
-		createStyledLine(`      next upgrade: ${outcomeLabels[upgrade.outcome]}. ${upgrade.reason}`, 'quiet'),
-		createStyledLine(`      rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`, 'quiet'),
+		...groups.flatMap(group => {
+			const first = group[0]!;
+			return [
+				...group.flatMap(change => formatFieldValues(change, redactors)),
+				...(first.blame === null ? [] : [createStyledLine(`      ${formatFieldOwner(first.blame)}`)]),
+				...describeOutcomes(first)
+					.filter(text => !stated.includes(text) && !shared.includes(text))
+					.map(text => createStyledLine(`      ${text}`, 'quiet')),
+			];
+		}),
+		...shared.map(text => createStyledLine(`  For all of these, ${text}`, 'quiet')),
 	];
 };
 
-const formatIgnoredDifference = (difference: IgnoredDifference, redactors: DriftRedactors): readonly StyledLine[] => [
-	...formatFieldValues(difference, redactors),
-	createStyledLine(`      ignored: ${difference.reason}`, 'quiet'),
-];
-
-const formatExtraField = ({path, live, blame}: ExtraField, redactors: DriftRedactors): readonly StyledLine[] => [
-	...formatDiffSide({name: formatFieldPath(path), value: redactors.live(path, live), mark: '+', first: true}),
-	createStyledLine(`      added by ${formatFieldOwner(blame)}`, 'quiet'),
-];
+/** Lists the fields that share an explanation together, followed by that explanation. */
+const formatExplainedFields = <T>(
+	fields: readonly T[],
+	explain: (field: T) => string,
+	format: (field: T) => readonly StyledLine[],
+): readonly StyledLine[] =>
+	[...Map.groupBy(fields, explain)].flatMap(([explanation, group]) => [
+		...group.flatMap(field => format(field)),
+		createStyledLine(`      ${explanation}`, 'quiet'),
+	]);
 
 const healthStatusStyles: Readonly<Record<HealthStatus, LineStyle>> = {
 	ready: 'good',
@@ -202,27 +239,30 @@ export type ResourceSection = {
 const joinWithCommas = (...parts: ReadonlyArray<string | null>): string =>
 	parts.filter(part => part !== null).join(', ');
 
-function formatEach<T>(items: readonly T[], format: (item: T) => readonly StyledLine[]): readonly StyledLine[] {
-	const lines: StyledLine[] = [];
-	for (const item of items) {
-		lines.push(...format(item));
-	}
-
-	return lines;
-}
-
 /**
  * Builds the drift section for a resource. Ignored differences and fields added by others are slow to format, so they
  * are included only if `isExpanded` is set. The live resource must already be registered with the redactor.
  */
-export function buildDriftSection(object: ObjectDrift, redactor: Redactor, isExpanded: boolean): ResourceSection {
+export function buildDriftSection(
+	object: ObjectDrift,
+	redactor: Redactor,
+	isExpanded: boolean,
+	reportOutcomes: readonly string[] = [],
+): ResourceSection {
 	const {address, state, why, changes, warnings, folded, extras, health} = object;
 	const redactors = createDriftRedactors(redactor, object);
-	const driftLines = formatEach(changes, change => formatDriftChange(change, redactors));
-	const ignoredLines = isExpanded
-		? formatEach(folded, difference => formatIgnoredDifference(difference, redactors))
-		: [];
-	const addedLines = isExpanded ? formatEach(extras, extra => formatExtraField(extra, redactors)) : [];
+	const driftLines = formatDriftChanges(changes, redactors, reportOutcomes);
+	const ignoredLines = formatExplainedFields(
+		isExpanded ? folded : [],
+		({reason}) => `ignored: ${reason}`,
+		field => formatFieldValues(field, redactors),
+	);
+	const addedLines = formatExplainedFields(
+		isExpanded ? extras : [],
+		({blame}) => `added by ${formatFieldOwner(blame)}`,
+		({path, live}) =>
+			formatDiffSide({name: formatFieldPath(path), value: redactors.live(path, live), mark: '+', first: true}),
+	);
 	const fieldCount = changes.filter(({path}) => path.length > 0).length;
 	return {
 		address,
@@ -351,8 +391,9 @@ export const formatDriftReadErrors = ({unknown}: Pick<DriftReport, 'unknown'>): 
  *
  * The live resources must already have been registered with the redactor.
  */
-export const formatDriftReport = (report: DriftReport, redactor: Redactor, all: boolean): readonly StyledLine[] =>
-	joinLineBlocks([
+export const formatDriftReport = (report: DriftReport, redactor: Redactor, all: boolean): readonly StyledLine[] => {
+	const outcomes = findReportOutcomes(report);
+	return joinLineBlocks([
 		...report.objects
 			.filter(
 				object =>
@@ -361,9 +402,12 @@ export const formatDriftReport = (report: DriftReport, redactor: Redactor, all: 
 					isFailedOrProgressing(object) ||
 					(all && object.folded.length + object.extras.length > 0),
 			)
-			.map(object => formatResourceSection(buildDriftSection(object, redactor, all))),
-		...[formatUnusedRules(report, all), formatDriftReadErrors(report)].filter(lines => lines.length > 0),
+			.map(object => formatResourceSection(buildDriftSection(object, redactor, all, outcomes))),
+		...[formatReportOutcomes(outcomes), formatUnusedRules(report, all), formatDriftReadErrors(report)].filter(
+			lines => lines.length > 0,
+		),
 	]);
+};
 
 export const formatReadyCount = ({objects}: DriftReport): string => {
 	const evaluated = objects.filter(({health}) => health !== null);

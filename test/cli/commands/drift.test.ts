@@ -108,8 +108,10 @@ describe('a manually edited release', () => {
 	it('prints a text diff', async () => {
 		const {stdout, code} = await drift('hand-edited-helm3');
 		expect(stdout).toContain(
-			'  - spec.replicas: 2\n  + spec.replicas: 5\n      kubectl scale, field manager kubectl, Update, subresource scale\n      next upgrade: reverted. ',
+			'  - spec.replicas: 2\n  + spec.replicas: 5\n      kubectl scale, field manager kubectl, Update, subresource scale\n',
 		);
+		expect(stdout).toContain('For every difference:\n  next upgrade: reverted. ');
+		expect(stdout.match(/next upgrade:/gv)).toHaveLength(1);
 		expect(code).toBe(3);
 	});
 });

@@ -86,6 +86,7 @@ const buildDriftTabLines = (
 			: [];
 	const parts = [
 		noticeLines.map(line => toStandaloneLine(line)),
+		(tab === 'drift' ? value.outcomes : []).map(line => toStandaloneLine(line)),
 		flattenResourceBlocks(value[tab], view),
 		(tab === 'drift' ? value.rules : []).map(line => toStandaloneLine(line)),
 		value.readErrors.map(line => toStandaloneLine(line)),
@@ -124,15 +125,16 @@ const rebuildDriftLines = (
 	}
 
 	const lines = buildDriftTabLines(value, tab, view);
-	return setDriftView(state, tab, {
-		...view,
-		lines,
-		pane: setPaneLines(
-			view.pane,
-			lines.map(({text}) => text),
-			{keep},
-		),
-	});
+	const pane = setPaneLines(
+		view.pane,
+		lines.map(({text}) => text),
+		{keep},
+	);
+	const firstResource = Math.max(
+		lines.findIndex(({block}) => block !== null),
+		0,
+	);
+	return setDriftView(state, tab, {...view, lines, pane: keep ? pane : {...pane, cursor: firstResource}});
 };
 
 /**
