@@ -1,10 +1,22 @@
 import type {ReactElement} from 'react';
 import {joinSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
-import {fitToWidth, getDisplayWidth, splitGraphemes, truncateEnd, wrapText} from '../../shared/text-layout.ts';
+import {getDisplayWidth, splitGraphemes, wrapText} from '../../shared/text-layout.ts';
 import type {NoticeModel, TextModel} from '../state/text-pane.ts';
 import {useGlyphs, type Glyphs, type Tone} from '../theme.ts';
 import {Lines, renderParagraph} from './lines.tsx';
-import {blankLine, gap, justifyLine, line, piece, type LineSpec, type TextPiece, type ViewProperties} from './span.ts';
+import {
+	blankLine,
+	gap,
+	justifyLine,
+	line,
+	measurePieces,
+	piece,
+	truncatePieces,
+	type LineSpec,
+	type TextPiece,
+	type ViewProperties,
+} from './span.ts';
+import {highlightYaml} from './yaml.ts';
 
 type NoticeViewProperties = {
 	readonly model: {readonly title: SafeText; readonly hint: SafeText | null; readonly tone: Tone};
@@ -27,6 +39,7 @@ export const NoticeView = ({model: {title, hint, tone}, columns, height}: Notice
 
 /** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
 type PaneView = {
+	readonly isYaml?: boolean;
 	readonly lines: readonly SafeText[];
 	/** The right-hand lines and the width of each side in a split view; otherwise null. */
 	readonly beside: {readonly lines: readonly SafeText[]; readonly columns: number} | null;
@@ -54,7 +67,7 @@ const dropLeadingColumns = (text: SafeText, columns: number): SafeText => {
 };
 
 /** Matches leading spaces and a marker such as `-`, `+` or `▲`. */
-const lineMarkerPattern = /^ *[+\-<>▲◆✔✖] /v;
+const lineMarkerPattern = /^ *[+\-!<>▲◆✔✖] /v;
 
 /** Wraps a line and aligns continuation rows with the text after its marker. */
 const wrapWithHangingIndent = (text: SafeText, availableColumns: number): readonly SafeText[] => {
@@ -88,24 +101,30 @@ const renderPaneLine = (
 	index: number,
 	{room: availableColumns, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: SafeText},
 ): ReadonlyArray<readonly TextPiece[]> => {
-	const text = pane.lines[index]!;
+	const renderRows = (text: SafeText, columns: number): TextPiece[][] => {
+		const rows = wrapOrScrollLine(text, pane, columns);
+		const styled =
+			pane.isYaml === true && tone === 'plain'
+				? highlightYaml(text, rows, !pane.wrap)
+				: rows.map(row => [piece(row, tone)]);
+		return styled.map(pieces => truncatePieces(pieces, columns));
+	};
+
 	if (pane.beside === null) {
-		return wrapOrScrollLine(text, pane, availableColumns).map(row => [
-			piece(truncateEnd(row, availableColumns), tone),
-		]);
+		return renderRows(pane.lines[index]!, availableColumns);
 	}
 
 	const {columns, lines} = pane.beside;
 	const [leftRows, rightRows] = [
-		wrapOrScrollLine(text, pane, columns),
-		wrapOrScrollLine(lines[index] ?? safeLiteral(''), pane, columns),
+		renderRows(pane.lines[index]!, columns),
+		renderRows(lines[index] ?? safeLiteral(''), columns),
 	];
 	return Array.from({length: Math.max(leftRows.length, rightRows.length)}, (_, row) => [
-		piece(fitToWidth(leftRows[row] ?? safeLiteral(''), columns), tone),
-		gap(1),
+		...(leftRows[row] ?? []),
+		gap(columns + 1 - measurePieces(leftRows[row] ?? [])),
 		piece(wall, 'quiet'),
 		gap(1),
-		piece(truncateEnd(rightRows[row] ?? safeLiteral(''), columns), tone),
+		...(rightRows[row] ?? []),
 	]);
 };
 

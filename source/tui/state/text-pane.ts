@@ -1,6 +1,6 @@
 import {formatCount} from '../../shared/format.ts';
-import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {LineStyle} from '../../shared/styled-line.ts';
+import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {ScreenContext} from './environment.ts';
 import type {Intent} from './intent.ts';
 import type {Tone} from './model.ts';
@@ -211,6 +211,8 @@ export const handlePaneCommand = (pane: TextPane, verb: KeyCommand, viewport: Vi
 
 /** The visible lines of a pane, not yet truncated, and its scroll position. */
 export type PaneModel = {
+	/** Whether to highlight the lines that have no tone of their own. */
+	readonly isYaml?: boolean;
 	readonly lines: readonly string[];
 	/** The right-hand lines and the width of each side in a split view; otherwise null. */
 	readonly beside: {readonly lines: readonly string[]; readonly columns: number} | null;

@@ -14,6 +14,7 @@ import {
 	type ScreenUpdate,
 } from '../../state/screen.ts';
 import {
+	bindPaneKeys,
 	createNotice,
 	diffLineTones,
 	emptyPane,
@@ -114,16 +115,11 @@ const minSplitViewColumns = 120;
 
 const fitsSplitView = ({size}: ScreenContext): boolean => size.columns >= minSplitViewColumns;
 
-const resourceBindings: readonly Binding[] = [
+const getResourceBindings = ({pane}: ResourceScreenState): readonly Binding[] => [
 	...navigationBindings,
 	bind('next', {hint: 'next', label: 'next difference'}),
 	bind('previous', {hint: 'previous', label: 'previous difference'}),
-	bind('filter', {hint: 'search', label: 'search both sides'}),
-	bind('next-match'),
-	bind('previous-match'),
-	bind('wrap', {hint: true}),
-	bind('left'),
-	bind('right'),
+	...bindPaneKeys(pane),
 	bind('back', {hint: true}),
 ];
 
@@ -239,7 +235,7 @@ const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext
 			title: formatResourceTitle(state),
 			where: model.where,
 			aside: formatYamlLegend(state, context),
-			pane: model,
+			pane: {...model, isYaml: true},
 			tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
 		},
 	};
@@ -261,7 +257,7 @@ export const resourceScreen: Screen<
 	}),
 	update: updateResourceScreen,
 	select: selectResourceScreen,
-	bindings: () => resourceBindings,
+	bindings: getResourceBindings,
 	helpTitle: () => 'resource YAML',
 	header: ({release, object}) => ({crumbs: [...getReleaseBreadcrumbs(release), object.address]}),
 };
