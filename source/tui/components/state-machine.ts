@@ -13,10 +13,13 @@ type StateDiagramModel = {
 	}>;
 };
 
+export const renderDrawing = (drawing: StateDiagramModel['drawing']): LineSpec[] =>
+	drawing.map(row => line(gap(1), ...row));
+
 export const renderStateDiagram = ({drawing, paths}: StateDiagramModel): LineSpec[] => [
 	line(gap(1), piece(safeLiteral('Revision states (current state in brackets)'), 'strong')),
 	blankLine,
-	...drawing.map(row => line(gap(1), ...row.map(({text, tone}) => piece(text, tone)))),
+	...renderDrawing(drawing),
 	blankLine,
 	line(gap(1), piece(safeLiteral('Transitions by revision'), 'strong')),
 	...paths.map(({revision, transitions, note}) =>

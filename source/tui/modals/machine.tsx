@@ -13,7 +13,7 @@ import {
 	type TransitionLine,
 } from '../state/state-machine.ts';
 
-/** The state diagram as a modal, for terminals too narrow to fit it beside the history. */
+/** The state diagram with the path of every revision. */
 type DiagramModalState = {readonly kind: 'machine'; readonly use: ReleaseTransitions; readonly top: number};
 
 type DiagramModalModel = {

@@ -27,7 +27,7 @@ describe.each([
 		await release.see(
 			'▸*  2',
 			'Marked revision 2. Mark another revision to compare them.',
-			'* rev 2 marked',
+			'* revision 2 marked',
 			'space unmark',
 		);
 		release.press('down');
@@ -50,7 +50,7 @@ describe.each([
 		release.press('all');
 		await release.see('Computed values', 'u user values');
 		release.press('back');
-		await release.see('2 History', 'no anomalies', 'space mark');
+		await release.see('2 History', 'Last successful revision: 1', 'space mark');
 		await release.gone('2 marked');
 	});
 });
@@ -59,7 +59,7 @@ describe('History tab', () => {
 	it('unmarks a marked revision', async () => {
 		const release = await openHistory('image-changed-helm4');
 		release.press('mark');
-		await release.see('* rev 2 marked');
+		await release.see('* revision 2 marked');
 		release.press('mark');
 		await release.gone('2 marked');
 	});

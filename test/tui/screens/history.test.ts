@@ -215,7 +215,7 @@ describe('History tab', () => {
 			when: '59 min ago',
 			what: '1 error occurred:\n\t* job x failed',
 		});
-		expect(history.detail).toContain('1: Release "web" failed: 1 error occurred');
+		expect(history.detail).toMatch(/^Revision 1 \(.+\): Release "web" failed: 1 error occurred/v);
 	});
 
 	it('renders only the rows near the cursor', async () => {
@@ -232,12 +232,13 @@ describe('History tab', () => {
 		expect(history.rows[history.focus]).toMatchObject({revision: '1', current: true});
 	});
 
-	it('adds the state diagram on a wide terminal', async () => {
+	it('highlights the path of the selected revision', async () => {
 		const state = await opened(...rolledBack);
-		expect(selectHistory(state, screenContext)!.machine).toBeNull();
-		expect(selectHistory(state, {...screenContext, size: {columns: 160, rows: 50}})!.machine?.paths).toHaveLength(
-			4,
-		);
+		const {machine} = selectHistory({...state, history: {cursor: 1, top: 0}}, screenContext)!;
+		expect(machine.path).toBe('Path of revision 8: upgrade → pending-upgrade');
+		expect(machine.drawing.flat().filter(({tone}) => tone === 'accent' || tone === 'strong')).toEqual([
+			{text: '[pending-upgrade]', tone: 'accent'},
+		]);
 	});
 });
 

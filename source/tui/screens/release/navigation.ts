@@ -50,6 +50,19 @@ const ensureAuditEntries = (state: ReleaseState): NavigationUpdate => {
 		: nextState(state);
 };
 
+const ensureRevisionChanges = ({state, effects}: NavigationUpdate): NavigationUpdate => {
+	const history = state.opened.value?.history;
+	const changesOf = getLoadedRevisions(state)
+		.map(({record}) => getRecordCacheKey(record.object))
+		.join(' ');
+	return history === undefined || changesOf === state.changesOf
+		? nextState(state, effects)
+		: nextState({...state, changesOf}, [
+				...effects,
+				{use: 'describe-revisions', key: 'changes', mode: 'latest', input: history},
+			]);
+};
+
 /** Loads the text of the active tab if the selected revision or record part has changed. */
 const ensureRecordPart = (state: ReleaseState): NavigationUpdate => {
 	const {tab} = state;
@@ -91,7 +104,7 @@ const syncRecordTab = (state: ReleaseState): ReleaseState => {
 
 export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 	if (state.tab === 'history') {
-		return ensureAuditEntries(state);
+		return ensureRevisionChanges(ensureAuditEntries(state));
 	}
 
 	if (state.tab === 'sequence') {

@@ -1,6 +1,6 @@
+import type {AuditEntry} from '../../../audit/entries.ts';
 import type {SequenceRequest} from '../../../drift/inspect-sequence.ts';
 import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
-import type {AuditEntry} from '../../../audit/entries.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
 import {lockWatchProgressPrefix} from '../../../triage/lock/activity.ts';
 import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
@@ -42,6 +42,9 @@ export type ReleaseState = {
 	readonly marked: number | null;
 	/** Audit entries from the local journal, oldest first. They load when the History tab is first opened. */
 	readonly acts: LoadState<readonly AuditEntry[]>;
+	/** What each revision changed, and the records that were compared. */
+	readonly changes: LoadState<ReadonlyMap<number, string>>;
+	readonly changesOf: string | null;
 	readonly computed: boolean;
 	readonly values: RecordPartTabState;
 	readonly manifest: RecordPartTabState;
@@ -113,6 +116,8 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	history: initialListPosition,
 	marked: null,
 	acts: notLoaded,
+	changes: notLoaded,
+	changesOf: null,
 	computed: false,
 	values: emptyRecordPartTab,
 	manifest: emptyRecordPartTab,
@@ -144,9 +149,6 @@ export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] =>
 
 export const getSelectedRevision = (state: ReleaseState): Revision | null =>
 	getLoadedRevisions(state)[state.history.cursor] ?? null;
-
-/** The terminal width at which the state diagram fits beside the history. */
-export const minColumnsForDiagram = 150;
 
 /** Excludes the rows of the table header and the summary. */
 export const getHistoryPageSize = ({height}: ScreenContext): number => Math.max(height - 6, 1);

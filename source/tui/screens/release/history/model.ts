@@ -7,20 +7,9 @@ import {estimateServerTime, type ScreenContext} from '../../../state/environment
 import {withTone, type Tone, type TonedText} from '../../../state/model.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
-import {
-	drawStateDiagram,
-	formatTransitions,
-	inferReleaseTransitions,
-	type TransitionLine,
-} from '../../../state/state-machine.ts';
+import {drawStateDiagram, inferReleaseTransitions} from '../../../state/state-machine.ts';
 import {getPreviousRevisionNumber, goToRevision, openDiff, openPlan, openTab} from '../navigation.ts';
-import {
-	getHistoryPageSize,
-	getLoadedRevisions,
-	getSelectedRevision,
-	minColumnsForDiagram,
-	type ReleaseState,
-} from '../state.ts';
+import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
 export type AuditRowModel = {
@@ -190,15 +179,14 @@ export type HistoryModel = {
 	readonly rows: ReadonlyArray<RevisionModel | RevisionGapModel | AuditRowModel>;
 	/** The index of the selected revision in `rows`. */
 	readonly focus: number;
+	/** The numbers of revisions that are too far from the cursor to be in `rows`. */
+	readonly omitted: {readonly above: number; readonly below: number};
 	/** The full description of the selected revision. */
 	readonly detail: string | null;
 	readonly summary: readonly TonedText[];
 	readonly anomalies: readonly string[];
-	/** The state diagram, or null if the terminal is too narrow. */
-	readonly machine: {
-		readonly drawing: ReadonlyArray<readonly TonedText[]>;
-		readonly paths: readonly TransitionLine[];
-	} | null;
+	/** The state diagram for the selected revision, and its path in words. */
+	readonly machine: {readonly drawing: ReadonlyArray<readonly TonedText[]>; readonly path: string};
 };
 
 const revisionStatusTones: Readonly<Record<string, Tone>> = {
@@ -240,9 +228,9 @@ const getTimelineNode = ({description, record}: Revision, index: number, count: 
 const stripFailurePrefix = (text: string): string =>
 	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
-const summarizeRevision = ({scar, fault, description, mismatches}: Revision): string => {
+const summarizeRevision = ({scar, fault, description, mismatches}: Revision, changes = ''): string => {
 	if (scar !== null) {
-		return `stuck until revision ${scar.releasedBy}`;
+		return [`stuck until revision ${scar.releasedBy}`, changes].filter(Boolean).join(' · ');
 	}
 
 	if (fault !== null) {
@@ -250,14 +238,18 @@ const summarizeRevision = ({scar, fault, description, mismatches}: Revision): st
 	}
 
 	const message = stripFailurePrefix(description ?? '');
-	return mismatches.length === 0
-		? message
-		: [`${mismatches.map(({field}) => field).join(' and ')} differs from its label`, message]
-				.filter(part => part !== '')
-				.join(' · ');
+	const mismatch =
+		mismatches.length === 0 ? '' : `${mismatches.map(({field}) => field).join(' and ')} differs from its label`;
+	const repeatsStatus = changes !== '' && ['Upgrade complete', 'Preparing upgrade'].includes(message);
+	const parts =
+		parseDescription(description).kind === 'rollback-to'
+			? [message, changes]
+			: [changes, repeatsStatus ? '' : message];
+	return [mismatch, ...parts].filter(Boolean).join(' · ');
 };
 
 type RevisionRowContext = {
+	readonly changes: string | undefined;
 	readonly index: number;
 	readonly count: number;
 	readonly now: number | null;
@@ -265,7 +257,10 @@ type RevisionRowContext = {
 	readonly marked: number | null;
 };
 
-const toRevisionRow = (revision: Revision, {index, count, now, current, marked}: RevisionRowContext): RevisionModel => {
+const toRevisionRow = (
+	revision: Revision,
+	{index, count, now, current, marked, changes}: RevisionRowContext,
+): RevisionModel => {
 	const status = revision.fault === null ? (revision.status ?? '·') : 'unreadable';
 	const created = revision.created === null ? NaN : Date.parse(revision.created);
 	const isAbandoned = revision.scar !== null;
@@ -283,7 +278,7 @@ const toRevisionRow = (revision: Revision, {index, count, now, current, marked}:
 				: `${revision.chart}${revision.chartVersion === null ? '' : `-${revision.chartVersion}`}`,
 		app: revision.appVersion ?? '·',
 		writer: revision.writer ?? '·',
-		what: summarizeRevision(revision),
+		what: summarizeRevision(revision, changes),
 		current,
 		marked: marked !== null && revision.revision === marked,
 	};
@@ -314,36 +309,38 @@ const selectHistorySummary = (state: ReleaseState): readonly TonedText[] => {
 	const count = history.anomalies.length;
 	return [
 		lastGood === null
-			? withTone('no successful revision', 'attention')
-			: withTone(`last OK rev ${lastGood}`, 'fine'),
+			? withTone('No successful revision', 'attention')
+			: withTone(`Last successful revision: ${lastGood}`, 'fine'),
 		...(target.revision === null || target.revision === lastGood
 			? []
-			: [withTone(`rollback target rev ${target.revision}`)]),
-		...(state.marked === null ? [] : [withTone(`* rev ${state.marked} marked`, 'accent')]),
-		count === 0
-			? withTone('no anomalies', 'quiet')
-			: withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
+			: [withTone(`rollback target: ${target.revision}`)]),
+		...(state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')]),
+		...(count === 0 ? [] : [withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention')]),
 	];
 };
 
 const formatRevisionDetails = (
-	{revision, description, fault, completed}: Revision,
+	{revision, description, fault, completed, chart, chartVersion}: Revision,
 	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
+	changes = '',
 ): string | null => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
 	const message = fault === null ? (description ?? '') : fault.message;
 	const parts = [
-		message.trim(),
+		changes,
+		message.replaceAll(/\s+/gv, ' ').trim(),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
 		...(completed === null && skipReason === null && fault === null && message !== ''
 			? ['unknown whether it completed']
 			: []),
 	].filter(part => part !== '');
-	return parts.length === 0 ? null : `Revision ${revision ?? '·'}: ${parts.join(' · ')}`;
+	return parts.length === 0
+		? null
+		: `Revision ${revision ?? '·'}${chart === null ? '' : ` (${chart}-${chartVersion ?? '·'})`}: ${parts.join(' · ')}`;
 };
 
 /** Returns null until the release has loaded. */
-export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenContext): HistoryModel | null => {
+export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext): HistoryModel | null => {
 	const loadedRelease = state.opened.value;
 	if (loadedRelease === null) {
 		return null;
@@ -374,6 +371,7 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenCo
 				now: time,
 				current: index === cursor,
 				marked: state.marked,
+				changes: state.changes.value?.get(revision.revision ?? -1),
 			}),
 		);
 		const gap = findRevisionGap(revision.revision, revisions[index + 1]?.revision ?? null);
@@ -387,20 +385,34 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenCo
 	}
 
 	const current = revisions[cursor];
-	const transitions = inferReleaseTransitions(loadedRelease.history);
+	const transitions = inferReleaseTransitions({
+		...loadedRelease.history,
+		revisions: revisions.slice(cursor, cursor + 1),
+	});
 	return {
 		kind: 'history',
 		rows,
 		focus,
-		detail: current === undefined ? null : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
+		omitted: {above: from, below: Math.max(revisions.length - cursor - height - 1, 0)},
+		detail:
+			current === undefined
+				? null
+				: formatRevisionDetails(
+						current,
+						loadedRelease.triage.target.passedOver,
+						state.changes.value?.get(current.revision ?? -1),
+					),
 		summary: selectHistorySummary(state),
 		anomalies: [
 			...loadedRelease.history.anomalies.map(({message}) => message),
 			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
+			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
-		machine:
-			size.columns >= minColumnsForDiagram
-				? {drawing: drawStateDiagram(transitions), paths: formatTransitions(transitions).slice(0, height)}
-				: null,
+		machine: {
+			drawing: drawStateDiagram(transitions),
+			path: transitions.paths
+				.map(({revision, steps}) => `Path of revision ${revision}: ${steps.join(' → ')}`)
+				.join(''),
+		},
 	};
 };

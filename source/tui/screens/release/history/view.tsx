@@ -1,10 +1,18 @@
-import {Box} from 'ink';
 import type {ReactElement} from 'react';
 import {safeLiteral, safeText, type SafeText} from '../../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../../../shared/text-layout.ts';
-import {Lines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
-import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type TextPiece} from '../../../components/span.ts';
-import {renderStateDiagram} from '../../../components/state-machine.ts';
+import {clipLines, Lines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
+import {
+	blankLine,
+	gap,
+	line,
+	piece,
+	renderHeading,
+	type LineSpec,
+	type SafeModel,
+	type TextPiece,
+} from '../../../components/span.ts';
+import {renderDrawing} from '../../../components/state-machine.ts';
 import {useGlyphs, type Glyphs} from '../../../theme.ts';
 import type {AuditRowModel, HistoryModel, RevisionModel} from './model.ts';
 
@@ -62,9 +70,9 @@ const measureHistoryColumns = (columns: number, rows: SafeHistoryModel['rows']):
 		status,
 		when,
 		took,
-		chart: allocateColumn(measureColumn('chart', 5), 18),
-		app: allocateColumn(measureColumn('app', 3), 36),
-		writer: allocateColumn(measureColumn('writer', 6), 36),
+		chart: allocateColumn(measureColumn('chart', 5), 48),
+		app: allocateColumn(measureColumn('app', 3), 64),
+		writer: allocateColumn(measureColumn('writer', 6), 64),
 	};
 };
 
@@ -88,7 +96,7 @@ const renderHistoryHeader = (widths: HistoryColumnWidths): LineSpec =>
 		...renderOptionalCell(safeLiteral('CHART'), widths.chart, 'quiet'),
 		...renderOptionalCell(safeLiteral('APP'), widths.app, 'quiet'),
 		...renderOptionalCell(safeLiteral('WRITER'), widths.writer, 'quiet'),
-		piece(safeLiteral('DESCRIPTION'), 'quiet'),
+		piece(safeLiteral('CHANGES'), 'quiet'),
 	);
 
 const renderRevisionRow = (row: SafeModel<RevisionModel>, widths: HistoryColumnWidths, {cursor}: Glyphs): LineSpec => ({
@@ -110,7 +118,7 @@ const renderRevisionRow = (row: SafeModel<RevisionModel>, widths: HistoryColumnW
 		...renderOptionalCell(row.chart, widths.chart, 'plain'),
 		...renderOptionalCell(row.app, widths.app, 'quiet'),
 		...renderOptionalCell(row.writer, widths.writer, 'quiet'),
-		piece(row.what, row.tone === 'quiet' ? 'quiet' : 'plain'),
+		piece(row.what),
 	],
 });
 
@@ -155,60 +163,58 @@ const renderHistoryRow = (
 	}
 };
 
-const renderHistoryFooter = (
-	{detail, summary, anomalies}: SafeHistoryModel,
-	columns: number,
-	available: number,
-	glyphs: Glyphs,
-): LineSpec[] => {
-	const summaryLine = line(
+const detailRows = 2;
+const diagramColumns = 79;
+
+/** A longer history scrolls above the diagram if at least this many of its rows stay visible. */
+const minRowsWithDiagram = 15;
+
+const renderSummary = ({summary, anomalies}: SafeHistoryModel, columns: number, glyphs: Glyphs): LineSpec[] => [
+	line(
 		gap(1),
 		...summary.flatMap(({text, tone}, index) => [
 			...(index === 0 ? [] : [piece(safeText` ${glyphs.separator} `, 'quiet')]),
 			piece(text, tone),
 		]),
-	);
-	const anomalyLines = anomalies.flatMap(text =>
+	),
+	...anomalies.flatMap(text =>
 		renderParagraph(safeText`${glyphs.status.attention} ${text}`, columns, {
 			hanging: glyphs.statusWidth + 2,
 			tone: 'attention',
 		}),
-	);
-	const details = detail === null ? [] : renderParagraph(detail, columns).slice(0, 2);
-	const allLines = [blankLine, ...details, summaryLine, ...anomalyLines];
-	return allLines.length <= available ? allLines : [summaryLine, ...anomalyLines].slice(0, Math.max(available, 1));
-};
+	),
+];
 
-const renderHistoryTab = (model: SafeHistoryModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const widths = measureHistoryColumns(columns, model.rows);
-	return renderPinnedLayout(
-		{
-			top: [renderHistoryHeader(widths)],
-			middle: model.rows.map(row => renderHistoryRow(row, widths, glyphs)),
-			bottom: renderHistoryFooter(model, columns, Math.floor(height / 2), glyphs),
-			focus: model.focus,
-			spaced: false,
-		},
-		height,
-	);
-};
-
-/** Renders the revisions, newest first. A wide terminal also shows the state diagram. */
+/** Renders the revisions, newest first, and below them the state diagram if it fits. */
 export const HistoryView = ({model, columns, height}: HistoryViewProperties): ReactElement => {
 	const glyphs = useGlyphs();
-	if (model.machine === null) {
-		return <Lines lines={renderHistoryTab(model, columns, height, glyphs)} columns={columns} height={height} />;
-	}
-
-	const diagramWidth = 80;
+	const widths = measureHistoryColumns(columns, model.rows);
+	const top = [
+		...clipLines(renderSummary(model, columns, glyphs), Math.ceil(height / 3)),
+		renderHistoryHeader(widths),
+	];
+	const pad = (length: number): LineSpec[] => Array.from({length}, () => blankLine);
+	const middle = [
+		...pad(model.omitted.above),
+		...model.rows.map(row => renderHistoryRow(row, widths, glyphs)),
+		...pad(model.omitted.below),
+	];
+	// The details have a fixed height, so that moving the cursor shifts nothing.
+	const detail = clipLines(renderParagraph(model.detail ?? safeLiteral(''), columns), detailRows);
+	const details =
+		height < 10 ? [] : [blankLine, ...Array.from({length: detailRows}, (_, row) => detail[row] ?? blankLine)];
+	const diagram = [renderHeading(model.machine.path), ...renderDrawing(model.machine.drawing)];
+	const tableRows = height - top.length - details.length - diagram.length;
+	const hasRoom = columns >= diagramColumns && tableRows >= Math.min(middle.length, minRowsWithDiagram);
+	const bottom = hasRoom ? [...details, ...diagram] : details;
 	return (
-		<Box>
-			<Lines lines={renderStateDiagram(model.machine)} columns={diagramWidth} height={height} />
-			<Lines
-				lines={renderHistoryTab(model, columns - diagramWidth, height, glyphs)}
-				columns={columns - diagramWidth}
-				height={height}
-			/>
-		</Box>
+		<Lines
+			lines={renderPinnedLayout(
+				{top, middle, bottom, focus: model.omitted.above + model.focus, spaced: false},
+				height,
+			)}
+			columns={columns}
+			height={height}
+		/>
 	);
 };
