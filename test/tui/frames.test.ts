@@ -62,7 +62,9 @@ describe.each([
 			expect(frame, name).toContain('Do not');
 		}
 
-		expect(frames.get('decision'), 'the recommended option').toMatch(/▸ Roll back to revision 1 .* best/v);
-		expect(frames.get('decision-evidence'), 'the recommended option').toMatch(/Roll back to revision 1 .* best/v);
+		expect(frames.get('decision'), 'the recommended option').toMatch(/▸ Roll back to revision 1 \(recommended\)/v);
+		expect(frames.get('decision-evidence'), 'the recommended option').toMatch(
+			/Roll back to revision 1 \(recommended\)/v,
+		);
 	}, 240_000);
 });

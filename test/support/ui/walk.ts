@@ -49,6 +49,21 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await capture('decision');
 	ui.press('first');
 	await capture('decision-evidence');
+	for (const [command, name, text] of [
+		['fold', 'finding', 'stale-upgrade-lock'],
+		['rules', 'runbook', 'SITUATION'],
+		['namespace', 'namespaces', 'Namespace:'],
+		['events', 'events', 'event'],
+		['logs', 'logs-none', 'No logs'],
+	] as const) {
+		ui.press(command);
+		await ui.see(text);
+		await ui.gone('Options', 'Loading');
+		await capture(name);
+		ui.press('back');
+		await ui.see('Options');
+	}
+
 	ui.press('tab-history');
 	await ui.see('WHEN', 'Install complete');
 	await capture('history');
@@ -79,7 +94,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await backToList(ui);
 	await openRelease(ui, 'shop/web');
 	ui.press('tab-history');
-	await ui.see('WHEN', 'Upgrade complete');
+	await ui.see('WHEN', 'mode-25');
 	await capture('history-long');
 	ui.press('mark', 'down', 'down');
 	await ui.see('diff rev 25');
@@ -106,6 +121,8 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('3 Drift');
 	await backToList(ui);
 	await openRelease(ui, 'payments/fraud');
+	await ui.see('Impact');
+	await capture('decision-outage');
 	ui.press('tab-live');
 	await ui.see('CrashLoopBackOff');
 	await capture('live');

@@ -79,8 +79,8 @@ describe('watching a pending release', () => {
 			'The upgrade (revision 2) started',
 			'and is still running.',
 			'certain',
-			'Wait for it',
-			'to finish: the release changed while it was being watched',
+			'Wait',
+			'for it to finish: the release changed while it was being watched',
 		);
 		await driver.see('Do not roll back while Helm may be running');
 	});

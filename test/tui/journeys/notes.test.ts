@@ -19,7 +19,7 @@ describe('team notes', () => {
 		await ui.see('stuck, last OK rev 1');
 		await openRelease(ui, 'payments/api');
 		await ui.see(
-			'Team notes',
+			'Team',
 			'Ask in #deploys first.',
 			'https://wiki.example.com/locks',
 			'kubectl get pods --namespace=ci',

@@ -39,7 +39,7 @@ describe('terminal handling', () => {
 			{columns: 100, rows: 12},
 		]) {
 			ui.resize(size);
-			await ui.see('by-hand', '? help');
+			await ui.see('data.mode', '? help');
 			const frame = await ui.frame();
 			ui.press('redraw');
 			expect(await ui.frame()).toBe(frame);

@@ -1,6 +1,7 @@
 import {listActions} from '../../../actions/registry.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ReleaseTab} from '../../state/intent.ts';
+import {bindPaneKeys} from '../../state/text-pane.ts';
 import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
 import {getPreviousRevisionNumber} from './navigation.ts';
 import {
@@ -124,19 +125,16 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 	return [
 		bindTriageEnter(line, state.release),
 		bind('logs', {hint: true}),
+		bindLockOverride(state),
+		bindSkipWatch(state),
 		bind('copy', {
 			hint: command !== null,
 			unavailable: command === null ? (option?.needs ?? 'there is no command to copy') : null,
 		}),
-		bind('next', {
-			hint: singleItemReason === null ? 'next finding' : false,
-			label: 'next finding',
-			unavailable: singleItemReason,
-		}),
+		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
+		bind('next', {label: 'next finding', unavailable: singleItemReason}),
 		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
-		bindLockOverride(state),
-		bindSkipWatch(state),
-		bind('evidence', {hint: noFindingReason === null, unavailable: noFindingReason}),
+		bind('evidence', {unavailable: noFindingReason}),
 		bind('runbook', {hint: noFindingReason === null, unavailable: noFindingReason}),
 		bindRollback(state, option?.id !== 'rollback'),
 	];
@@ -188,17 +186,13 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 const getTextTabBindings = (state: ReleaseState, tab: ReleaseTab): readonly Binding[] => {
 	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
 	return [
-		bind('filter', {hint: 'search', label: 'search the text'}),
-		bind('next-match'),
-		bind('previous-match'),
 		...(tab === 'sequence'
 			? [bind('all', {hint: 'reverse', label: 'switch between deploy and uninstall order'})]
 			: []),
+
 		bind('previous', {hint: 'older', label: 'show the previous revision', unavailable: singleItemReason}),
 		bind('next', {hint: 'newer', label: 'show the next revision', unavailable: singleItemReason}),
-		bind('wrap', {hint: true}),
-		bind('left'),
-		bind('right'),
+		...bindPaneKeys(isRecordPartTab(tab) || tab === 'sequence' ? state[tab].pane : state.record),
 		...(tab === 'values'
 			? [
 					bind('all', {
@@ -239,16 +233,11 @@ const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Bind
 		}),
 		bind('yaml', {hint: true, unavailable: noSelectionReason}),
 		bind('open', {label: 'open the resource YAML', unavailable: noSelectionReason}),
-		bind('filter', {hint: 'search', label: 'search the text'}),
-		bind('next-match'),
-		bind('previous-match'),
+		...bindPaneKeys(view.pane).map(binding => (binding.verb === 'wrap' ? {...binding, hint: null} : binding)),
 		bind('server', {
 			hint: server ? 'local diff' : true,
 			label: server ? 'compare locally' : 'compare using a server-side dry run',
 		}),
-		bind('wrap', {hint: true}),
-		bind('left'),
-		bind('right'),
 		bindRollback(state, false),
 	];
 };
@@ -263,6 +252,7 @@ export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
 		: []),
 	...(state.tab === 'decision' ? [] : [bind('logs', {hint: state.tab === 'hooks' || state.tab === 'live'})]),
 	bind('events', {hint: state.tab === 'decision' || state.tab === 'live'}),
+	bind('report', {hint: state.tab === 'decision'}),
 	...getActionBindings(state),
 	...(state.tab === 'history' ? [] : [bindUndo(false)]),
 	bind('reload'),

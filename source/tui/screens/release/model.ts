@@ -17,7 +17,7 @@ import {
 	type RecordPartTabName,
 	type ReleaseState,
 } from './state.ts';
-import {selectTriage, type TriageModel} from './triage/model.ts';
+import {selectTriage, type TriageModel} from './triage/select.ts';
 import {updateRelease} from './update.ts';
 
 export type ReleaseModel = {
@@ -89,9 +89,9 @@ const selectRecordPartTab = (
 	return {
 		kind: 'text',
 		title: `${title} of ${describeSelectedRevision(state)}${titleSuffix}`,
-		where: text.busy ? 'loading …' : model.where,
+		where: model.where,
 		aside: null,
-		pane: model,
+		pane: {...model, isYaml: true},
 		tones: null,
 	};
 };

@@ -1,25 +1,24 @@
 import {getTeamNoteLines, type TeamNote} from '../../../config/types.ts';
 import type {RuleId} from '../../../explain/types.ts';
 import {runbookRules} from '../../../triage/rules/registry.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import type {Finding} from '../../../triage/types.ts';
+import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Tone, type TonedText} from '../../state/model.ts';
 import {nextState, withIntents, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {
+	bindPaneKeys,
 	emptyPane,
 	handlePaneCommand,
 	searchPane,
 	selectPane,
-	setPaneText,
+	setPaneLines,
 	type PaneModel,
 } from '../../state/text-pane.ts';
 import type {TextPane, Viewport} from '../../state/text-rows.ts';
 
-const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] => [
-	withTone(''),
-	withTone(title, 'strong'),
-	...texts.map(text => withTone(text)),
-];
+const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] =>
+	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
 
 const getRuleTitle = (id: RuleId): string => runbookRules.find(rule => rule.id === id)?.title ?? id;
 
@@ -42,24 +41,58 @@ const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedTex
 	];
 };
 
+/** Everything about a finding, including what the Triage tab has no room for. */
+const buildFindingLines = (finding: Finding, note: TeamNote | null): readonly TonedText[] => {
+	const {title, meaning, changes = [], evidence, options, recommended, avoid} = finding;
+	const listEvidence = (isSeen: boolean): string[] =>
+		evidence.filter(({seen}) => seen === isSeen).map(({what, where}) => `- ${what} (${where})`);
+	return [
+		withTone(title),
+		...buildRunbookSection('Impact', meaning),
+		...buildRunbookSection('Changed', ...new Set(changes.map(({summary}) => summary))),
+		...buildRunbookSection('Evidence', ...listEvidence(true)),
+		...buildRunbookSection('Not checked', ...listEvidence(false)),
+		...buildRunbookSection('Team notes', ...(note === null ? [] : getTeamNoteLines(note))),
+		...options.flatMap(option => [
+			...buildRunbookSection(
+				`Option: ${option.title} (${option.risk} risk${option.id === recommended ? ', recommended' : ''})`,
+				...(option.needs === null ? [] : [`Requires ${option.needs}.`]),
+				option.effect,
+				`Undo: ${option.undo}`,
+			),
+			...(option.command === null ? [] : [withTone(`  ${option.command}`, 'accent')]),
+		]),
+		...buildRunbookSection('Avoid', ...avoid),
+	];
+};
+
+/** With a `finding`, the page shows its details instead of the rule's general advice. */
+type RunbookInput = {readonly row: RuleId; readonly finding?: Finding};
+
 type RunbookState = {
 	readonly kind: 'page';
-	readonly row: RuleId;
-	readonly note: TeamNote | null;
+	readonly name: string;
+	readonly title: string;
+	readonly lines: readonly TonedText[];
 	readonly pane: TextPane;
 };
 
-const createRunbookState = (rule: RuleId, note: TeamNote | null): RunbookState => ({
-	kind: 'page',
-	row: rule,
-	note,
-	pane: setPaneText(
-		{...emptyPane, wrap: true},
-		buildRunbookLines(rule, note)
-			.map(({text}) => text)
-			.join('\n'),
-	),
-});
+const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null): RunbookState => {
+	const lines =
+		finding === undefined
+			? buildRunbookLines(row, note).flatMap(({text, tone}) => text.split('\n').map(part => withTone(part, tone)))
+			: buildFindingLines(finding, note);
+	return {
+		kind: 'page',
+		name: finding === undefined ? 'runbook' : 'finding',
+		title: finding === undefined ? getRuleTitle(row) : `${row} (${finding.severity})`,
+		lines,
+		pane: setPaneLines(
+			{...emptyPane, wrap: true},
+			lines.map(({text}) => text),
+		),
+	};
+};
 
 /** Longer lines are hard to read. */
 const maxRunbookColumns = 120;
@@ -69,15 +102,6 @@ const getRunbookViewport = ({height, size}: ScreenContext): Viewport => ({
 	height: Math.max(height - 2, 1),
 	columns: Math.min(size.columns, maxRunbookColumns) - 3,
 });
-
-const runbookBindings: readonly Binding[] = [
-	...navigationBindings,
-	bind('filter', {hint: 'search', label: 'search the page'}),
-	bind('next-match'),
-	bind('previous-match'),
-	bind('wrap'),
-	bind('back', {hint: true}),
-];
 
 const updateRunbook = (state: RunbookState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<RunbookState> => {
 	const viewport = getRunbookViewport(context);
@@ -113,24 +137,27 @@ export type RunbookModel = {
 	readonly tones: readonly Tone[];
 };
 
-const selectRunbook = ({row: rule, note, pane}: RunbookState, context: ScreenContext): RunbookModel => {
+const selectRunbook = ({title, lines, pane}: RunbookState, context: ScreenContext): RunbookModel => {
 	const model = selectPane(pane, getRunbookViewport(context));
 	return {
 		kind: 'page',
-		title: getRuleTitle(rule),
+		title,
 		where: model.where,
 		pane: model,
-		tones: buildRunbookLines(rule, note)
-			.slice(model.top, model.top + model.lines.length)
-			.map(({tone}) => tone),
+		tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
 	};
 };
 
-export const runbookScreen: Screen<RunbookState, RunbookModel, Pick<RunbookState, 'row'>> = {
-	open: ({row: rule}, {notes}) => createRunbookState(rule, notes.get(rule) ?? null),
+export const runbookScreen: Screen<RunbookState, RunbookModel, RunbookInput> = {
+	open: (input, {notes}) => createRunbookState(input, notes.get(input.row) ?? null),
 	update: updateRunbook,
 	select: selectRunbook,
-	bindings: () => runbookBindings,
-	helpTitle: () => 'runbook',
-	header: () => ({crumbs: ['runbook']}),
+	bindings: ({pane}) => [
+		...navigationBindings,
+		...bindPaneKeys(pane),
+		bind('rules', {hint: 'all rules'}),
+		bind('back', {hint: true}),
+	],
+	helpTitle: ({name}) => name,
+	header: ({name}) => ({crumbs: [name]}),
 };

@@ -1,7 +1,14 @@
 import type {ReactElement} from 'react';
-import {safeLiteral, type SafeText} from '../../../../shared/safe-text.ts';
-import {fitToWidth, getDisplayWidth, wrapText} from '../../../../shared/text-layout.ts';
-import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
+import {safeLiteral, safeText, type SafeText} from '../../../../shared/safe-text.ts';
+import {fitToWidth, truncateEnd, wrapText} from '../../../../shared/text-layout.ts';
+import {
+	clipLines,
+	fieldLabelWidth,
+	Lines,
+	renderCursor,
+	renderField,
+	renderParagraph,
+} from '../../../components/lines.tsx';
 import {
 	blankLine,
 	clampToReadableWidth,
@@ -9,228 +16,222 @@ import {
 	justifyLine,
 	measurePieces,
 	piece,
-	renderHeading,
 	type LineSpec,
 	type SafeModel,
+	type ViewProperties,
 } from '../../../components/span.ts';
+import {clamp} from '../../../state/scroll.ts';
 import {useGlyphs, type Glyphs} from '../../../theme.ts';
-import type {EvidenceModel, OptionModel, TriageModel} from './model.ts';
+import type {TriageModel} from './select.ts';
 
-type SafeTriageModel = SafeModel<TriageModel>;
-type TriageViewProperties = {readonly model: SafeTriageModel; readonly columns: number; readonly height: number};
+type Model = SafeModel<TriageModel>;
+type Layout = {readonly columns: number; readonly glyphs: Glyphs};
 
-const renderFindingTitle = (
-	{glyph, tone, title, confidence, meaning, watch, of}: SafeTriageModel,
-	columns: number,
-	{status, statusWidth}: Glyphs,
-): LineSpec[] => {
-	const rightPieces = [
-		...(of === null || columns < 60 ? [] : [piece(of, 'quiet'), gap(2)]),
-		...(confidence === null ? [] : [piece(confidence, 'strong'), gap(1)]),
-	];
-	const rows = wrapText(title, Math.max(columns - statusWidth - 3 - measurePieces(rightPieces), 16));
-	const titleTone = tone === 'fine' ? 'plain' : 'strong';
+const riskWidth = 7;
+const narrowColumns = 60;
+const minColumnsForSources = 100;
+
+function renderTitle({glyph, tone, title, aside, watch}: Model, {columns, glyphs}: Layout): LineSpec[] {
+	const {status, statusWidth} = glyphs;
+	const right = aside === '' ? [] : [piece(aside, 'quiet'), gap(1)];
 	return [
-		...rows.map((text, index) => {
-			const icon = index === 0 ? piece(status[glyph], tone) : gap(statusWidth);
-			return justifyLine([gap(1), icon, gap(1), piece(text, titleTone)], index === 0 ? rightPieces : [], columns);
-		}),
-		...(meaning === null ? [] : renderParagraph(meaning, columns, {indent: statusWidth + 2})),
+		...wrapText(title, Math.max(columns - statusWidth - 4 - measurePieces(right), 16)).map((text, index) =>
+			index === 0
+				? justifyLine([gap(1), piece(status[glyph], tone), gap(1), piece(text, 'strong')], right, columns)
+				: {pieces: [gap(statusWidth + 2), piece(text, 'strong')]},
+		),
 		...(watch === null ? [] : renderParagraph(watch, columns, {indent: statusWidth + 2, tone: 'accent'})),
 	];
-};
+}
 
-/** The selected evidence wraps to up to four lines; the rest is truncated to one line each. */
-const renderEvidenceItem = (
-	{what, where, current}: SafeModel<EvidenceModel>,
-	columns: number,
-	glyphs: Glyphs,
-): LineSpec[] => {
-	const rightPieces = [piece(where, 'quiet'), gap(1)];
-	const [first = what, ...rest] = current
-		? wrapText(what, Math.max(columns - 4 - measurePieces(rightPieces), 16))
-		: [what];
-	return [first, ...rest.slice(0, 3)].map((text, index) => ({
+/** Renders selectable items within `rows`. If they do not all fit, only the selected or the first one wraps. */
+function renderItems(label: SafeText, items: Model['evidence'], rows: number, {columns, glyphs}: Layout): LineSpec[] {
+	const wrapped = items.map(item => {
+		const hasSource = item.source !== '' && (item.current || columns >= minColumnsForSources);
+		const text = hasSource ? safeText`${item.text} (${item.source})` : item.text;
+		return wrapText(text, Math.max(columns - fieldLabelWidth - 2, 8)).map(part => ({...item, text: part}));
+	});
+	const focus = Math.max(
+		items.findIndex(({current}) => current),
+		0,
+	);
+	const wrapsFocus = (wrapped[focus]?.length ?? 0) < rows || items[focus]?.current === true;
+	const blocks =
+		wrapped.flat().length <= rows
+			? wrapped
+			: items.map((item, index) => (index === focus && wrapsFocus ? wrapped[index]! : [item]));
+	const top = clamp(
+		focus + (blocks[focus]?.length ?? 0) + 1 - rows,
+		0,
+		Math.min(focus, Math.max(blocks.flat().length - rows, 0)),
+	);
+	const visible = blocks.flat().slice(top, top + rows);
+	const hidden = blocks.filter(([first]) => !visible.includes(first!)).length;
+	return visible.map(({text, tone, current}, index) => ({
+		selected: current,
 		...justifyLine(
-			[...renderCursor(current && index === 0, glyphs), piece(text)],
-			index === 0 ? rightPieces : [],
+			[
+				current && top + index === focus ? piece(glyphs.cursor) : gap(1),
+				index === 0 ? piece(fitToWidth(label, fieldLabelWidth), 'strong') : gap(fieldLabelWidth),
+				piece(text, tone),
+			],
+			hidden > 0 && index === visible.length - 1 && !current ? [piece(safeText`+${hidden} more `, 'quiet')] : [],
 			columns,
 		),
-		selected: current,
 	}));
-};
+}
 
-/** The title of the selected option may exceed the column width so that it is not truncated. */
-const renderOption = (
-	{title, about, risk, tone, best, current}: SafeModel<OptionModel>,
-	titleWidth: number,
-	columns: number,
-	glyphs: Glyphs,
-): LineSpec => ({
-	...justifyLine(
-		[
-			...renderCursor(current, glyphs),
-			piece(
-				fitToWidth(title, current ? Math.max(titleWidth, getDisplayWidth(title)) : titleWidth),
-				best ? 'strong' : 'plain',
-			),
-			gap(2),
-			piece(about, 'quiet'),
-		],
-		[piece(fitToWidth(risk, 6), tone), gap(2), best ? piece(safeLiteral('best'), 'accent') : gap(4), gap(1)],
-		columns,
-	),
-	selected: current,
-});
-
-const renderEvidenceSections = (
-	{changes, team, seen, notSeen, others}: SafeTriageModel,
-	columns: number,
-	glyphs: Glyphs,
-): readonly LineSpec[] => {
-	const renderSection = (title: SafeText, items: SafeTriageModel['seen']): LineSpec[] =>
-		items.length === 0
-			? []
-			: [renderHeading(title), ...items.flatMap(item => renderEvidenceItem(item, columns, glyphs))];
-	return [
-		...(team.length === 0
-			? []
-			: [
-					renderHeading(safeLiteral('Team notes')),
-					...team.flatMap(text => renderParagraph(text, columns, {indent: 3})),
-				]),
-		...(changes.length === 0
-			? []
-			: [
-					renderHeading(safeLiteral('Changed')),
-					...changes.flatMap(text => renderParagraph(text, columns, {indent: 3})),
-				]),
-		...renderSection(safeLiteral('Evidence'), seen),
-		...renderSection(safeLiteral('Not checked'), notSeen),
-		...(others.length === 0
-			? []
-			: [
-					renderHeading(safeLiteral('Other findings')),
-					...others.map(({title, current}): LineSpec => ({
-						pieces: [...renderCursor(current, glyphs), piece(title)],
-						selected: current,
-					})),
-				]),
-	];
-};
-
-/**
- * Fits the details and command of the selected option into the available rows. Sentences are dropped from the end
- * first, then the command.
- */
-const renderOptionDetails = (
-	{detail, command}: SafeTriageModel,
-	columns: number,
-	availableRows: number,
-): {readonly formatted: readonly LineSpec[]; readonly command: readonly LineSpec[]} => {
-	const commandLines =
-		command === null ? [] : renderParagraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'});
-	const textLines: LineSpec[] = [];
-	for (const text of detail) {
-		const lines = renderParagraph(text, columns, {indent: 5, tone: 'quiet'});
-		if (textLines.length + lines.length + commandLines.length > availableRows) {
-			break;
-		}
-
-		textLines.push(...lines);
-	}
-
-	return {formatted: textLines, command: commandLines.length > availableRows ? [] : commandLines};
-};
-
-/**
- * Always renders the recommended option, the selected option and the first warning. Any remaining rows go to the other
- * options and then to the details of the selected one.
- */
-const renderOptions = (model: SafeTriageModel, columns: number, availableRows: number, glyphs: Glyphs): LineSpec[] => {
-	const {options, avoid} = model;
-	const titleWidth = Math.min(
-		Math.max(0, ...options.map(({title}) => getDisplayWidth(title))),
-		Math.floor(columns * 0.45),
-	);
-	const warning = avoid.slice(0, 1).flatMap(text => renderParagraph(text, columns, {tone: 'attention'}));
-	const headingLines =
-		options.length === 0
-			? []
-			: [
-					justifyLine(
-						[gap(1), piece(safeLiteral('Options'), 'strong')],
-						[piece(safeLiteral('Risk'), 'quiet'), gap(9)],
-						columns,
-					),
-				];
-	const requiredRows = options.length + headingLines.length + warning.length;
-	const showAll = requiredRows <= availableRows;
-	const visibleOptions = options.filter(option => showAll || option.best || option.current);
-	const {formatted: textLines, command} = renderOptionDetails(
-		model,
-		columns,
-		availableRows - (showAll ? requiredRows : visibleOptions.length + warning.length),
-	);
-	const optionLines = visibleOptions.flatMap(option => {
-		// The details appear below the selected option if they fit, and truncated beside it otherwise.
-		const details = option.current ? [...textLines, ...command] : [];
-		return [
-			renderOption(
-				option.current && textLines.length > 0 ? {...option, about: safeLiteral('')} : option,
-				titleWidth,
+/** If rows are short, the selected and the recommended option are the last to go. */
+function renderOptions(
+	{options}: Model,
+	details: readonly LineSpec[],
+	rows: number,
+	{columns, glyphs}: Layout,
+): LineSpec[] {
+	const rank = ({current, recommended}: Model['options'][number]): number => (current ? 2 : Number(recommended));
+	const kept = options.toSorted((a, b) => rank(b) - rank(a)).slice(0, Math.max(rows - 1, 1));
+	const heading =
+		kept.length < options.length ? safeText`Options (${kept.length} of ${options.length})` : safeLiteral('Options');
+	const lines = options
+		.filter(option => kept.includes(option))
+		.flatMap(({title, risk, tone, recommended, current}) => {
+			const suffix = recommended ? [piece(safeLiteral(' (recommended)'), 'accent')] : [];
+			const text =
+				columns < narrowColumns ? title : truncateEnd(title, columns - riskWidth - 4 - measurePieces(suffix));
+			const row = justifyLine(
+				[...renderCursor(current, glyphs), piece(text), ...suffix],
+				[piece(fitToWidth(risk, riskWidth), tone)],
 				columns,
-				glyphs,
-			),
-			...details,
-		];
-	});
-	return [...(showAll ? headingLines : []), ...optionLines, ...warning];
-};
+			);
+			return current ? [{...row, selected: true}, ...details] : [row];
+		});
+	return rows < 2
+		? lines
+		: [
+				justifyLine(
+					[gap(1), piece(heading, 'strong')],
+					[piece(fitToWidth(safeLiteral('Risk'), riskWidth), 'quiet')],
+					columns,
+				),
+				...lines,
+			];
+}
 
-/** Renders as many of the remaining warnings as fit. */
-const renderExtraWarnings = ({avoid}: SafeTriageModel, columns: number, availableRows: number): LineSpec[] => {
-	const lines: LineSpec[] = [];
-	for (const text of avoid.slice(1)) {
-		const textLines = renderParagraph(text, columns, {tone: 'attention'});
-		if (lines.length + textLines.length <= availableRows) {
-			lines.push(...textLines);
-		}
+/** Rows are handed out in this order. Each step grows a section up to the given number of rows. */
+const rowPriorities = [
+	['title', 2],
+	['options', 1],
+	['selection', 1],
+	['avoid', 2],
+	['options', 3],
+	['impact', 1],
+	['changed', 1],
+	['evidence', 1],
+
+	['also', 1],
+	['title', 4],
+	['impact', 2],
+	['evidence', 2],
+	['selection', 5],
+	['detail', 1],
+	['notes', 4],
+	['options', 5],
+	['spacing', 1],
+	['changed', 2],
+	['evidence', 3],
+	['detail', 2],
+	['spacing', 3],
+	['impact', 4],
+	['changed', 4],
+	['command', Infinity],
+	['options', Infinity],
+	['also', 3],
+	['evidence', 6],
+	['title', Infinity],
+	['impact', Infinity],
+	['changed', Infinity],
+	['notes', Infinity],
+	['detail', Infinity],
+	['avoid', Infinity],
+	['also', Infinity],
+	['evidence', Infinity],
+] as const;
+
+type SectionRows = Record<Exclude<(typeof rowPriorities)[number][0], 'selection'>, number>;
+
+function allocateRows(wanted: SectionRows, selection: keyof SectionRows, height: number): SectionRows {
+	const rows = Object.fromEntries(Object.keys(wanted).map(name => [name, 0])) as SectionRows;
+	let free = height;
+	for (const [step, limit] of rowPriorities) {
+		const name = step === 'selection' ? selection : step;
+		const missing = Math.min(limit, wanted[name]) - rows[name];
+		// Part of a command could be copied by mistake.
+		const added = name === 'command' && missing > free ? 0 : clamp(missing, 0, free);
+		rows[name] += added;
+		free -= added;
 	}
 
-	return lines;
-};
+	return rows;
+}
 
-/** Only the evidence scrolls. The finding is pinned above it, and the options and warnings below it. */
-const renderTriageTab = (model: SafeTriageModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const title = renderFindingTitle(model, columns, glyphs);
-	const maxTitleRows = Math.max(Math.floor(height / 3), 2);
-	const top =
-		title.length > maxTitleRows ? title.slice(0, maxTitleRows) : [...title, ...(height > 14 ? [blankLine] : [])];
-	const lines = renderEvidenceSections(model, columns, glyphs);
-	const availableRows = height - top.length;
-	// Reserve some rows for the evidence, however long the options are.
-	const optionLines = renderOptions(
-		model,
-		columns,
-		Math.max(availableRows - Math.min(lines.length + 1, Math.floor(height / 3)), 2),
-		glyphs,
+function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] {
+	const {columns} = layout;
+	const title = renderTitle(model, layout);
+	const impact = renderField(model.impactLabel, model.impact, columns);
+	const changed = renderField(safeLiteral('Changed'), model.changes, columns);
+	const notes = renderField(safeLiteral('Team'), model.notes, columns);
+	const avoid = model.avoid.map((text, index) =>
+		columns < narrowColumns
+			? renderParagraph(text, columns, {tone: 'attention'})
+			: renderField(safeLiteral(index === 0 ? 'Avoid' : ''), [text], columns, 'attention'),
 	);
-	return renderPinnedLayout(
+	const detail = model.detail.flatMap(text => renderParagraph(text, columns, {indent: 5, tone: 'quiet'}));
+	const command =
+		model.command === null ? [] : renderParagraph(model.command, columns, {indent: 5, hanging: 7, tone: 'accent'});
+	const evidence = (limit: number): LineSpec[] => renderItems(safeLiteral('Evidence'), model.evidence, limit, layout);
+	const also = (limit: number): LineSpec[] => renderItems(safeLiteral('Also'), model.also, limit, layout);
+	const rows = allocateRows(
 		{
-			top,
-			middle: lines,
-			bottom: [
-				...optionLines,
-				...renderExtraWarnings(model, columns, availableRows - lines.length - optionLines.length - 1),
-			],
-			spaced: true,
+			title: title.length,
+			impact: impact.length,
+			changed: changed.length,
+			evidence: evidence(Infinity).length,
+			notes: notes.length,
+			options: model.options.length === 0 ? 0 : model.options.length + 1,
+			detail: detail.length,
+			command: command.length,
+			avoid: avoid.flat().length,
+			also: also(Infinity).length,
+			spacing: 3,
 		},
+		(['evidence', 'also'] as const).find(name => model[name].some(({current}) => current)) ?? 'options',
 		height,
 	);
-};
+	const space = (order: number): LineSpec[] => (rows.spacing >= order ? [blankLine] : []);
+	const options = renderOptions(
+		model,
+		[...clipLines(detail, rows.detail), ...command.slice(0, rows.command)],
+		rows.options,
+		layout,
+	);
+	const wholeWarnings = avoid.filter(
+		(_, index) => index === 0 || avoid.slice(0, index + 1).flat().length <= rows.avoid,
+	);
+	return [
+		...clipLines(title, rows.title),
+		...space(2),
+		...clipLines(impact, rows.impact),
+		...clipLines(changed, rows.changed),
+		...evidence(rows.evidence),
+		...clipLines(notes, rows.notes),
+		...space(1),
+		...(options.length === 0 ? [] : [...options, ...space(3)]),
+		...clipLines(wholeWarnings.flat(), rows.avoid),
+		...also(rows.also),
+	];
+}
 
-export const TriageView = ({model, columns, height}: TriageViewProperties): ReactElement => {
-	const lines = renderTriageTab(model, clampToReadableWidth(columns), height, useGlyphs());
+export const TriageView = ({model, columns, height}: ViewProperties<TriageModel>): ReactElement => {
+	const lines = renderTriage(model, height, {columns: clampToReadableWidth(columns), glyphs: useGlyphs()});
 	return <Lines lines={lines} columns={columns} height={height} />;
 };
