@@ -17,9 +17,12 @@ const maxCachedStrings = 5000;
 
 /**
  * All UI text passes through this sanitizer. It redacts each string in full, before a view can truncate it, and
- * replaces newlines with a visible marker.
+ * replaces newlines with a visible marker. `draw` converts glyphs for the terminal before views measure the text.
  */
-export const createModelSanitizer = (redactor: Redactor): ModelSanitizer => {
+export const createModelSanitizer = (
+	redactor: Redactor,
+	draw: (text: SafeText) => SafeText = text => text,
+): ModelSanitizer => {
 	const cache = new Map<string, SafeText>();
 
 	const sanitizeText = (raw: string): SafeText => {
@@ -29,7 +32,9 @@ export const createModelSanitizer = (redactor: Redactor): ModelSanitizer => {
 		}
 
 		const redacted = redactor.text(raw);
-		const sanitized = redacted.includes('\n') ? (stripControlCharacters(redacted, 'mark') as SafeText) : redacted;
+		const sanitized = draw(
+			redacted.includes('\n') ? (stripControlCharacters(redacted, 'mark') as SafeText) : redacted,
+		);
 		if (cache.size >= maxCachedStrings) {
 			cache.clear();
 		}

@@ -2,8 +2,8 @@ import {Box} from 'ink';
 import {createElement, type ReactElement} from 'react';
 import {safeLiteral} from '../shared/safe-text.ts';
 import {renderHeader, renderHintBar, renderHorizontalRule, renderTabBar} from './components/bars.ts';
-import {Line, Lines, renderParagraph} from './components/lines.tsx';
-import {blankLine, gap, line, piece, type SafeModel, type ViewProperties} from './components/span.ts';
+import {clipLines, Line, Lines, renderParagraph} from './components/lines.tsx';
+import type {SafeModel, ViewProperties} from './components/span.ts';
 import {getModal, isModal, type ModalModel} from './modals/registry.ts';
 import type {FrameModel} from './root/select.ts';
 import {getScreen, type ScreenModel} from './screens/registry.ts';
@@ -25,14 +25,20 @@ export const Frame = ({frame, size: {columns, rows}}: FrameProperties): ReactEle
 	}
 
 	const {header, tabs, body, height, foot, footHeight, flash, hints, lastHints} = frame;
+	// A long message covers the last rows of the screen, so that its advice is not cut off.
+	const message =
+		flash === null ? [] : clipLines(renderParagraph(flash.text, columns, {tone: flash.tone}), Math.min(height, 3));
+	const coveredRows = Math.max(message.length - 1, 0);
 	return (
 		<Box flexDirection="column" height={rows} width={columns}>
 			<Line spec={renderHeader(header, columns, glyphs)} columns={columns} />
 			{tabs === null ? null : <Line spec={renderTabBar(tabs, columns)} columns={columns} />}
 			<Line spec={renderHorizontalRule(columns, glyphs)} columns={columns} />
-			<Panel model={body} columns={columns} height={height} />
+			<Box height={height - coveredRows} flexShrink={0} overflowY={coveredRows === 0 ? 'visible' : 'hidden'}>
+				<Panel model={body} columns={columns} height={height} />
+			</Box>
 			{foot === null ? null : <Panel model={foot} columns={columns} height={footHeight} />}
-			<Line spec={flash === null ? blankLine : line(gap(1), piece(flash.text, flash.tone))} columns={columns} />
+			<Lines lines={message} columns={columns} height={coveredRows + 1} />
 			<Line
 				spec={renderHintBar(
 					hints,
