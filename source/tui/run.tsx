@@ -1,10 +1,8 @@
-import type {TerminalSize, UiSettings} from './state/environment.ts';
 import process from 'node:process';
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {render} from 'ink';
 import pLimit from 'p-limit';
 import type {Session} from '../session/types.ts';
-
 import {App, type AppControls} from './app.tsx';
 import {createModelSanitizer} from './frame-model.ts';
 import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
@@ -12,6 +10,7 @@ import {updateRoot} from './root/update.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
+import type {TerminalSize, UiSettings} from './state/environment.ts';
 import {getGlyphs, supportsUnicode} from './theme.ts';
 
 /** The terminal that the UI runs in. Tests supply their own streams. */
@@ -55,7 +54,8 @@ export const runTui = async (
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
 	const shutdown = new AbortController();
-	const show = createModelSanitizer(session.redactor);
+	const glyphs = getGlyphs(supportsUnicode(environment));
+	const show = createModelSanitizer(session.redactor, glyphs.draw);
 	let controls: AppControls | null = null;
 	let lastUpdateMs = clock.now();
 
@@ -140,6 +140,8 @@ export const runTui = async (
 					readOnly: session.readOnly,
 					staleAfter: session.staleAfter,
 					notes: session.config.runbook,
+					...(session.clientDead !== null &&
+						error === null && {clientDead: {reason: session.clientDead, release, at: clock.now()}}),
 					contexts,
 				},
 				getTerminalSize(terminal),
@@ -155,7 +157,7 @@ export const runTui = async (
 		<App
 			store={store}
 			show={show}
-			glyphs={getGlyphs(supportsUnicode(environment))}
+			glyphs={glyphs}
 			now={clock.now}
 			onControls={appControls => {
 				controls = appControls;

@@ -1,12 +1,12 @@
-import type {SessionOptions} from '../shared/session-options.ts';
+import process from 'node:process';
 import type {Session} from '../session/types.ts';
 import type {ExitCode, Result} from '../shared/result.ts';
+import type {SessionOptions} from '../shared/session-options.ts';
 import type {InitialRelease} from './root/state.ts';
 import type {Terminal} from './run.tsx';
 import type {EffectHandlers} from './runtime/runner.ts';
 import {startWorker} from './runtime/worker-thread.ts';
 import {isColorDisabled} from './theme.ts';
-import process from 'node:process';
 
 /** One folder up from this module, both in the source tree and in the bundle. */
 const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' : '../worker.ts', import.meta.url);
@@ -49,9 +49,12 @@ export const startTui = async (
 	// Each kube context gets its own session, worker and UI state, so a plan cannot reach another cluster.
 	const run = async (opened: Session, release: InitialRelease | null): Promise<ExitCode> => {
 		const current = withEditor(opened, environment);
+		const replaced = new AbortController();
 		// Started first, so that the releases are listed while Ink loads.
 		const useCases =
-			terminal === undefined ? startWorker(current, workerEntryUrl) : await loadInProcessUseCases(current);
+			terminal === undefined
+				? startWorker(current, workerEntryUrl, replaced.signal)
+				: await loadInProcessUseCases(current);
 		const [{runTui}, {listContexts, openContext}] = await Promise.all([
 			import('./run.tsx'),
 			import('../startup/contexts.ts'),
@@ -70,6 +73,7 @@ export const startTui = async (
 
 			const next = await openContext(clusterOptions, context);
 			if (next.ok) {
+				replaced.abort();
 				return run(next.value, null);
 			}
 

@@ -1,7 +1,7 @@
-import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import {Box, Text} from 'ink';
 import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import {toneProps, useGlyphs, type Glyphs, type Tone} from '../theme.ts';
 import {
 	blankLine,
@@ -146,7 +146,7 @@ export const clipLines = (lines: readonly LineSpec[], rows: number): LineSpec[] 
 		.slice(0, Math.max(rows, 0))
 		.map((spec, index) =>
 			index === rows - 1 && lines.length > rows
-				? {...spec, pieces: [...spec.pieces, piece(safeLiteral('…'), 'quiet')]}
+				? {...spec, pieces: [...spec.pieces, piece(safeLiteral(' …'), 'quiet')]}
 				: spec,
 		);
 

@@ -2,7 +2,7 @@ import {findAction} from '../../actions/registry.ts';
 import {formatKeyName, keyTable, type KeyCommand} from './table.ts';
 
 const commandsByScope: Readonly<Record<string, readonly KeyCommand[]>> = {
-	'in the release list': ['sort'],
+	'in the release list': ['sort', 'changes'],
 	'on the tabs of a release': ['logs', 'events', 'report', 'next-tab', 'previous-tab'],
 	'on the Triage tab': ['evidence', 'runbook', 'client-dead'],
 	'on the History tab': ['diff', 'machine'],

@@ -4,7 +4,14 @@ import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
 import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type ViewProperties} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
 import type {Question} from '../state/intent.ts';
-import {applyEditKey, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {
+	applyEditKey,
+	createTextInput,
+	emptyTextInput,
+	pasteIntoInput,
+	splitAtCaret,
+	type TextInput,
+} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {useGlyphs, type Glyphs} from '../theme.ts';
 
@@ -83,8 +90,18 @@ const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<Prompt
 	}
 };
 
-export const promptModal: Modal<PromptState, PromptModel, Pick<PromptState, 'question'>> = {
-	open: ({question}) => ({kind: 'ask', question, given: [], line: emptyTextInput, inputError: null}),
+export const promptModal: Modal<
+	PromptState,
+	PromptModel,
+	Pick<PromptState, 'question'> & {readonly suggestion?: string}
+> = {
+	open: ({question, suggestion = ''}) => ({
+		kind: 'ask',
+		question,
+		given: [],
+		line: createTextInput(suggestion),
+		inputError: null,
+	}),
 	update: updatePrompt,
 	select: selectPrompt,
 	bindings: [

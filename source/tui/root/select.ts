@@ -85,7 +85,9 @@ const selectLoadStatus = (
 const selectFreshness = (state: RootState, loading: LoadState<unknown> | undefined): TonedText => {
 	const [{state: list}] = state.screens;
 	const live = list.kind === 'releases' ? selectLiveStatus(list) : null;
-	const isSettled = loading === undefined || (!loading.busy && loading.problem === null);
+	// Screens that refresh by themselves would make the indicator flicker.
+	const isRefresh = getScreen(getTopScreen(state).state.kind).watches !== undefined && loading?.value !== null;
+	const isSettled = loading === undefined || ((!loading.busy || isRefresh) && loading.problem === null);
 	return live !== null && (isSettled || live.tone === 'bad') ? live : selectLoadStatus(state, loading);
 };
 

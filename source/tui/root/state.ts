@@ -1,4 +1,3 @@
-import {bindPickers} from './pickers.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import {bind, type Binding} from '../keys/table.ts';
 import {getModal, type ModalState} from '../modals/registry.ts';
@@ -6,6 +5,7 @@ import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import type {EffectEvent, EffectMode, EffectName, ReleaseName} from '../state/effect.ts';
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
+import {bindPickers} from './pickers.ts';
 
 /** A screen on the navigation stack. Effect events are routed to it by `id`. */
 type ScreenLayer = {readonly id: string; readonly state: ScreenState};

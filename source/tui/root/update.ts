@@ -1,12 +1,12 @@
-import {addListedNamespaces, allNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
-import {explainUnboundKey} from '../keys/unbound.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import {findBinding, type KeyCommand} from '../keys/table.ts';
+import {explainUnboundKey} from '../keys/unbound.ts';
 import {getModal, isModal} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import {writeEffects, type EffectEvent, type RuntimeCommand} from '../state/effect.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
+import {addListedNamespaces, allNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
 import {
 	getActiveBindings,
 	getBodyHeight,

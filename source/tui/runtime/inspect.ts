@@ -2,9 +2,11 @@
 import {describeRevisionChanges} from '../../diff/revision-changes.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
 import type {History} from '../../release/history/types.ts';
+import {createReleaseReport} from '../../report/collect.ts';
+import {formatReportMarkdown} from '../../report/markdown.ts';
 import type {Session} from '../../session/types.ts';
 import {isApiObject} from '../../shared/json.ts';
-import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {EffectSignatures} from '../state/effect.ts';
 
@@ -88,4 +90,15 @@ export async function* listNamespaces({cluster}: Session, signal: AbortSignal): 
 	return result.ok
 		? ok(result.value.filter(item => isApiObject(item)).map(item => toEventTarget(item).name))
 		: result;
+}
+
+export async function* writeReport(
+	session: Session,
+	{release, path}: EffectSignatures['write-report']['input'],
+	signal: AbortSignal,
+): AsyncTask<string> {
+	const report = yield* forwardProgress(createReleaseReport(session, release, signal));
+	return report.ok
+		? session.files.saveFile(path, `${formatReportMarkdown(report.value, session.redactor)}\n`, false)
+		: report;
 }

@@ -1,9 +1,10 @@
-import type {KubeContext} from '../../startup/contexts.ts';
-import type {AppError, Result} from '../../shared/result.ts';
 import type {TeamNotes} from '../../config/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {LockClock} from '../../release/history/timeout.ts';
 import type {ClusterLocation} from '../../session/types.ts';
+import type {AppError, Result} from '../../shared/result.ts';
+import type {KubeContext} from '../../startup/contexts.ts';
+import type {ReleaseName} from './effect.ts';
 
 /**
  * The API server's time from its last response. Ages use this clock because the local one may be wrong. `floor` marks
@@ -56,6 +57,8 @@ export type UiSettings = {
 	readonly staleAfter: number;
 	/** The team's notes on runbook rules. */
 	readonly notes: TeamNotes;
+	/** The `--client-dead` reason, the release named on the command line and the local start time. */
+	readonly clientDead?: {readonly reason: string; readonly release: ReleaseName | null; readonly at: number};
 	/** The contexts to switch to, or why that is not possible. Absent without a cluster. */
 	readonly contexts?: Result<readonly KubeContext[]> | undefined;
 };

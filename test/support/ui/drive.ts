@@ -1,6 +1,7 @@
 /** Drives the real terminal UI as a user would. Waits for rendered output instead of fixed delays. */
 import type {Session} from '../../../source/session/types.ts';
 import type {ExitCode} from '../../../source/shared/result.ts';
+import type {SessionOptions} from '../../../source/shared/session-options.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
 import {startTui} from '../../../source/tui/start.tsx';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
@@ -30,6 +31,8 @@ export type Driver = {
 
 type Options = {
 	readonly size?: TerminalSize;
+	/** The options that created the session. The context picker needs them. */
+	readonly options?: SessionOptions;
 	readonly environment?: Readonly<Record<string, string>>;
 	/** How long a wait may take before it fails. Raise it for tests that run real Helm. */
 	readonly timeoutMs?: number;
@@ -43,14 +46,15 @@ const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 /** Opens the UI in a new virtual terminal. */
 export const open = (
 	session: Session,
-	{size = {columns: 80, rows: 24}, environment = utf8, timeoutMs = 20_000}: Options = {},
+	{size = {columns: 80, rows: 24}, environment = utf8, timeoutMs = 20_000, options}: Options = {},
 ): Driver => {
 	const terminal = virtualTerminal(size);
-	const running = startTui(
-		session,
-		{environment},
-		{stdout: terminal.stdout, stdin: terminal.stdin, environment, maxFps: 1000},
-	);
+	const running = startTui(session, options ?? {environment}, {
+		stdout: terminal.stdout,
+		stdin: terminal.stdin,
+		environment,
+		maxFps: 1000,
+	});
 	const run = {over: false};
 	const ended = (async () => {
 		try {

@@ -13,6 +13,7 @@ import {
 	type ScreenUpdate,
 } from '../../state/screen.ts';
 import {
+	bindPaneKeys,
 	createNotice,
 	diffLineTones,
 	emptyPane,
@@ -55,15 +56,12 @@ const getDiffLines = ({text: {value}, computed}: DiffState): readonly StyledLine
 			];
 };
 
-const getDiffBindings = ({computed, full, text}: DiffState): readonly Binding[] => {
+const getDiffBindings = ({computed, full, text, pane}: DiffState): readonly Binding[] => {
 	const unavailable = text.value === null ? 'the diff has not loaded' : null;
 	return [
 		...navigationBindings,
 		bind('next', {hint: 'next', label: 'next difference', unavailable}),
 		bind('previous', {hint: 'previous', label: 'previous difference', unavailable}),
-		bind('filter', {hint: 'search', label: 'search the text', unavailable}),
-		bind('next-match', {unavailable}),
-		bind('previous-match', {unavailable}),
 		bind('all', {
 			hint: computed ? 'user values' : 'computed values',
 			label: computed ? 'compare user-supplied values only' : 'compare computed values, including chart defaults',
@@ -74,9 +72,7 @@ const getDiffBindings = ({computed, full, text}: DiffState): readonly Binding[] 
 			label: 'expand or collapse long and repeated changes',
 			unavailable,
 		}),
-		bind('wrap', {hint: true, unavailable}),
-		bind('left', {unavailable}),
-		bind('right', {unavailable}),
+		...bindPaneKeys(pane),
 		bind('back', {hint: true}),
 	];
 };

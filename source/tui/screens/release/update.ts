@@ -1,8 +1,7 @@
-import {findSuggestedAction, getSelectedFinding, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
-import {getSelectedBlock, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {parsePositionals} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
 import type {KeyCommand} from '../../keys/table.ts';
+import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs, type ReleaseTab} from '../../state/intent.ts';
@@ -11,8 +10,10 @@ import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../..
 import {clampListPosition} from '../../state/scroll.ts';
 import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.ts';
 import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {getSelectedBlock, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
 import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
+import {askForReportPath, describeReportProgress} from './report.ts';
 import {ensureSequence, handleSequenceEffect} from './sequence.ts';
 import {
 	getHistoryPageSize,
@@ -24,6 +25,7 @@ import {
 	type RecordPartTabName,
 	type ReleaseState,
 } from './state.ts';
+import {findSuggestedAction, getSelectedFinding, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
 const handleActionAnswer = (
@@ -226,6 +228,10 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 			return withIntents(state, {kind: 'open-logs', release: state.release, owners});
 		}
 
+		case 'report': {
+			return withIntents(state, askForReportPath(state.release, context.now));
+		}
+
 		case 'events': {
 			return withIntents(state, {kind: 'open-events', release: state.release});
 		}
@@ -277,6 +283,17 @@ const handleTriageEffect = (
 		);
 	}
 
+	if (state.opened.value === null && state.clientDeadOverride === null && lock !== null) {
+		const time = context.backend === 'folder' ? null : (opened.value?.serverTime ?? null);
+		const withOverride = {
+			...state,
+			clientDeadOverride: getStartupOverride(context, state.release, lock, {time, at: context.now}),
+		};
+		if (withOverride.clientDeadOverride !== null) {
+			return nextState(withOverride, [requestTriage(withOverride)]);
+		}
+	}
+
 	const loaded = {...state, opened};
 	if (opened.value === state.opened.value) {
 		return nextState(loaded);
@@ -309,6 +326,14 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 
 		case 'read-sequence': {
 			return nextState(handleSequenceEffect(state, event, context.now));
+		}
+
+		case 'describe-revisions': {
+			return nextState({...state, changes: applyEffectReport(state.changes, event.report, context.now)});
+		}
+
+		case 'write-report': {
+			return withIntents(state, ...describeReportProgress(event.report));
 		}
 
 		case 'read-acts': {
@@ -349,6 +374,17 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'answer': {
+			if (event.question === 'report') {
+				return nextState(state, [
+					{
+						use: 'write-report',
+						key: 'report',
+						mode: 'latest',
+						input: {release: state.release, path: event.texts[0] ?? ''},
+					},
+				]);
+			}
+
 			const planned = handleActionAnswer(state, event.question, event.texts[0] ?? '');
 			if (planned !== null) {
 				return planned;

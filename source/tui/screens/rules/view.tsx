@@ -17,7 +17,7 @@ import type {RulesModel} from './model.ts';
 const severityWidth = 10;
 
 /** On a narrower terminal, the situation needs the whole line. */
-const minColumnsForId = 110;
+const minColumnsForId = 80;
 
 export const RulesView = ({model, columns, height}: ViewProperties<RulesModel>): ReactElement => {
 	const glyphs = useGlyphs();

@@ -1,0 +1,30 @@
+import {formatUtcTime} from '../../../shared/time.ts';
+import type {EffectReport, ReleaseName} from '../../state/effect.ts';
+import type {Intent} from '../../state/intent.ts';
+
+export const askForReportPath = ({name}: ReleaseName, now: number): Intent => ({
+	kind: 'ask',
+	question: {
+		id: 'report',
+		title: `Write an incident report for ${name}`,
+		lines: ['Markdown, with secrets redacted. An existing file is never overwritten.'],
+		steps: [{prompt: 'file:', expected: null}],
+	},
+	// The name comes from a release record, which could contain a path.
+	suggestion: `incident-${name.replaceAll(/[^\w\-]/gv, '-')}-${formatUtcTime(now).replaceAll(/[\-:]/gv, '')}.md`,
+});
+
+export function describeReportProgress(report: EffectReport<string>): readonly Intent[] {
+	if (report.kind !== 'ended') {
+		return report.kind === 'started'
+			? [{kind: 'flash', tone: 'said', text: 'Writing the report. Leaving this release cancels it.'}]
+			: [];
+	}
+
+	const {result} = report;
+	return [
+		result.ok
+			? {kind: 'flash', tone: 'done', text: `Wrote ${result.value}`}
+			: {kind: 'flash', tone: 'wrong', text: `${result.problem.message} Press I to try again.`},
+	];
+}
