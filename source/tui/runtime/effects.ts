@@ -1,5 +1,3 @@
-import {listNamespaces, readLog, readRevisionChanges} from './inspect.ts';
-import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
@@ -14,8 +12,10 @@ import {inspectDriftFromHistory} from '../../drift/collect.ts';
 import {
 	buildDriftSection,
 	buildHealthSection,
+	findReportOutcomes,
 	formatDriftReadErrors,
 	formatReadyCount,
+	formatReportOutcomes,
 	formatUnusedRules,
 	getHealthRank,
 	sortSectionsByAttention,
@@ -24,15 +24,16 @@ import {
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
+import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
 import type {Hook} from '../../helm/types.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
+import {listFleetChanges} from '../../scan/changes.ts';
 import {formatSequence} from '../../sequence/format.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
 import {readRevisionPart} from '../../session/show-part.ts';
-import {listFleetChanges} from '../../scan/changes.ts';
 import type {Session} from '../../session/types.ts';
 import {isList, type JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
@@ -52,6 +53,7 @@ import type {
 	ReleaseName,
 	ResourceYaml,
 } from '../state/effect.ts';
+import {listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
 import type {EffectHandlers} from './runner.ts';
 
@@ -117,7 +119,10 @@ async function* loadDriftText(
 	}
 
 	const report = result.value;
-	const drift = buildResourceBlocks(report.objects, object => buildDriftSection(object, session.redactor, true));
+	const outcomes = findReportOutcomes(report);
+	const drift = buildResourceBlocks(report.objects, object =>
+		buildDriftSection(object, session.redactor, true, outcomes),
+	);
 	const live = buildResourceBlocks(report.objects, buildHealthSection);
 	const rank = ({object}: IndexedResourceBlock): number => getHealthRank(report.objects[object]!);
 	return signal.aborted
@@ -130,6 +135,7 @@ async function* loadDriftText(
 				objects: report.objects,
 				drift: sortSectionsByAttention(drift),
 				live: live.toSorted((a, b) => rank(a) - rank(b)),
+				outcomes: formatReportOutcomes(outcomes),
 				rules: formatUnusedRules(report, false),
 				readErrors: formatDriftReadErrors(report),
 			});
@@ -318,6 +324,7 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'list-events': (release, signal) => listReleaseEvents(session, release, signal),
 	'read-log': (input, signal) => readLog(session, input, signal),
 	'describe-revisions': history => readRevisionChanges(session, history),
+	'write-report': (input, signal) => writeReport(session, input, signal),
 	'list-namespaces': (_, signal) => listNamespaces(session, signal),
 	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
 	'list-changes': (input, signal) => listFleetChanges(session, input, signal),

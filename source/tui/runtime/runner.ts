@@ -27,6 +27,7 @@ const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'list-events': 'listing events',
 	'read-log': 'reading a log',
 	'describe-revisions': 'comparing revisions',
+	'write-report': 'writing the report',
 	'list-namespaces': 'listing namespaces',
 	'list-changes': 'reading recent changes',
 	'list-repairs': 'checking for available repairs',

@@ -44,7 +44,7 @@ export type WorkerData = {
 /** By default, V8 lets short-lived garbage grow to several times this size before it is collected. */
 const maxYoungGenerationSizeMb = 6;
 
-const spawnWorker = (session: Session, entry: URL): ReturnType<typeof openChannel> => {
+const spawnWorker = (session: Session, entry: URL, signal?: AbortSignal): ReturnType<typeof openChannel> => {
 	const {redactor, terminal: _terminal, watcher: _watcher, ...settings} = session;
 	const methodNames = Object.fromEntries(
 		serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]),
@@ -68,6 +68,9 @@ const spawnWorker = (session: Session, entry: URL): ReturnType<typeof openChanne
 		},
 	});
 	worker.unref();
+	signal?.addEventListener('abort', () => {
+		void worker.terminate();
+	});
 	return channel;
 };
 
@@ -75,14 +78,14 @@ const spawnWorker = (session: Session, entry: URL): ReturnType<typeof openChanne
  * The worker starts with the first use case that needs it, so that it does not compete with the release list for the
  * CPU. It keeps the process alive only while a use case is running.
  */
-export const startWorker = (session: Session, entry: URL): EffectHandlers => {
+export const startWorker = (session: Session, entry: URL, signal?: AbortSignal): EffectHandlers => {
 	let channel: ReturnType<typeof openChannel> | undefined;
 	const mainThreadEffects = {...createListEffects(session), 'list-releases': prefetchReleases(session)};
 	return new Proxy<Partial<EffectHandlers>>(mainThreadEffects, {
 		get: (local, name: EffectName) =>
 			local[name] ??
 			((...parameters: unknown[]) => {
-				channel ??= spawnWorker(session, entry);
+				channel ??= spawnWorker(session, entry, signal);
 				return channel.stream(name, parameters);
 			}),
 	}) as EffectHandlers;

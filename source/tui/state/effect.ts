@@ -1,5 +1,3 @@
-import type {LogSource} from '../../health/types.ts';
-import type {ReleaseContainer, ReleaseEvent, ReleaseListing} from '../../health/release-pods.ts';
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
 import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
 import type {FormattedPlan} from '../../actions/plan/overview.ts';
@@ -10,12 +8,14 @@ import type {ResourceSection} from '../../drift/format.ts';
 import type {SequenceRequest} from '../../drift/inspect-sequence.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
 import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
+import type {ReleaseContainer, ReleaseEvent, ReleaseListing} from '../../health/release-pods.ts';
 import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect.ts';
+import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
-import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
 import type {ChangesQuery, FleetChanges} from '../../scan/changes.ts';
+import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
@@ -55,6 +55,8 @@ export type DriftText = {
 	readonly objects: readonly ObjectDrift[];
 	readonly drift: readonly IndexedResourceBlock[];
 	readonly live: readonly IndexedResourceBlock[];
+	/** The predictions that hold for every difference. */
+	readonly outcomes: readonly StyledLine[];
 	/** Errors for the data that could not be read. */
 	readonly readErrors: readonly StyledLine[];
 	/** Warnings about `drift.ignore` rules that matched nothing. Only the Drift tab displays them. */
@@ -128,6 +130,8 @@ export type EffectSignatures = {
 	};
 	/** What each revision changed, by revision number. */
 	'describe-revisions': {readonly input: History; readonly value: ReadonlyMap<number, string>};
+	/** Never overwrites a file. Returns the path that was written. */
+	'write-report': {readonly input: {readonly release: ReleaseName; readonly path: string}; readonly value: string};
 	'list-namespaces': {readonly input: null; readonly value: readonly string[]};
 	'list-changes': {readonly input: ChangesQuery; readonly value: FleetChanges};
 	'list-repairs': {

@@ -73,6 +73,7 @@ const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'list-events': unused,
 	'read-log': unused,
 	'describe-revisions': unused,
+	'write-report': unused,
 	'list-namespaces': unused,
 	'list-backups': unused,
 	planAction: unused,

@@ -47,6 +47,8 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 					}),
 				]),
 		bind('changes', {hint: !hasMarked}),
+		bind('logs', {unavailable: noSelectionReason}),
+		bind('events', {unavailable: noSelectionReason}),
 		bind('adopt', {hint: state.rows.length === 0, label: 'adopt resources, also before a first install'}),
 		bind('undo', {label: 'list and restore backups for this cluster'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),

@@ -1,15 +1,24 @@
 import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
+import {isPending} from '../../../release/history/status.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../../release/history/types.ts';
 import type {KeyCommand} from '../../keys/table.ts';
+import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, EffectReport, EffectRequest, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
-import {getSelectedRow, mergeDecodedRows, mergeListedRows, setSortedRows, sortAndSetRows} from './rows.ts';
+import {
+	getListingClock,
+	getSelectedRow,
+	mergeDecodedRows,
+	mergeListedRows,
+	setSortedRows,
+	sortAndSetRows,
+} from './rows.ts';
 import {
 	canShowPreview,
 	getLatestRecordKey,
@@ -173,6 +182,15 @@ const handleReleaseListCommand = (
 			return toggleReleaseMark(state, context);
 		}
 
+		case 'logs':
+		case 'events': {
+			return nextState(
+				state,
+				[],
+				row === null ? [] : [{kind: `open-${verb}`, release: {namespace: row.namespace, name: row.name}}],
+			);
+		}
+
 		case 'rollback': {
 			return row === null
 				? nextState(state)
@@ -184,7 +202,15 @@ const handleReleaseListCommand = (
 								kind: 'open-plan',
 								release: {namespace: row.namespace, name: row.name},
 								actionRequest: {kind: 'rollback', to: null, force: false},
-								clientDeadOverride: null,
+								clientDeadOverride:
+									row.revision !== null && isPending(row.status)
+										? getStartupOverride(
+												context,
+												row,
+												{revision: row.revision, since: row.created},
+												getListingClock(state, context.now),
+											)
+										: null,
 							},
 						],
 					);
