@@ -6,7 +6,7 @@ export const lazyImports: Plugin = {
 	name: 'lazy-imports',
 	setup({onResolve, onLoad}) {
 		// Importing a built-in reads all of its lazy exports, which loads undici for `node:http`. `require` does not.
-		onResolve({filter: /^node:(?:http|tls|crypto|util)$/}, ({path, kind}) =>
+		onResolve({filter: /^(?:node:)?(?:http|tls|crypto|util)$/}, ({path, kind}) =>
 			kind === 'import-statement' ? {path, namespace: 'required', sideEffects: false} : undefined,
 		);
 		onLoad({filter: /./, namespace: 'required'}, ({path}) => ({contents: `module.exports = require('${path}');`}));
