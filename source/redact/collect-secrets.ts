@@ -226,21 +226,42 @@ const listCandidateValues = (values: JsonValue): SecretOnlyValue[] =>
 		)
 		.map(([{text}, {path}]) => ({path, text, isDistinctive: isDistinctive(text)}));
 
-/** Finds the values that a chart rendered into Secrets and into no other resource, whatever their key or shape. */
-export const findSecretOnlyValues = (release: Release): readonly SecretOnlyValue[] => {
+const candidateDefaults = new WeakMap<Release['chartValues'], readonly SecretOnlyValue[]>();
+
+/** Charts ship whole configuration files as defaults. Their ordinary words and paths are not credentials. */
+const listCandidateDefaults = (chartValues: Release['chartValues']): readonly SecretOnlyValue[] => {
+	const candidates =
+		candidateDefaults.get(chartValues) ??
+		listCandidateValues(chartValues).filter(value => value.isDistinctive && !hasOnlyPlainWords(value.text));
+	candidateDefaults.set(chartValues, candidates);
+	return candidates;
+};
+
+/** Collapsing a large document is slow, so this first checks that it has every word of the value. */
+const containsValue = (document: string, value: string): boolean => {
+	const token = collapseWhitespace(value);
+	return (
+		token.split(' ').every(word => document.includes(word)) &&
+		containsToken(token.includes(' ') ? collapseWhitespace(document) : document, token)
+	);
+};
+
+/**
+ * Finds the values that a chart rendered into Secrets and into no other resource, whatever their key or shape. Pass the
+ * same `chartValues` object for revisions with equal defaults, so that they are examined once.
+ */
+export const findSecretOnlyValues = (
+	release: Release,
+	chartValues: Release['chartValues'],
+): readonly SecretOnlyValue[] => {
 	const {secretData, otherText} = splitRenderedText(release);
 	if (secretData.length === 0) {
 		return [];
 	}
 
 	const secrets = collapseWhitespace(secretData.join('\n'));
-	const others = collapseWhitespace(otherText.join('\n'));
-	// Charts ship whole configuration files as defaults. Their ordinary words and paths are not credentials.
-	const defaults = listCandidateValues(release.chartValues).filter(
-		value => value.isDistinctive && !hasOnlyPlainWords(value.text),
-	);
-	return [...listCandidateValues(release.config), ...defaults].filter(({text}) => {
+	return [...listCandidateValues(release.config), ...listCandidateDefaults(chartValues)].filter(({text}) => {
 		const isInSecret = text.length < minEmbeddedLength ? secretData.includes(text) : isRenderedIn(secrets, text);
-		return isInSecret && !containsToken(others, collapseWhitespace(text));
+		return isInSecret && !otherText.some(other => containsValue(other, text));
 	});
 };

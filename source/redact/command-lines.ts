@@ -43,6 +43,8 @@ const passwordSyntaxes: readonly PasswordSyntax[] = [
 	},
 ];
 
+const documentSeparator = '\n---\n';
+
 const passwordHintPattern =
 	/-u|--user|mysql|mariadb|mongo|sqlcmd|redis-cli|sshpass|login|password-stdin|htpasswd|password '|identified by|set[\t ]+\$|requirepass|masterauth|auth.pass|primaryauth|-proxy-user/iv;
 
@@ -57,10 +59,23 @@ export const findCommandPasswords = (text: string): SecretSpan[] => {
 	}
 
 	for (const {hints, pattern} of passwordSyntaxes) {
-		for (const {0: secret, index} of hints.some(hint => text.includes(hint)) ? text.matchAll(pattern) : []) {
-			if (shouldMaskValue('secret', secret, () => false)) {
-				spans.push({start: index, end: index + secret.length, secret});
+		const present = hints.filter(hint => text.includes(hint));
+		if (present.length === 0) {
+			continue;
+		}
+
+		// The lookbehinds run at every offset, so documents without a hint are skipped.
+		let offset = 0;
+		for (const document of text.split(documentSeparator)) {
+			for (const {0: secret, index} of present.some(hint => document.includes(hint))
+				? document.matchAll(pattern)
+				: []) {
+				if (shouldMaskValue('secret', secret, () => false)) {
+					spans.push({start: offset + index, end: offset + index + secret.length, secret});
+				}
 			}
+
+			offset += document.length + documentSeparator.length;
 		}
 	}
 

@@ -1,6 +1,7 @@
 import type {JsonValue} from '../shared/json.ts';
 import {findCandidateKeys, findMatchEnd} from './assignment-syntax.ts';
 import {decideRedaction} from './classify.ts';
+import {condenseCrdYaml, secretResourcePattern} from './crd-schemas.ts';
 import {findDefiniteSecrets, findSecretData, findSecrets, type RedactionState} from './find-spans.ts';
 import {looksRandom} from './random-tokens.ts';
 import {redactYaml, type RedactionVisitor, type ScalarChange} from './redact-yaml.ts';
@@ -20,7 +21,10 @@ import {maskSpans} from './types.ts';
  * Unlike Helm's splitter, this does not cut at every line that starts with `---`: that would separate the body of a PEM
  * key from the `-----END` line that identifies it.
  */
-export const splitAtDocumentMarkers = (text: string): string[] => text.split(/(?<=^|\n)(?=---(?:\s|$))/v);
+export const splitAtDocumentMarkers = (text: string): string[] => {
+	const starts = [0, ...Array.from(text.matchAll(/\n---(?=\s|$)/gv), ({index}) => index + 1)];
+	return starts.map((start, index) => text.slice(start, starts[index + 1]));
+};
 
 /** Matches the start of a mapping, list or block scalar after a key. */
 const nestedValueStartPattern = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>\[\{\|]/vy;
@@ -56,8 +60,6 @@ function hasStructuredSensitiveKey(text: string): boolean {
 
 	return false;
 }
-
-const secretResourcePattern = /kind["']?\s{0,8}:\s{0,8}["']?Secret\b|stringData/v;
 
 /**
  * Whether the text must be parsed for redaction, because it contains a Secret, a secret value or a sensitive key with a
@@ -118,6 +120,8 @@ function redactUntilStable(text: string, redact: (text: string) => string): stri
 export const createRedactionEngine = (
 	state: RedactionState,
 	fingerprint: (secret: string) => string,
+	/** Documents in which redaction found nothing. The caller clears it whenever `state` gains a secret. */
+	cleanDocuments: Set<string>,
 ): RedactionEngine => {
 	const isAllowlisted = (name: string): boolean => state.kept.has(name);
 
@@ -176,22 +180,37 @@ export const createRedactionEngine = (
 			return maskSecrets(hasStructure ? redactDocuments(before, depth + 1) : before);
 		});
 
-	function redactDocuments(text: string, depth: number): string {
-		let redacted = '';
-		for (const part of splitAtDocumentMarkers(text)) {
-			redacted += redactUntilStable(part, before => {
-				if (!needsStructuredRedaction(before, state)) {
-					return before;
-				}
+	/** Checks a YAML entry as written and, if it spans lines or is quoted, as parsed. */
+	const hasSecret = (entry: string): boolean =>
+		findSecrets(entry, state).length > 0 ||
+		(/[\n']/v.test(entry) &&
+			redactYaml(`${entry}\n`, createVisitor(maxEmbeddedDocumentDepth)).text !== `${entry}\n`);
 
-				const {text: redactedYaml, isBroken} = redactYaml(before, createVisitor(depth));
-				return isBroken
-					? maskSecrets(before)
-					: maskSpans(redactedYaml, findSecretData(redactedYaml), fingerprint);
-			});
+	function redactDocument(document: string, depth: number): string {
+		if (cleanDocuments.has(document)) {
+			return document;
 		}
 
-		return redacted;
+		const {text, restore} = condenseCrdYaml(document, hasSecret);
+		if (text === document && !needsStructuredRedaction(text, state)) {
+			return document;
+		}
+
+		const {text: redacted, isBroken} = redactYaml(text, createVisitor(depth));
+		const result = isBroken
+			? maskSecrets(document)
+			: restore(maskSpans(redacted, findSecretData(redacted), fingerprint));
+		if (result === document && depth === 0) {
+			cleanDocuments.add(document);
+		}
+
+		return result;
+	}
+
+	function redactDocuments(text: string, depth: number): string {
+		return splitAtDocumentMarkers(text)
+			.map(part => redactUntilStable(part, before => redactDocument(before, depth)))
+			.join('');
 	}
 
 	return {

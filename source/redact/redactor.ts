@@ -1,4 +1,4 @@
-import {createHash, createHmac} from 'node:crypto';
+import {createHmac} from 'node:crypto';
 import type {Release} from '../helm/types.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {stripControlCharacters, type SafeText} from '../shared/safe-text.ts';
@@ -8,6 +8,7 @@ import {
 	findSecretOnlyValues,
 	type SecretsAndNames,
 } from './collect-secrets.ts';
+import {condenseCrdJson, condenseCrdYaml} from './crd-schemas.ts';
 import {createRedactionEngine, splitAtDocumentMarkers} from './documents.ts';
 import {createSecretIndex} from './known-values.ts';
 import {createNameAllowlist, fingerprintPattern} from './plain-values.ts';
@@ -92,8 +93,10 @@ export const createFingerprinter = (
 	};
 };
 
-/** Identifies documents that were already scanned, since revisions of a release are mostly identical. */
-const hashDocument = (text: string): string => createHash('sha1').update(text).digest('base64');
+/** Matches the lines that change in most resources with every upgrade: version labels, checksums and tagged images. */
+const versionLinePattern =
+	/( (?:app\.kubernetes\.io\/version|helm\.sh\/chart|chart|image|checksum\/[\w\-]+): "?[\-.\/:a-z]*?)(?:[\da-f]{64}|\d+\.\d[\d.]*)(?="?\n)/gv;
+const taggedImagePattern = / image: "?([\w\-.\/:]+)"?\n/gv;
 
 const toPathValueKey = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
 
@@ -118,9 +121,14 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	const fingerprint = (secret: string): string => fingerprints(knownSecrets.canonical(secret));
 	const textCache = createStringCache({count: 4000, longest: 4096});
 	const documentCache = createStringCache({count: 500, longest: 4_000_000});
+	const cleanDocuments = new Set<string>();
 	/** Redacted JSON, keyed by the original value and its path. */
 	let jsonCache = new WeakMap<object, Map<string, JsonValue>>();
-	const scannedDigests = new Set<string>();
+	/** Revisions of a release share most of their documents, and usually their chart's default values. */
+	const scannedDocuments = new Set<string>();
+	/** Documents that define no secret, with their versions blanked out. */
+	const secretFreeDocuments = new Set<string>();
+	const chartDefaults = new Map<string, Release['chartValues']>();
 	const scannedObjects = new WeakSet<object>();
 
 	/** Clears the caches, because a new secret or name can change earlier results. */
@@ -130,6 +138,10 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 
 		unsynced.push(update);
+		if (update[0] === 'secret') {
+			cleanDocuments.clear();
+		}
+
 		textCache.clear();
 		documentCache.clear();
 		jsonCache = new WeakMap();
@@ -157,6 +169,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			markHarmless,
 		},
 		fingerprint,
+		cleanDocuments,
 	);
 
 	const keep = (name: string): void => {
@@ -184,21 +197,30 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	}
 
 	function learnDocument(document: string): void {
-		const {documents: trees} = parseYamlTree(document);
-		for (const tree of trees) {
-			addSecretsAndNames(collectSecretsAndNames(tree, allowedNames.has));
+		const unversioned = document.replaceAll(versionLinePattern, '$1\0');
+		const images = Array.from(document.matchAll(taggedImagePattern), match => match[1]!);
+		if (secretFreeDocuments.has(unversioned)) {
+			addSecretsAndNames({secrets: [], names: images});
+			return;
+		}
+
+		const found = parseYamlTree(condenseCrdYaml(document).text).documents.map(tree =>
+			collectSecretsAndNames(tree, allowedNames.has),
+		);
+		const secrets = found.flatMap(entry => entry.secrets);
+		const names = found.flatMap(entry => entry.names);
+		addSecretsAndNames({secrets, names});
+		if (secrets.length === 0 && images.every(image => names.includes(image))) {
+			secretFreeDocuments.add(unversioned);
 		}
 	}
 
 	function learnYaml(text: string): void {
 		for (const document of splitAtDocumentMarkers(text)) {
-			const digest = hashDocument(document);
-			if (scannedDigests.has(digest)) {
-				continue;
+			if (!scannedDocuments.has(document)) {
+				learnDocument(document);
+				scannedDocuments.add(document);
 			}
-
-			learnDocument(document);
-			scannedDigests.add(digest);
 		}
 	}
 
@@ -208,7 +230,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			return;
 		}
 
-		addSecretsAndNames(collectSecretsAndNames(buildJsonTree(value), allowedNames.has));
+		addSecretsAndNames(collectSecretsAndNames(buildJsonTree(condenseCrdJson(value)), allowedNames.has));
 		if (part !== null) {
 			scannedObjects.add(part);
 		}
@@ -228,8 +250,11 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 
 		learnJson(release.config);
-		learnJson(release.chartValues);
-		for (const {path, text, isDistinctive} of findSecretOnlyValues(release)) {
+		const defaultsKey = JSON.stringify(release.chartValues);
+		const chartValues = chartDefaults.get(defaultsKey) ?? release.chartValues;
+		chartDefaults.set(defaultsKey, chartValues);
+		learnJson(chartValues);
+		for (const {path, text, isDistinctive} of findSecretOnlyValues(release, chartValues)) {
 			addSecretOnly(toPathValueKey(path, text));
 			if (isDistinctive) {
 				addSecret(text);

@@ -196,7 +196,8 @@ function findDocumentDataSpans(lines: readonly ScannedYamlLine[]): SecretSpan[] 
 	return spans;
 }
 
-const hasSecretKindLine = (text: string): boolean => /^[\t \-]*["']?kind["']?:[\t ]*["']?Secret\b/mv.test(text);
+const hasSecretKindLine = (text: string): boolean =>
+	/Secret\b(?<=^[\t \-]*["']?kind["']?:[\t ]*["']?Secret)/mv.test(text);
 
 /**
  * Finds Secret data in YAML that may not parse, such as a malformed manifest or one embedded in other text.
@@ -210,8 +211,8 @@ export function findSecretLines(text: string): SecretSpan[] {
 	const spans: SecretSpan[] = [];
 	let offset = 0;
 	for (const document of text.split(/(?<=\n)(?=---)/v)) {
-		const anchors = findAnchorNames(document);
 		const found = hasSecretKindLine(document) ? findDocumentDataSpans(scanYamlLines(document, offset)) : [];
+		const anchors = findAnchorNames(found.length === 0 ? '' : document);
 		// An alias without a matching anchor is really a value that starts with `*`.
 		for (const span of found) {
 			if (text[span.start] !== '*' || !anchors.has(text.slice(span.start + 1, span.end))) {

@@ -106,25 +106,26 @@ export const printRecordPart = (
 	{format, reveal, output}: PrintPartOptions,
 ): void => {
 	const toOutputText = (text: string): SafeText => (reveal ? revealText(text, output) : output.text(text));
-	const structure = toSafeJson(
-		part === 'metadata' ? convertTimestampsToUtc(value) : value,
-		reveal ? text => text as SafeText : output.text,
-	);
+	const toStructure = (): SafeJson =>
+		toSafeJson(
+			part === 'metadata' ? convertTimestampsToUtc(value) : value,
+			reveal ? text => text as SafeText : output.text,
+		);
 	const plain = typeof value === 'string' ? value : format === 'text' ? formatPartAsText(part, value) : null;
 
 	if (format === 'json') {
 		output.json({
 			release: serializeReleaseReference(release, output),
 			part: safeLiteral(part),
-			value: structure,
+			value: toStructure(),
 			...(contents !== null && serializeManifestContents(contents, output)),
 		});
 	} else if (plain !== null) {
 		output.print(toOutputText(plain));
 	} else if (format === 'text' && part === 'record') {
-		output.json(structure);
+		output.json(toStructure());
 	} else {
-		const yaml = printYaml(structure);
+		const yaml = printYaml(toStructure());
 		output.print(reveal ? revealText(yaml, output) : (yaml as SafeText));
 	}
 };
