@@ -346,11 +346,7 @@ export function compareObjects({
 	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
 	const group = getApiGroup(apiVersion);
 	const inferredLists = inferListTypes(managers);
-	const storedPaths: FieldPath[] = [];
-	for (const {path} of walkLeafFields(desired, {group, kind, proven: inferredLists})) {
-		storedPaths.push(path);
-	}
-
+	const storedPaths = walkLeafFields(desired, {group, kind, proven: inferredLists}).map(({path}) => path);
 	const releaseManager = findReleaseManager(managers, storedPaths);
 	const objectContext = {group, kind, proven: inferredLists, desired, managers, releaseManager};
 	const classify = createClassifier(

@@ -203,6 +203,11 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		position: WalkPosition,
 		parents: readonly [JsonValue, JsonValue],
 	): Generator<Difference> {
+		// A CRD schema has thousands of fields and is rarely edited.
+		if (position.shape.at(-1) === 'openAPIV3Schema' && isJsonEqual(stored, live)) {
+			return;
+		}
+
 		if (isMapping(stored) && isMapping(live)) {
 			yield* walkMaps(stored, live, {
 				...position,

@@ -15,7 +15,7 @@ import type {ManifestDocument, ManifestError, ManifestErrorCode, RawDocument} fr
 
 // `^` with the m flag would also match after U+2028 or a lone carriage return, which Helm does not treat as line
 // breaks.
-const documentSeparatorPattern = /(?<![^\n])---[\t ]*/gv;
+const documentSeparatorPattern = /---(?<![^\n]---)[\t ]*/gv;
 const commentLinePattern = /^\s*#/v;
 
 const hasInlineContent = (rest: string): boolean => rest.trim() !== '' && !commentLinePattern.test(rest);
@@ -320,9 +320,27 @@ function buildListItemDocuments(
 	return documents;
 }
 
+/** Revisions share most of their documents, and several checks read each revision. */
+const parsedDocuments = new Map<string, ReturnType<typeof parseRawDocument>>();
+
+/** A cached document keeps its whole manifest in memory, so the limit counts the characters of manifests. */
+const maxCachedLength = 12_000_000;
+let cachedLength = 0;
+
+const parseDocumentOnce: typeof parseRawDocument = rawDocument => {
+	// The same text may be read as JSON if it opens the manifest.
+	if (rawDocument.isFirst) {
+		return parseRawDocument(rawDocument);
+	}
+
+	const parsed = parsedDocuments.get(rawDocument.text) ?? parseRawDocument(rawDocument);
+	parsedDocuments.set(rawDocument.text, parsed);
+	return parsed;
+};
+
 function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocument[] {
 	const context = createDocumentContext(rawDocument);
-	const parsed = parseRawDocument(rawDocument);
+	const parsed = parseDocumentOnce(rawDocument);
 	if (!parsed.ok) {
 		const message = `This document is not valid YAML: ${parsed.message}.`;
 		return [
@@ -382,11 +400,19 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
  * manifest. Lists are flattened as in Helm. Comment-only documents are returned as `empty`, because Helm keeps them in
  * the manifest.
  */
-export function splitManifest(manifest: string): readonly ManifestDocument[] {
-	const documents: ManifestDocument[] = [];
-	for (const rawDocument of splitRawDocuments(manifest)) {
-		documents.push(...buildManifestDocuments(rawDocument));
+export function splitManifest(
+	manifest: string,
+	shouldParse: (text: string) => boolean = () => true,
+): readonly ManifestDocument[] {
+	if (cachedLength > maxCachedLength) {
+		parsedDocuments.clear();
+		cachedLength = 0;
 	}
 
+	const {size} = parsedDocuments;
+	const documents = [...splitRawDocuments(manifest)]
+		.filter(({text}) => shouldParse(text))
+		.flatMap(rawDocument => buildManifestDocuments(rawDocument));
+	cachedLength += parsedDocuments.size > size ? manifest.length : 0;
 	return documents;
 }

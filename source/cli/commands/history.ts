@@ -122,23 +122,26 @@ const runHistory = async (
 	}
 
 	const revisions = releaseHistory.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
+	// Resolving the policy searches the whole record for owners, and only a lock needs it.
 	const lock: Lock | null = evaluateLock(releaseHistory, {
 		now: serverTime,
 		nowIsFloor: serverTimeIsFloor,
 		staleAfter,
 		clientDead,
-		policyTimeout: getLockPolicyTimeout(
-			resolveAllPolicies(
-				{
-					context: location.context,
-					namespace: releaseHistory.release.namespace ?? location.namespace,
-					name: releaseHistory.release.name,
-					isOwned: findExternalOwners(releaseHistory).length > 0,
-				},
-				config.policies,
-			),
-			releaseHistory,
-		),
+		policyTimeout: releaseHistory.revisions.every(({status}) => status === 'deployed' || status === 'superseded')
+			? null
+			: getLockPolicyTimeout(
+					resolveAllPolicies(
+						{
+							context: location.context,
+							namespace: releaseHistory.release.namespace ?? location.namespace,
+							name: releaseHistory.release.name,
+							isOwned: findExternalOwners(releaseHistory).length > 0,
+						},
+						config.policies,
+					),
+					releaseHistory,
+				),
 	});
 	const entries = await readReleaseJournal(session.value, releaseHistory.release);
 	if (!entries.ok) {

@@ -256,16 +256,17 @@ export const helmManager = 'helm';
  */
 export const findReleaseManager = (
 	entries: readonly ManagedFieldsEntry[],
-	storedPaths: readonly FieldPath[],
+	storedPaths: Iterable<FieldPath>,
 ): string | null => {
 	const mainEntries = entries.filter(({subresource}) => subresource === null);
 	if (mainEntries.some(({manager}) => manager === helmManager)) {
 		return helmManager;
 	}
 
+	const paths = [...storedPaths];
 	const ownedCounts = new Map<string, number>();
 	for (const {manager, owns} of mainEntries) {
-		ownedCounts.set(manager, (ownedCounts.get(manager) ?? 0) + storedPaths.filter(path => owns(path)).length);
+		ownedCounts.set(manager, (ownedCounts.get(manager) ?? 0) + paths.filter(path => owns(path)).length);
 	}
 
 	const maxCount = Math.max(0, ...ownedCounts.values());

@@ -12,7 +12,7 @@ type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly 
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const invalidBase64Digit = 0xff;
-const base64PaddingByte = 0x3d;
+export const base64PaddingByte = 0x3d;
 
 /** Maps each base64 character to its 6-bit value, and every other byte to 0xFF. */
 export const base64Digits: Uint8Array = (() => {

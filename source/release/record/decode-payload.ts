@@ -91,7 +91,7 @@ const isSequenced = (json: string): boolean =>
  * Fields of the wrong type are treated as missing so that the rest can still be displayed. Times are kept as written;
  * an empty time is Go's zero time and becomes null.
  */
-function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Release | null {
+function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'json'> | null {
 	if (scan.syntax !== null || !['object', 'null'].includes(scan.top)) {
 		return null;
 	}
@@ -146,7 +146,7 @@ function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Rele
 		hasInfo: info !== undefined && bytes[info.start] === 0x7b,
 		sequenced:
 			scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())) &&
-			isSequenced(json),
+			isSequenced(Buffer.from(bytes).toString()),
 		chart: {
 			name: readStringField('chart.metadata.name'),
 			version: readStringField('chart.metadata.version'),
@@ -157,14 +157,32 @@ function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Rele
 		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
 		config: readMergedMapField('config'),
 		chartValues: readMergedMapField('chart.values'),
-		json,
 	};
 }
+
+/** The JSON of a large chart is megabytes long and rarely needed, so it is kept compressed until first use. */
+const withLazyJson = (fields: Omit<Release, 'json'>, stored: Uint8Array): Release => {
+	let json: string | undefined;
+	return {
+		...fields,
+		get json() {
+			if (json === undefined) {
+				// The payload has been decoded before, so this fails only if it is not compressed.
+				const unpacked = gunzip(stored, Infinity);
+				const bytes = unpacked.ok ? unpacked.bytes : stored;
+				json = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
+			}
+
+			return json;
+		},
+	};
+};
 
 /** Returns null if the text is not a JSON object. */
 export const parseReleaseJson = (json: string): Release | null => {
 	const bytes = Buffer.from(json);
-	return toRelease(bytes, json, scanReleaseJson(bytes));
+	const fields = toRelease(bytes, scanReleaseJson(bytes));
+	return fields === null ? null : {...fields, json};
 };
 
 const describeJsonSyntaxError = (bytes: Uint8Array, {reason, offset}: JsonSyntaxError): string => {
@@ -310,12 +328,13 @@ function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLay
 
 function decodeJsonLayer(
 	bytes: Uint8Array,
+	stored: Uint8Array,
 	layers: readonly LayerReport[],
 	payloadBytes: number | null,
 ): DecodedPayload {
 	const scan = scanReleaseJson(bytes);
-	const json = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
-	const release = toRelease(bytes, json, scan);
+	const fields = toRelease(bytes, scan);
+	const release = fields === null ? null : withLazyJson(fields, stored);
 	const fault = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
 	const isJson = scan.syntax === null;
 	const isRelease = release !== null && scan.field === null;
@@ -372,6 +391,7 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 		layers.push({layer, ok: true, bytes: bytes.length});
 	}
 
+	const stored = bytes;
 	if (bytes.length > 3 && hasGzipMagic(bytes)) {
 		const unpacked = decodeGzipLayer(bytes, limits);
 		if (!unpacked.ok) {
@@ -382,5 +402,5 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 		layers.push({layer: 'gzip', ok: true, bytes: bytes.length});
 	}
 
-	return decodeJsonLayer(bytes, layers, payloadBytes);
+	return decodeJsonLayer(bytes, stored, layers, payloadBytes);
 }

@@ -123,12 +123,19 @@ type GzipMember = {readonly bytes: Uint8Array; readonly end: number};
 const gzipTrailerBytes = 8;
 const outputTooLargeError: GunzipError = {code: 'too-big', offset: null, detail: null};
 
-const inflateGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
+const inflateGzipMember = (
+	input: Buffer,
+	start: number,
+	maxBytes: number,
+	isFirst: boolean,
+): GzipMember | GunzipError => {
 	try {
-		// Small chunks after the first member keep a stream of many tiny members from allocating 16 KiB each.
+		// The trailer states the size, so the output usually fits one chunk and is not copied. Small chunks after the
+		// first member keep a stream of many tiny members cheap.
+		const statedSize = Math.min(input.readUInt32LE(input.length - 4), input.length * 32, maxBytes);
 		const options = {
 			info: true,
-			chunkSize: start < 1024 ? 16_384 : 256,
+			chunkSize: 256 + (isFirst ? statedSize : 0),
 			maxOutputLength: Math.min(maxBytes + 1, constants.MAX_LENGTH),
 		};
 		// Node's type definitions do not model the result of `info: true`.
@@ -156,7 +163,7 @@ const readGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMem
 		return {code: reason === 'end' ? 'truncated-gzip' : 'bad-gzip-header', offset, detail};
 	}
 
-	const inflated = inflateGzipMember(input, header.end, maxBytes);
+	const inflated = inflateGzipMember(input, header.end, maxBytes, start === 0);
 	if ('code' in inflated) {
 		return inflated;
 	}

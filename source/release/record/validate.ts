@@ -12,7 +12,7 @@ import {
 	type JsonCursor,
 	type JsonSyntaxError,
 } from '../../shared/go-json/reader.ts';
-import {base64Digits, decodeBase64} from './base64.ts';
+import {base64Digits, base64PaddingByte, decodeBase64} from './base64.ts';
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
 const goTimePattern =
@@ -76,7 +76,7 @@ const readRawToken = ({bytes, position}: JsonCursor, start: number): string =>
 	Buffer.from(bytes.buffer, bytes.byteOffset + start, position - start).toString('latin1');
 
 /**
- * Fast path for chart templates: skips a string of complete base64 groups in one pass instead of three. Returns false
+ * Fast path for chart templates: skips a base64 string without escapes in one pass instead of three. Returns false
  * without advancing for any other value.
  */
 const skipPlainBase64 = (cursor: JsonCursor): boolean => {
@@ -88,6 +88,10 @@ const skipPlainBase64 = (cursor: JsonCursor): boolean => {
 	let end = position + 1;
 	while (base64Digits[bytes[end]!]! < 64) {
 		end++;
+	}
+
+	if (bytes[end] === base64PaddingByte) {
+		end += bytes[end + 1] === base64PaddingByte ? 2 : 1;
 	}
 
 	const isPlain = bytes[end] === jsonBytes.quote && (end - position - 1) % 4 === 0;
