@@ -1,4 +1,4 @@
-import {inspectHealth} from '../health/collect.ts';
+import {inspectHealth, prefetchHealthInputs} from '../health/collect.ts';
 import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
@@ -116,6 +116,7 @@ async function* compareRelease(
 	} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
+	prefetchHealthInputs(cluster, objects, signal);
 	const [liveResults, related, createPredictor] = await Promise.all([
 		cluster.read(objects, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
@@ -206,6 +207,53 @@ async function* compareRelease(
 	});
 }
 
+/**
+ * Loads a history for comparison with the cluster. Each read of the comparison starts as soon as its inputs are known,
+ * and its result, or error, is later taken from the session's cache.
+ */
+export async function* loadHistoryForDrift(
+	session: CachedSession,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<LoadedHistory> {
+	const {cluster, backend, location} = session;
+	if (cluster === null || backend !== 'cluster') {
+		return yield* loadHistory(session, query, signal);
+	}
+
+	const discovered = cluster.discover(signal);
+	const prefetch = async ({history}: LoadedHistory): Promise<void> => {
+		void session.helm?.find(signal);
+		const discovery = await discovered;
+		if (discovery.ok) {
+			const scope = {
+				cluster,
+				discovery: discovery.value,
+				release: query.name,
+				namespace: query.namespace ?? location.namespace,
+			};
+			void readDriftRelatedResources(scope, await listKindsInHistory(history), signal);
+		}
+	};
+
+	const steps = loadHistory(session, query, signal);
+	let step = await steps.next();
+	for (; step.done !== true; step = await steps.next()) {
+		// The release exists, so the common kinds can be listed while its records are read.
+		if (step.value.kind === 'partial') {
+			void prefetch(step.value.value);
+		}
+
+		yield step.value;
+	}
+
+	if (step.value.ok) {
+		await prefetch(step.value.value);
+	}
+
+	return step.value;
+}
+
 type DriftQuery = ReleaseQuery & {
 	/** Null selects the deployed revision, or the latest if none is deployed. */
 	readonly revision: number | null;
@@ -220,10 +268,9 @@ type DriftQuery = ReleaseQuery & {
  * if `--server` lacks the patch permission, and read errors.
  */
 export async function* inspectDrift(session: Session, query: DriftQuery, signal: AbortSignal): AsyncTask<DriftReport> {
-	const loaded = yield* forwardProgress(loadHistory(session, query, signal));
-	return loaded.ok
-		? yield* inspectDriftFromHistory(createCachedSession(session), loaded.value, query, signal)
-		: loaded;
+	const cachedSession = createCachedSession(session);
+	const loaded = yield* forwardProgress(loadHistoryForDrift(cachedSession, query, signal));
+	return loaded.ok ? yield* inspectDriftFromHistory(cachedSession, loaded.value, query, signal) : loaded;
 }
 
 /** Like `inspectDrift`, for a history that is already loaded. */

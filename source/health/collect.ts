@@ -107,7 +107,21 @@ const buildHealthQueries = (
 	return queries;
 };
 
-const maxConcurrentLists = 4;
+/** Starts the lists that `inspectHealth` will need for these resources. Pass a cluster that caches its reads. */
+export const prefetchHealthInputs = (
+	cluster: Cluster,
+	objects: ReadonlyArray<Omit<HealthTarget, 'live'>>,
+	signal: AbortSignal,
+): void => {
+	for (const {query} of buildHealthQueries(
+		objects.map(object => ({...object, live: null})),
+		({namespace}) => namespace,
+	)) {
+		void cluster.list(query, signal);
+	}
+};
+
+const maxConcurrentLists = 16;
 
 type RelatedListResponse = {readonly asked: RelatedResourceQuery; readonly result: Result<readonly JsonValue[]>};
 

@@ -214,7 +214,7 @@ export const createDiscoveryCache = (connection: Connection): DiscoveryCache => 
 	};
 
 	return {
-		discover: refresh,
+		discover: refreshShared,
 		async finder(requested, signal) {
 			const known = cached;
 			if (known !== null && requested.every(kind => findServedVersion(known, kind) !== null)) {

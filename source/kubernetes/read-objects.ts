@@ -106,7 +106,7 @@ const listObjectsByName = async (
  * From this batch size, a list is cheaper than individual GETs: a page of 40 resources takes as long as one to three
  * GETs (kube-apiserver 1.37.2 on loopback).
  */
-const minBatchSizeForList = 3;
+export const minBatchSizeForList = 3;
 
 /** After one of these errors, all remaining requests would fail too. */
 const fatalReadErrorCodes: ReadonlySet<AppErrorCode> = new Set([

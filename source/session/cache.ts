@@ -1,11 +1,13 @@
 import type {HelmRunner} from '../helm/types.ts';
+import {minBatchSizeForList} from '../kubernetes/read-objects.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import {readManifestDocuments} from '../manifest/objects.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {History} from '../release/history/types.ts';
-import {fail, notRequested, type MaybeKnown, type Result} from '../shared/result.ts';
+import {getObjectField, getStringField, isMapping} from '../shared/json.ts';
+import {fail, notRequested, ok, type MaybeKnown, type Result} from '../shared/result.ts';
 import {readRemovedApis} from './served-apis.ts';
 import type {CachedSession, Session} from './types.ts';
 
@@ -14,6 +16,12 @@ const buildQueryCacheKey = (value: object): string =>
 
 const buildResourceCacheKey = ({apiVersion, kind, namespace, name}: ObjectName): string =>
 	[apiVersion, kind, namespace ?? '', name].join('\n');
+
+const buildCollectionKey = (collection: Omit<ObjectName, 'name'>): string =>
+	buildResourceCacheKey({...collection, name: ''});
+
+/** Drift detection lists each kind with this selector, which returns the release's own resources too. */
+const helmManagedSelector = 'app.kubernetes.io/managed-by=Helm';
 
 /** Caches the promise for each key, so that concurrent callers share one request. */
 const createPromiseCache = <T, K = string>(): ((key: K, load: () => Promise<T>) => Promise<T>) => {
@@ -31,38 +39,58 @@ const createPromiseCache = <T, K = string>(): ((key: K, load: () => Promise<T>) 
  */
 export const createCachedCluster = (cluster: Cluster): Cluster => {
 	const discovery = createPromiseCache<Awaited<ReturnType<Cluster['discover']>>>();
+	const identity = createPromiseCache<Awaited<ReturnType<Cluster['identity']>>>();
 	const lists = createPromiseCache<Awaited<ReturnType<Cluster['list']>>>();
 	const logs = createPromiseCache<Awaited<ReturnType<Cluster['log']>>>();
 	const objects = new Map<string, Promise<Result<ResourceLookup>>>();
+	const collections = new Map<string, ReturnType<Cluster['list']>>();
+
+	/** Reuses an earlier list for a batch that would be listed again, and requests only what it lacks. */
+	const readCollection: Cluster['read'] = async (targets, signal) => {
+		const listed =
+			targets.length < minBatchSizeForList ? undefined : await collections.get(buildCollectionKey(targets[0]!));
+		const items = (listed?.ok === true ? listed.value : []).filter(item => isMapping(item));
+		const byName = new Map(items.map(item => [getStringField(getObjectField(item, 'metadata'), 'name'), item]));
+		const missing = targets.filter(({name}) => !byName.has(name));
+		const responses = (missing.length === 0 ? [] : await cluster.read(missing, signal)).values();
+		return targets.map(({name}) =>
+			byName.has(name)
+				? ok({found: 'here', value: byName.get(name)!})
+				: (responses.next().value ?? fail('not-found', 'The API server returned no result for this resource.')),
+		);
+	};
+
 	return {
 		...cluster,
+		identity: async signal => identity('', async () => cluster.identity(signal)),
 		discover: async signal => discovery('', async () => cluster.discover(signal)),
-		list: async (query, signal) => lists(buildQueryCacheKey(query), async () => cluster.list(query, signal)),
+		list: async (query, signal) =>
+			lists(buildQueryCacheKey(query), async () => {
+				const listed = cluster.list(query, signal);
+				if (query.labelSelector === helmManagedSelector) {
+					collections.set(buildCollectionKey(query), listed);
+				}
+
+				return listed;
+			}),
 		log: async (query, signal) => logs(buildQueryCacheKey(query), async () => cluster.log(query, signal)),
 		async read(targets, signal) {
 			const names = targets.map(target => buildResourceCacheKey(target));
 			const uncached = new Map(targets.map((target, index) => [names[index]!, target]))
 				.entries()
 				.filter(([name]) => !objects.has(name))
-				.toArray();
-			const batch =
-				uncached.length === 0
-					? Promise.resolve([])
-					: cluster.read(
-							uncached.map(([, target]) => target),
-							signal,
-						);
-			for (const [index, [name]] of uncached.entries()) {
-				objects.set(
-					name,
-					(async () => {
-						const responses = await batch;
-						return (
-							responses[index] ??
-							fail('not-found', 'The API server returned no result for this resource.')
-						);
-					})(),
-				);
+				.map(([, target]) => target);
+			for (const batch of Map.groupBy(
+				uncached,
+				target => collections.has(buildCollectionKey(target)) && buildCollectionKey(target),
+			).values()) {
+				const responses = readCollection(batch, signal);
+				for (const [index, target] of batch.entries()) {
+					objects.set(
+						buildResourceCacheKey(target),
+						responses.then(results => results[index]!),
+					);
+				}
 			}
 
 			return Promise.all(names.map(async name => objects.get(name)!));

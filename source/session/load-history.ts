@@ -185,7 +185,7 @@ export type LoadedHistory = {
 	readonly serverTimeIsFloor: boolean;
 };
 
-const maxConcurrentHistoryReads = 8;
+const maxConcurrentHistoryReads = 16;
 
 /**
  * Lists a release's records, then reads every payload. A denied payload read leaves the history incomplete but is not

@@ -1,5 +1,5 @@
 import {resolveAllPolicies} from '../config/resolve-policy.ts';
-import {inspectDriftFromHistory} from '../drift/collect.ts';
+import {inspectDriftFromHistory, loadHistoryForDrift} from '../drift/collect.ts';
 import {computeMatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
 import type {HealthTarget} from '../health/collect.ts';
@@ -165,6 +165,7 @@ async function* readLiveFacts(
 		return ok(emptyLiveFacts);
 	}
 
+	const liveHooks = readLiveHooks(session, session.cluster, history, signal);
 	const driftResult = yield* forwardProgress(
 		inspectDriftFromHistory(session, {history}, {revision: newest, server: false}, signal),
 	);
@@ -194,7 +195,7 @@ async function* readLiveFacts(
 	const objects = report.objects.flatMap(({address, kind, name, health, state}) =>
 		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
 	);
-	const {hooks, targets} = await readLiveHooks(session, session.cluster, history, signal);
+	const {hooks, targets} = await liveHooks;
 	const workloads = await readWorkloads(session, report.objects, targets, signal);
 	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, workloads})});
 }
@@ -361,7 +362,9 @@ export async function* collectReleaseFacts(
 	cachedSession: CachedSession = createCachedSession(session),
 ): AsyncTask<ReleaseFacts> {
 	const {log = null, samples = notRequested} = query;
-	const read = yield* forwardProgress(loadHistory(session, query, signal));
+	const read = yield* forwardProgress(
+		query.live === true ? loadHistoryForDrift(cachedSession, query, signal) : loadHistory(session, query, signal),
+	);
 	const isMissing = !read.ok && read.problem.code === 'not-found';
 	const orphanedResources =
 		isMissing && query.live === true ? await collectOrphanedResources(cachedSession, query, signal) : notRequested;
@@ -377,15 +380,14 @@ export async function* collectReleaseFacts(
 
 	const contextPromise =
 		query.live === true ? readRelatedClusterFacts(cachedSession, loaded.value, signal, log) : uncheckedClusterFacts;
+	const runnersPromise =
+		query.live === true ? drainSteps(readRunners(cachedSession, loaded.value.history, signal)) : ok(notRequested);
 	const live =
 		query.live === true
 			? yield* forwardProgress(readLiveFacts(cachedSession, loaded.value, signal))
 			: ok(emptyLiveFacts);
 	const externalFacts = yield* readExternalFacts(session, loaded.value, query, signal);
-	const runners =
-		query.live === true
-			? yield* forwardProgress(readRunners(cachedSession, loaded.value.history, signal))
-			: ok(notRequested);
+	const runners = await runnersPromise;
 	const facts = await gatherFacts(cachedSession, loaded.value, signal, {
 		live: live.ok ? live.value : emptyLiveFacts,
 		around: await contextPromise,

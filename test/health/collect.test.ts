@@ -217,7 +217,7 @@ describe('inspectHealth', () => {
 			'ReplicaSet shop',
 			'StorageClass',
 		]);
-		expect(maxConcurrent).toBe(4);
+		expect(maxConcurrent).toBe(10);
 		expect(steps.at(-1)).toBe('reading logs');
 	});
 

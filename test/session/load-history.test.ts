@@ -65,7 +65,7 @@ describe('loadHistory', () => {
 		expect(again.result).toMatchObject({ok: true, value: {history: {complete: true}}});
 	});
 
-	it('reads at most eight records concurrently', async () => {
+	it('reads at most 16 records concurrently', async () => {
 		const {seen, result} = await load(
 			stored(
 				...Array.from({length: 30}, (_, index) => ({
@@ -76,7 +76,7 @@ describe('loadHistory', () => {
 			{namespace: 'shop', name: 'web'},
 		);
 		expect(result.ok).toBe(true);
-		expect(seen.most).toBe(8);
+		expect(seen.most).toBe(16);
 	});
 
 	it('omits a record that was deleted after the listing', async () => {
@@ -99,7 +99,7 @@ describe('loadHistory', () => {
 			{refuse: () => ({code: 'unreachable', message: 'no route', hint: null})},
 		);
 		expect(result).toEqual({ok: false, problem: {code: 'unreachable', message: 'no route', hint: null}});
-		expect(seen.reads).toHaveLength(8);
+		expect(seen.reads).toHaveLength(16);
 	});
 
 	it('stops when it is interrupted', async () => {

@@ -31,7 +31,7 @@ export const planningInterruptedFailure = fail('interrupted', 'Planning was inte
 export const finishPlanning = <P>(plan: P | null, signal: AbortSignal): Result<P> =>
 	signal.aborted || plan === null ? planningInterruptedFailure : ok(plan);
 
-const maxConcurrentDryRuns = 12;
+const maxConcurrentDryRuns = 32;
 
 /** A resource to dry-run, including the metadata that Helm adds. */
 type DryRunTarget = Pick<PlannedObject, 'address' | 'wanted'>;

@@ -43,9 +43,6 @@ import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 
-/** Enough for any release, while bounding the response in very large namespaces. */
-const maxImageScanResources = 500;
-
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
 const readRunningImages = async (
 	cluster: Cluster,
@@ -53,10 +50,7 @@ const readRunningImages = async (
 	signal: AbortSignal,
 ): Promise<MaybeKnown<RunningImages>> => {
 	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> =>
-		cluster.list(
-			{apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: maxImageScanResources},
-			signal,
-		);
+		cluster.list({apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null}, signal);
 	const [pods, replicaSets] = await Promise.all([list('v1', 'Pod'), list('apps/v1', 'ReplicaSet')]);
 	if (!pods.ok) {
 		return toUnknown(pods.problem);
@@ -66,7 +60,6 @@ const readRunningImages = async (
 		? toKnown({
 				pods: new Set(pods.value.flatMap(pod => listWorkloadImages(pod))),
 				replicaSets: new Set(replicaSets.value.flatMap(set => listWorkloadImages(set))),
-				whole: pods.value.length < maxImageScanResources && replicaSets.value.length < maxImageScanResources,
 			})
 		: toUnknown(replicaSets.problem);
 };
@@ -221,13 +214,12 @@ export async function* runPreflight<P extends Plan>(
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
-	const dependents = cluster === null ? {} : await readDependents(cluster, predicted, signal);
+	const dependents = cluster === null ? {} : readDependents(cluster, predicted, signal);
 	if (cluster === null || backend === 'folder') {
-		return assemble({...facts, ...dependents}, changes, predicted);
+		return assemble({...facts, ...(await dependents)}, changes, predicted);
 	}
 
-	yield createProgressStep('checking permissions');
-	const denied = await findMissingHelmPermissions(
+	const denied = findMissingHelmPermissions(
 		cluster,
 		{
 			objects: listRollbackOperations(predicted),
@@ -238,12 +230,9 @@ export async function* runPreflight<P extends Plan>(
 		facts.served,
 		signal,
 	);
-	const preflightFacts = {
-		...facts,
-		...dependents,
-		denied,
-		dryRunResult: yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal),
-	};
+	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
+	yield createProgressStep('checking permissions');
+	const preflightFacts = {...facts, ...(await dependents), denied: await denied, dryRunResult};
 	const verified = planRollbackResources(preflightFacts, changes);
 	if (signal.aborted) {
 		return null;
@@ -331,6 +320,12 @@ export async function* planRollback(
 ): AsyncTask<RollbackPlan> {
 	// Share cached reads so that the diagnosis and the plan see the same cluster state.
 	const cachedSession = createCachedSession(session);
+	if (cachedSession.cluster !== null) {
+		// These do not depend on the diagnosis, so they start with it. The plan takes their results from the cache.
+		void cachedSession.cluster.identity(signal);
+		void readRunningImages(cachedSession.cluster, input.namespace ?? session.location.namespace, signal);
+	}
+
 	const read = yield* forwardProgress(
 		collectReleaseFacts(session, {namespace: input.namespace, name: input.name, live: true}, signal, cachedSession),
 	);

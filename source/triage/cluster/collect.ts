@@ -141,7 +141,18 @@ const checkWebhookService = async (
 	{service: {namespace, name}}: MatchingWebhook,
 	signal: AbortSignal,
 ): Promise<Result<UnavailableWebhook['why'] | null>> => {
-	const [service] = await cluster.read([{apiVersion: 'v1', kind: 'Service', namespace, name}], signal);
+	const [[service], slices] = await Promise.all([
+		cluster.read([{apiVersion: 'v1', kind: 'Service', namespace, name}], signal),
+		cluster.list(
+			buildContextListQuery(
+				'discovery.k8s.io/v1',
+				'EndpointSlice',
+				namespace,
+				`kubernetes.io/service-name=${name}`,
+			),
+			signal,
+		),
+	]);
 	if (service?.ok !== true) {
 		return service ?? {ok: true, value: null};
 	}
@@ -150,10 +161,6 @@ const checkWebhookService = async (
 		return {ok: true, value: service.value.found === 'absent' ? 'no-service' : null};
 	}
 
-	const slices = await cluster.list(
-		buildContextListQuery('discovery.k8s.io/v1', 'EndpointSlice', namespace, `kubernetes.io/service-name=${name}`),
-		signal,
-	);
 	// Offline input may have been saved without EndpointSlices.
 	return slices.ok
 		? {
@@ -173,11 +180,11 @@ type WebhookCheckContext = {
 	readonly session: CachedSession;
 	readonly cluster: Cluster;
 	readonly kinds: readonly AdmissionTarget[];
-	readonly labels: NamespaceLookup['labels'];
+	readonly namespace: Promise<NamespaceLookup>;
 };
 
 const readUnavailableWebhooks = async (
-	{session, cluster, kinds, labels}: WebhookCheckContext,
+	{session, cluster, kinds, namespace}: WebhookCheckContext,
 	signal: AbortSignal,
 ): Promise<ClusterContext['webhooks']> => {
 	const configured: JsonValue[] = [];
@@ -195,6 +202,7 @@ const readUnavailableWebhooks = async (
 		configured.push(...(found.ok ? found.value : []));
 	}
 
+	const {labels} = await namespace;
 	const matchingWebhooks = findMatchingWebhooks(configured, kinds, labels);
 	const checks = await Promise.all(
 		matchingWebhooks
@@ -230,15 +238,18 @@ const readClusterContext = async (
 	const namespacePromise = readNamespace(cluster, namespace, signal);
 	const quotas = cluster.list(buildContextListQuery('v1', 'ResourceQuota', namespace), signal);
 	const kinds = discovery.ok ? await readAppliedKinds(session, history, discovery.value, signal) : null;
-	const {state, labels} = await namespacePromise;
+	const webhooks =
+		kinds === null
+			? notRequested
+			: await readUnavailableWebhooks({session, cluster, kinds, namespace: namespacePromise}, signal);
+	const {state} = await namespacePromise;
 	const listed = await quotas;
 	return toKnown({
 		namespace: state,
 		quotas: listed.ok
 			? toKnown(findExhaustedQuotas(listed.value))
 			: toUnknownFact('list resourcequotas', listed.problem),
-		webhooks:
-			kinds === null ? notRequested : await readUnavailableWebhooks({session, cluster, kinds, labels}, signal),
+		webhooks,
 	});
 };
 

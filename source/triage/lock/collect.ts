@@ -68,8 +68,6 @@ export const findLocalHelmRun = async (
 	);
 };
 
-const maxConcurrentPodLists = 6;
-
 /** Pods beyond this limit are reported as not checked. */
 const maxRunnerPodsPerNamespace = 500;
 
@@ -170,7 +168,7 @@ export async function* readRunners(
 	const namespace = history.release.namespace ?? location.namespace;
 	const reads = mapConcurrently(
 		[...new Set([namespace, ...commonRunnerNamespaces])],
-		maxConcurrentPodLists,
+		Infinity,
 		async name => listRunnerCandidates(cluster, {namespace: name, isOwn: name === namespace}, signal),
 		() => signal.aborted,
 	);

@@ -1,0 +1,99 @@
+import {setImmediate} from 'node:timers/promises';
+import {describe, expect, it} from 'vitest';
+import {planRollback} from '../../source/actions/rollback/collect.ts';
+import type {Session} from '../../source/session/types.ts';
+import {systemClock} from '../../source/shared/clock.ts';
+import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';
+import {openScenario} from '../../source/startup/session.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import {sessionOptions} from '../support/builders/session-options.ts';
+import {valueOf} from '../scenarios/value-of.ts';
+
+const {signal} = new AbortController();
+
+type Run = (session: Session, release: {namespace: string | null; name: string}) => AsyncTask<unknown>;
+
+/** Holds back all requests until the task can do nothing more, then answers them together. Returns these rounds. */
+const recordRounds = async (scenario: string, run: Run): Promise<string[][]> => {
+	const opened = await openScenario(`fixtures/scenarios/${scenario}`, sessionOptions(), systemClock);
+	if (!opened.ok) {
+		throw new Error(opened.problem.message);
+	}
+
+	const {session} = opened.value;
+	const {store} = session;
+	const cluster = session.cluster!;
+	const {objects} = await valueOf(store.list({namespace: null, name: null}, signal));
+	const waiting: Array<{request: string; answer: () => void}> = [];
+	const wait = async (request: string) =>
+		new Promise<void>(resolve => {
+			waiting.push({request, answer: resolve});
+		});
+	const delay =
+		<A extends unknown[], R>(name: string, send: (...input: A) => Promise<R>) =>
+		async (...input: A): Promise<R> => {
+			await wait(`${name} ${JSON.stringify(input[0])}`);
+			return send(...input);
+		};
+
+	const delayed: Session = {
+		...session,
+		backend: 'cluster',
+		store: {
+			...store,
+			read: delay('record', store.read),
+			async *list(scope) {
+				await wait(`records ${JSON.stringify(scope)}`);
+				return yield* store.list(scope, signal);
+			},
+		},
+		cluster: {
+			...cluster,
+			discover: delay('discover', cluster.discover),
+			identity: delay('identity', cluster.identity),
+			getMetadata: delay('metadata', cluster.getMetadata),
+			read: delay('read', cluster.read),
+			list: delay('list', cluster.list),
+			log: delay('log', cluster.log),
+			dryRunApply: delay('dry run', cluster.dryRunApply),
+			checkAccess: delay('rules review', delay('access review', cluster.checkAccess)),
+		},
+	};
+	const task = drainSteps(run(delayed, {namespace: objects[0]!.namespace, name: objects[0]!.labels['name']!}));
+	const rounds: string[][] = [];
+	while ((await Promise.race([task, setImmediate(null)])) === null) {
+		rounds.push(waiting.map(({request}) => request));
+		for (const {answer} of waiting.splice(0)) {
+			answer();
+		}
+	}
+
+	expect(await task).toMatchObject({ok: true});
+	return rounds.filter(round => round.length > 0);
+};
+
+const scenarios = [
+	'healthy-store',
+	'claim-dropped',
+	'custom-resource-edited',
+	'hook-leftover',
+	'install-killed-with-claims',
+	'lost-final-write',
+	'post-upgrade-hook-failed',
+	'taken-by-release',
+].map(name => `${name}-helm4`);
+
+describe.each<[string, number, Run]>([
+	['triage', 5, (session, release) => triageRelease(session, {...release, live: true}, signal)],
+	[
+		'a rollback plan',
+		7,
+		(session, release) => planRollback(session, {...release, to: 1, acknowledge: [], flags: {}}, signal),
+	],
+])('%s takes at most %i sequential round trips and repeats no request', (_, limit, run) => {
+	it.each(scenarios)('%s', async scenario => {
+		const rounds = await recordRounds(scenario, run);
+		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(limit);
+		expect(rounds.flat().filter((request, index, all) => all.indexOf(request) < index)).toEqual([]);
+	});
+});
