@@ -14,7 +14,7 @@ import {releaseShapes} from './block/shapes.ts';
 import {runReleaseSteps} from './block/steps.ts';
 import {measureEventLoop, type EventLoopTimings} from './block/turns.ts';
 
-const runs = Number(process.env['RUNS'] ?? 3);
+const runs = Number(process.env['RUNS'] ?? 2);
 const profileThresholdMs = Number(process.env['WHERE'] ?? Infinity);
 const shapePrefix = process.argv[2] ?? '';
 

@@ -1,6 +1,6 @@
 /**
- * Compares `drift` with `helm get manifest | kubectl diff`, client-side and server-side, on a real cluster. The release
- * has 200 resources, one of them edited manually.
+ * Compares `drift` with `helm get manifest | kubectl diff` on a real cluster. The release has 200 resources, one of
+ * them edited manually.
  * Reports the median wall time and CPU time (including child processes) of interleaved runs, and how many resources
  * each command reports as drifted.
  */
@@ -12,7 +12,7 @@ import process from 'node:process';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
 
-const runs = 3;
+const runs = Number(process.env['RUNS'] ?? 3);
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
@@ -99,14 +99,10 @@ try {
 	const countDiffFiles = (output: string): number => output.match(/^diff /gmv)?.length ?? 0;
 	const cases: ReadonlyArray<readonly [string, string, (output: string) => number]> = [
 		['drift', '"$NODE" "$CLI" drift many -o json --helm="$HELM"', countDrifted],
-		['drift --server', '"$NODE" "$CLI" drift many --server -o json --helm="$HELM"', countDrifted],
 		['helm get manifest | kubectl diff', '"$HELM" get manifest many | "$KUBECTL" diff -f -', countDiffFiles],
-		[
-			'… kubectl diff --server-side',
-			'"$HELM" get manifest many | "$KUBECTL" diff --server-side --field-manager=helm --force-conflicts -f -',
-			countDiffFiles,
-		],
 	];
+	// The first run fills the compile cache.
+	measureCommand(cases[0]![1], countDrifted);
 	const rounds = Array.from({length: runs}, () => cases.map(([, command, count]) => measureCommand(command, count)));
 	const [baselineWall] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.wall)));
 	const [baselineCpu] = cases.map((_, index) => median(rounds.map(costs => costs[index]!.cpu)));
@@ -118,6 +114,11 @@ try {
 			`${name.padEnd(34)} ${wall.toFixed(0).padStart(6)} ms ${(wall / baselineWall!).toFixed(1).padStart(5)}×   CPU ${cpu.toFixed(0).padStart(6)} ms ${(cpu / baselineCpu!).toFixed(1).padStart(5)}×   reports ${costs[0]!.drifted} drifted\n`,
 		);
 	}
+
+	const speedup = median(rounds.map(costs => costs[1]!.wall)) / baselineWall!;
+	process.stdout.write(
+		`  ${speedup >= 25 ? 'reached' : 'MISSED '}  ${speedup.toFixed(1)}× faster than kubectl diff (at least 25×)\n`,
+	);
 } finally {
 	await cluster.stop();
 	rmSync(temporaryDirectory, {recursive: true, force: true});

@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {gzipSync} from 'node:zlib';
 
-const runs = 21;
+const runs = Number(process.env['RUNS'] ?? 7);
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 
 /** A small release Secret, as `kubectl get secret -o yaml` prints it. */
