@@ -262,7 +262,7 @@ const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k
  * The connection pool has more sockets than this, reserved for release records and watches. A request left waiting for
  * a socket would run into the idle timeout.
  */
-const maxConcurrentRequests = 10;
+const maxConcurrentRequests = 32;
 
 /** Returns null if the resource does not exist. */
 const fetchObjectMetadata = async (

@@ -245,7 +245,7 @@ describe('API changes between reads', () => {
 });
 
 describe('requests', () => {
-	it('limits concurrency to ten requests across all callers', async () => {
+	it('limits concurrency to 32 requests across all callers', async () => {
 		let running = 0;
 		let peakConcurrency = 0;
 		const full = Promise.withResolvers<undefined>();
@@ -257,7 +257,7 @@ describe('requests', () => {
 
 				running += 1;
 				peakConcurrency = Math.max(peakConcurrency, running);
-				if (running === 10) {
+				if (running === 32) {
 					full.resolve(undefined);
 				}
 
@@ -274,8 +274,8 @@ describe('requests', () => {
 				),
 			),
 		);
-		expect(peakConcurrency).toBe(10);
-		expect(server.connections()).toBeLessThanOrEqual(12);
+		expect(peakConcurrency).toBe(32);
+		expect(server.connections()).toBeLessThanOrEqual(34);
 	});
 
 	it('shares one discovery request between concurrent callers', async () => {

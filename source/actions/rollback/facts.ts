@@ -20,15 +20,8 @@ import type {PlannedImage} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 
-/**
- * Images used by a namespace's pods and ReplicaSets. `whole` means that both lists are complete, so any other image is
- * unused.
- */
-export type RunningImages = {
-	readonly pods: ReadonlySet<string>;
-	readonly replicaSets: ReadonlySet<string>;
-	readonly whole: boolean;
-};
+/** Images used by a namespace's pods and ReplicaSets. */
+export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>};
 
 /** Includes init containers. */
 export const listWorkloadImages = (object: JsonValue): readonly string[] => {
@@ -58,12 +51,12 @@ export const findImageUsage = (
 			return 'unknown';
 		}
 
-		const {pods, replicaSets, whole: isComplete} = running.value;
+		const {pods, replicaSets} = running.value;
 		if (pods.has(image)) {
 			return 'running';
 		}
 
-		return replicaSets.has(image) ? 'kept' : isComplete ? 'nowhere' : 'unknown';
+		return replicaSets.has(image) ? 'kept' : 'nowhere';
 	};
 
 	return [...new Set(target.flatMap(object => listWorkloadImages(object)))].map(image => ({

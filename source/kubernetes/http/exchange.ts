@@ -1,4 +1,5 @@
 import {Buffer} from 'node:buffer';
+import {setMaxListeners} from 'node:events';
 import http, {type IncomingHttpHeaders, type IncomingMessage} from 'node:http';
 import https from 'node:https';
 import type {Readable} from 'node:stream';
@@ -210,6 +211,8 @@ export const sendHttpRequest = async ({
 			timer.refresh();
 		};
 
+		// Concurrent requests share a signal, and Node 20 warns about more than ten listeners.
+		setMaxListeners(0, signal);
 		signal.addEventListener('abort', abort);
 		let isSocketReused = false;
 		request.on('error', error => {

@@ -230,8 +230,8 @@ export type HttpTransport = {
 	readonly headers: Readonly<Record<string, string>>;
 };
 
-/** Leaves room for concurrent resource reads alongside the two lists of release records and up to eight watches. */
-export const maxSockets = 20;
+/** Leaves room for 32 resource reads alongside 16 reads of release records and up to eight watches. */
+export const maxSockets = 56;
 
 const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
 

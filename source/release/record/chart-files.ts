@@ -30,7 +30,7 @@ export function readChartFiles({json}: Release, isWanted: (path: string) => bool
 
 /** Joins the manifests in the stored chart's `crds/` directory, like `helm show crds`. */
 export const readChartCrds = (release: Release): string =>
-	release.json.includes('"crds')
+	/"crds[\/\\]/v.test(release.json)
 		? readChartFiles(release, path => /^crds\/.*\.(?:ya?ml|json)$/iv.test(path))
 				.map(
 					({name, text}) =>

@@ -159,7 +159,7 @@ const findOwnersByManifest = (revision: Revision): readonly ExternalOwner[] => {
 		return [];
 	}
 
-	const documents = splitManifest(manifest);
+	const documents = splitManifest(manifest, text => markers.some(([key]) => text.includes(key)));
 	return markers.flatMap(([key, tool]) => {
 		const document = documents.find(
 			({labels, annotations}) => Object.hasOwn(labels, key) || Object.hasOwn(annotations, key),

@@ -493,15 +493,14 @@ describe('missing RBAC permissions', () => {
 
 describe('images of the target revision', () => {
 	it('warns about an image that no pod or ReplicaSet uses', () => {
-		const planWithImages = (pods: readonly string[], replicaSets: readonly string[], whole = true): RollbackPlan =>
+		const planWithImages = (pods: readonly string[], replicaSets: readonly string[]): RollbackPlan =>
 			buildPlan(buildRevisions(undefined), {
 				...live(2),
-				running: toKnown({pods: new Set(pods), replicaSets: new Set(replicaSets), whole}),
+				running: toKnown({pods: new Set(pods), replicaSets: new Set(replicaSets)}),
 			});
 		const wanted = 'registry.example.test/web:1';
 		expect(planWithImages([wanted], []).images).toEqual([{image: wanted, seen: 'running'}]);
 		expect(planWithImages([], [wanted]).images).toEqual([{image: wanted, seen: 'kept'}]);
-		expect(planWithImages([], [], false).images).toEqual([{image: wanted, seen: 'unknown'}]);
 		const nowhere = planWithImages([], []);
 		expect(nowhere.images).toEqual([{image: wanted, seen: 'nowhere'}]);
 		expect(nowhere.notes.join('\n')).toContain(`No pod or ReplicaSet in this namespace uses ${wanted}.`);

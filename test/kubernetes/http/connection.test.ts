@@ -129,11 +129,11 @@ describe('requests', () => {
 		expect(warnings).toEqual([]);
 	});
 
-	it('opens at most 12 connections', async () => {
+	it('opens at most 56 connections', async () => {
 		const server = await serve();
 		const connection = openConnection(server.url);
-		await Promise.all(Array.from({length: 40}, async () => get(connection)));
-		expect(server.connections()).toBe(12);
+		await Promise.all(Array.from({length: 70}, async () => get(connection)));
+		expect(server.connections()).toBe(56);
 	});
 
 	it('keeps the base path of the server URL', async () => {
