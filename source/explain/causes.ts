@@ -192,7 +192,7 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 	{
 		code: 'release-not-found',
 		rules: ['history-hole'],
-		pattern: /release: (?:"[^"]+" )?not found/iv,
+		pattern: /release:? (?:"[^"]+" )?not found/iv,
 		title: 'The release was not found',
 		meaning:
 			'Helm has no such release or revision here. It is not installed, or the name, namespace or kube context is wrong.',

@@ -4,6 +4,7 @@ import type {LocalSession} from '../session/decode-file.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import {findChartError} from './chart-errors.ts';
 import {explainLogIncrementally, type ExplainedLog} from './explain-log.ts';
 
 /**
@@ -139,7 +140,10 @@ export async function* explainLogFile(
 				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: offset, total: text.value.length};
 			}
 
-			return signal.aborted ? fail('interrupted', `Interrupted while analyzing ${name}.`) : ok(step.value);
+			const chartError = step.value.findings.length === 0 ? findChartError(text.value) : null;
+			return signal.aborted
+				? fail('interrupted', `Interrupted while analyzing ${name}.`)
+				: ok({...step.value, ...(chartError !== null && {chartError})});
 		}
 
 		if (performance.now() - sliceStart < logParseSliceMs) {

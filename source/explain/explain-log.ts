@@ -1,3 +1,4 @@
+import type {ErrorCause} from './causes.ts';
 import {findErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
@@ -204,6 +205,8 @@ export type ExplainedLog = {
 	readonly findings: readonly ExplainFinding[];
 	readonly isWhole: boolean;
 	readonly lines: number;
+	/** Looked for only if there are no findings. */
+	readonly chartError?: ErrorCause;
 };
 
 /**

@@ -22,6 +22,7 @@ import {
 	supportingRuleIds,
 	topPriorityRuleIds,
 } from './precedence.ts';
+import {applyRollbackCheck, type RollbackCheck} from './rollback-check.ts';
 import {runbookRules} from './rules/registry.ts';
 import {impactLevels, type Facts, type Finding, type Option, type Triage} from './types.ts';
 
@@ -97,7 +98,11 @@ export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Fact
 				...(flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`]),
 				...policy.notes,
 			];
-			return option.id === 'upgrade' && notes.length > 0
+			// The upgrade action applies the policy itself.
+			return option.id === 'upgrade' &&
+				option.command === null &&
+				!needs.includes('helm-triage upgrade') &&
+				notes.length > 0
 				? {...option, needs: [...(needs === '' ? [] : [needs]), ...notes].join('; ')}
 				: option;
 		}),
@@ -178,7 +183,7 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
  * The recommended option comes from the first finding, and is null if no action is needed or the evidence is
  * inconclusive. The function is pure, so the UI, the `triage` command and reports always agree.
  */
-export function triage(facts: Facts): Triage {
+export function triage(facts: Facts, check?: RollbackCheck): Triage {
 	const found: Finding[] = [];
 	for (const rule of runbookRules) {
 		const finding = rule.evaluate(facts);
@@ -203,6 +208,7 @@ export function triage(facts: Facts): Triage {
 			chainComparisons(getPriority(a, facts) - getPriority(b, facts), rankImpact(a) - rankImpact(b)),
 		)
 		.map(finding => qualifyContext(attachRejectionCause(facts, finding), causes, facts))
+		.map(finding => (check === undefined ? finding : applyRollbackCheck(finding, facts, check)))
 		.map(finding =>
 			guardExternalOwners(
 				guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts),
@@ -231,6 +237,9 @@ export function triage(facts: Facts): Triage {
 				}))
 			: [],
 		live: countLiveResources(facts),
-		unknown: listUncheckedItems(facts),
+		unknown: [
+			...(check?.unchecked ? [{what: `rollback preflight: ${check.unchecked}`, verb: null}] : []),
+			...listUncheckedItems(facts),
+		],
 	};
 }

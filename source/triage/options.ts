@@ -2,7 +2,6 @@ import {getPolicyValues} from '../config/policy.ts';
 import {
 	buildAdoptCommand,
 	buildHelmRollbackCommand,
-	buildRecoverValuesCommand,
 	buildRepairCommand,
 	buildTriageUninstallCommand,
 	buildUnlockCommand,
@@ -128,28 +127,16 @@ export const buildRollbackOption = (facts: Facts, {to, risk, warning}: RollbackO
 	revision: to,
 });
 
-/** Describes how to recover a revision's user-supplied values from its record into a private file. */
-export const describeValuesRecovery = (
-	{target, release: {name, namespace: releaseNamespace}, connectionFlags}: Facts,
-	revision: number,
-): string => {
-	const namespace = target?.namespace ?? releaseNamespace ?? '';
-	const invalidReason = validateTriageCommandTarget({release: name, namespace, connectionFlags});
-	const description = `the values of revision ${revision} in a private file`;
-	return invalidReason === null
-		? `${description}: ${quoteCommand(
-				buildRecoverValuesCommand({release: name, namespace, revision, connectionFlags}),
-			)}`
-		: `${description} (${invalidReason})`;
-};
-
-/** The option has no command, because only the user has the chart and values. */
+/** An upgrade that needs input which no release record contains. `offerUpgrade` builds complete commands. */
 export const buildUpgradeOption = (effect: string, helmCommand = 'helm upgrade'): Option => ({
 	id: 'upgrade',
 	title: helmCommand === 'helm upgrade' ? 'Upgrade again' : 'Upgrade with --install',
 	risk: 'medium',
 	command: null,
-	needs: `your chart and values: run ${helmCommand} as your pipeline does`,
+	needs:
+		helmCommand === 'helm upgrade'
+			? 'the corrected values or chart: pass them to helm-triage upgrade with --set, -f or --chart'
+			: 'the chart and values to install: pass them to helm-triage upgrade --install with --chart and -f',
 	effect,
 	undo: 'Run another upgrade or rollback.',
 	revision: null,
@@ -188,6 +175,22 @@ export const suggestTriageCommand = (
 		? {command: quoteCommand(build(location)), needs: null}
 		: {command: null, needs: `names that are safe to use in a command: ${invalidReason}`};
 };
+
+export const buildTriageCommand = (facts: Facts, command: string, commandArguments: readonly string[]): OptionCommand =>
+	suggestTriageCommand(
+		facts,
+		[command, facts.release.name, ...commandArguments]
+			.map(part => (part.startsWith('--') ? quoteCommand([part]) : part))
+			.join(' '),
+		({release, namespace, connectionFlags}) => [
+			'helm-triage',
+			command,
+			release,
+			...commandArguments,
+			...connectionFlags,
+			`--namespace=${namespace}`,
+		],
+	);
 
 const suggestUnlockCommand = (facts: Facts, strategy: UnlockStrategy): OptionCommand =>
 	suggestTriageCommand(facts, `unlock --to=${strategy}`, location => buildUnlockCommand({...location, strategy}));

@@ -109,7 +109,7 @@ const compareSampleResults = (
 			};
 
 /**
- * Runs `triageRelease`. If the latest revision is pending, samples records and resources twice and diagnoses again with
+ * Runs `diagnose`. If the latest revision is pending, samples records and resources twice and diagnoses again with
  * the activity observed in between. Dumps are not watched.
  * @yields Progress and the initial diagnosis, which remains valid if the watch is interrupted.
  */
@@ -117,8 +117,9 @@ export async function* triageAndWatchLock(
 	session: Session,
 	query: TriageWatchQuery,
 	signal: AbortSignal,
+	diagnose: typeof triageRelease = triageRelease,
 ): AsyncTask<TriagedRelease> {
-	const initial = yield* forwardProgress(triageRelease(session, query, signal));
+	const initial = yield* forwardProgress(diagnose(session, query, signal));
 	// Reading the journal recovers the outcome of an action during which helm-triage died, even if the release no
 	// longer exists.
 	const entries = await readReleaseJournal(session, initial.ok ? initial.value.history.release : query);
@@ -146,6 +147,6 @@ export async function* triageAndWatchLock(
 	return signal.aborted
 		? fail('interrupted', `Watching ${query.name} was interrupted.`)
 		: yield* forwardProgress(
-				triageRelease(session, {...query, samples: compareSampleResults(before, after, watchFor)}, signal),
+				diagnose(session, {...query, samples: compareSampleResults(before, after, watchFor)}, signal),
 			);
 }

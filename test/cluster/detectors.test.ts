@@ -1,12 +1,5 @@
 /** Each incident is built with the real Helm, diagnosed, and repaired by running the recommended command. */
-import {mkdir, symlink, writeFile} from 'node:fs/promises';
-import path from 'node:path';
-import process from 'node:process';
-import {execa} from 'execa';
-import {describe, expect, inject, it, vi} from 'vitest';
-import {triageRelease} from '../../source/triage/collect.ts';
-import type {Triage} from '../../source/triage/types.ts';
-import {valueOf} from '../scenarios/value-of.ts';
+import {describe, expect, it} from 'vitest';
 import {
 	claim,
 	claimSpec,
@@ -15,117 +8,15 @@ import {
 	networkPolicy,
 	resource,
 	service,
-	toManifestText,
 	widgetCrd,
 	workload,
 	type Manifest,
 } from '../support/builders/manifests.ts';
-import {getBundle} from './harness/built.ts';
-import {openClusterSession} from './harness/session.ts';
+import {controllerIncidents} from './causes/controllers.ts';
+import {badUpgrade, openRelease, rollback, volume, type Incident} from './causes/release.ts';
+import {workloadIncidents} from './causes/workloads.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
-import {apply, majors, until, type Major, type Trial} from './harness/trial.ts';
-
-const {signal} = new AbortController();
-
-async function openRelease(trial: Trial, major: Major) {
-	const {namespace, home, kubeconfig} = trial;
-	const chart = path.join(home, 'chart');
-	await mkdir(path.join(chart, 'templates'), {recursive: true});
-	await mkdir(path.join(chart, 'crds'));
-	await writeFile(path.join(chart, 'Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');
-	await symlink(trial.program(major), path.join(home, 'helm'));
-	await symlink(inject('cluster').programs.kubectl, path.join(home, 'kubectl'));
-	await writeFile(
-		path.join(home, 'helm-triage'),
-		`#!/bin/sh\nexec "${process.execPath}" "${getBundle().cli}" "$@"\n`,
-		{mode: 0o755},
-	);
-	const environment = {PATH: `${home}:${process.env['PATH']}`, HOME: home};
-	const session = await openClusterSession(kubeconfig, {namespace, environment});
-	const shell = async (command: string) =>
-		execa('bash', ['-o', 'pipefail', '-c', command], {env: environment, extendEnv: false});
-	const waitFor = async (check: (triage: Triage) => void): Promise<Triage> =>
-		vi.waitFor(
-			async () => {
-				const {triage} = await valueOf(triageRelease(session, {namespace, name: 'shop', live: true}, signal));
-				check(triage);
-				return triage;
-			},
-			{timeout: 40_000, interval: 700},
-		);
-	const expectCause = async (code: string): Promise<Triage> =>
-		waitFor(({findings}) => {
-			expect(findings[0]?.cause?.code ?? findings[0]?.row, findings.map(({title}) => title).join('\n')).toBe(
-				code,
-			);
-		});
-	const expectHealthy = async (): Promise<Triage> =>
-		waitFor(({findings, live}) => {
-			// A live patch is drift until the chart is corrected.
-			expect(
-				findings
-					.filter(({cause, severity, row}) => Boolean(cause) || (severity !== 'info' && row !== 'drift'))
-					.map(({title}) => title),
-			).toEqual([]);
-			expect(live?.ready).toBe(live?.objects);
-		});
-	const deploy = async (manifests: readonly Manifest[], ...flags: string[]): Promise<void> => {
-		await writeFile(path.join(chart, 'templates/all.yaml'), toManifestText(manifests));
-		await trial.helm(major, ['upgrade', '--install', 'shop', chart, '--disable-openapi-validation', ...flags], {
-			mayFail: true,
-		});
-	};
-
-	return {
-		trial,
-		major,
-		clientSide: major === 4 ? ['--server-side=false'] : [],
-		deploy,
-		expectCause,
-		expectHealthy,
-		/** Returns once the second in which the pods started is over, since timestamps are no more precise. */
-		async deployHealthy(manifests: readonly Manifest[], ...flags: string[]): Promise<void> {
-			await deploy(manifests, ...flags);
-			await expectHealthy();
-			const second = Math.ceil(Date.now() / 1000);
-			await until('the next second', async () => Date.now() > second * 1000);
-		},
-		writeCrd: async (crd: Manifest) => writeFile(path.join(chart, 'crds/crd.yaml'), toManifestText([crd])),
-		async createClusterResources(...manifests: readonly Manifest[]): Promise<void> {
-			trial.atEnd(async () =>
-				trial.kubectl([
-					'delete',
-					'--wait=false',
-					...manifests.map(({kind, metadata}) => `${kind}/${metadata.name}`),
-				]),
-			);
-			await apply(trial, ...manifests);
-		},
-		async follow(code: string, expectedCommand: RegExp): Promise<void> {
-			const {recommended} = await expectCause(code);
-			const command = recommended?.command ?? '';
-			expect(command).toMatch(expectedCommand);
-			const plan = /^helm-triage (?:delete-pod|restart|rollback) /v.test(command)
-				? await shell(`${command} --dry-run -o json`)
-				: null;
-			await shell(
-				plan === null
-					? command
-					: `${command} --confirm=shop --digest=${/"digest": ?"([^"]+)"/v.exec(plan.stdout)![1]}`,
-			);
-		},
-	};
-}
-
-type Incident = (release: Awaited<ReturnType<typeof openRelease>>) => Promise<void>;
-
-const badUpgrade =
-	(code: string, command: RegExp, before: readonly Manifest[], after: readonly Manifest[]): Incident =>
-	async ({deployHealthy, deploy, follow}) => {
-		await deployHealthy(before);
-		await deploy(after);
-		await follow(code, command);
-	};
+import {majors, until} from './harness/trial.ts';
 
 const badInstall =
 	(code: string, ...manifests: readonly Manifest[]): Incident =>
@@ -143,7 +34,6 @@ const manualChange =
 	};
 
 const web = workload();
-const rollback = /helm rollback shop 1 /v;
 const statefulSet = (tag: string, spec: object = {}) => workload({kind: 'StatefulSet', tag, spec});
 const onDelete = {updateStrategy: {type: 'OnDelete'}};
 const partitioned = {updateStrategy: {rollingUpdate: {partition: 1}}};
@@ -154,10 +44,6 @@ const configured = (mode: string) => [
 const withEnv = (...entries: string[]) => [
 	workload({container: {env: entries.map(entry => ({name: entry.split('=')[0], value: entry.split('=')[1]}))}}),
 ];
-const volume = (name: string, spec: object) =>
-	resource('v1', 'PersistentVolume', name, {
-		spec: {accessModes: ['ReadWriteOnce'], capacity: {storage: '1Gi'}, hostPath: {path: '/data'}, ...spec},
-	});
 
 const incidents: Readonly<Record<string, Incident>> = {
 	'a changed Service selector': badUpgrade(
@@ -358,7 +244,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 		await deploy([resource('v1', 'ConfigMap', 'settings', {data: {mode: 'green'}})]);
 		// Only server-side apply conflicts.
 		if (major === 4) {
-			await follow('apply-conflict', /helm rollback shop 2 .*--force-conflicts/v);
+			await follow('apply-conflict', /^helm-triage upgrade shop --force-conflicts /v);
 		}
 	},
 	async 'a volume retained from an earlier install'({deploy, follow, createClusterResources, trial: {namespace}}) {
@@ -368,7 +254,15 @@ const incidents: Readonly<Record<string, Incident>> = {
 	},
 };
 
-const cases = majors.flatMap(major => Object.entries(incidents).map(([title, run]) => ({major, title, run})));
+const cases = [
+	...majors.flatMap(major => Object.entries(incidents).map(([title, run]) => ({major, title, run}))),
+	// These alternate between the majors, because some need a cluster-wide name or port.
+	...Object.entries({...controllerIncidents, ...workloadIncidents}).map(([title, run], index) => ({
+		major: majors[index % majors.length]!,
+		title,
+		run,
+	})),
+];
 
 describe.concurrent('resource causes', () => {
 	for (const {major, title, run} of sample(cases)) {

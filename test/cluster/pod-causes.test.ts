@@ -2,10 +2,9 @@
 import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
-import {assert, describe, expect, inject, it, vi} from 'vitest';
-import {drainSteps} from '../../source/shared/progress.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
+import {describe, expect, inject, it, vi} from 'vitest';
 import type {Triage} from '../../source/triage/types.ts';
+import {diagnose} from './causes/release.ts';
 import {openClusterSession} from './harness/session.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
@@ -16,14 +15,59 @@ type Incident = Template & {
 	readonly code: string;
 	readonly path: string;
 	readonly option?: string;
+	/** Reported only after the startup grace period. */
+	readonly isOverdue?: boolean;
 	readonly prepare?: (trial: Trial) => Promise<unknown>;
 	/** The container status and event that a kubelet would report. The nodes are simulated. */
 	readonly status?: object;
+	readonly podStatus?: object;
 	readonly event?: {readonly reason: string; readonly message: string};
 };
 
 const waiting = (reason: string, message = ''): object => ({state: {waiting: {reason, message}}});
 const memory = (limit: string): object => ({resources: {limits: {memory: limit}}});
+
+const creating = (reason: string, message: string) => ({
+	status: waiting('ContainerCreating'),
+	event: {reason, message},
+});
+const withVolume = (source: object) => ({path: 'volumes', pod: {volumes: [{name: 'data', ...source}]}});
+
+const killedByProbe = (probe: string): Incident => ({
+	code: `${probe.toLowerCase()}-probe`,
+	path: 'Probe',
+	container: {[`${probe.toLowerCase()}Probe`]: {tcpSocket: {port: 81}}},
+	status: {...waiting('CrashLoopBackOff'), lastState: {terminated: {exitCode: 137}}},
+	event: {reason: 'Unhealthy', message: `${probe} probe failed: connection refused`},
+});
+
+async function denyHostPid(trial: Trial): Promise<void> {
+	const {namespace: name} = trial;
+	const common = {apiVersion: 'admissionregistration.k8s.io/v1', metadata: {name}};
+	const matchConstraints = {
+		namespaceSelector: {matchLabels: {'kubernetes.io/metadata.name': name}},
+		resourceRules: [{apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods']}],
+	};
+	trial.atEnd(async () =>
+		trial.kubectl(['delete', 'validatingadmissionpolicy,validatingadmissionpolicybinding', name]),
+	);
+	await apply(
+		trial,
+		{
+			...common,
+			kind: 'ValidatingAdmissionPolicy',
+			spec: {matchConstraints, validations: [{expression: '!has(object.spec.hostPID)'}]},
+		},
+		{...common, kind: 'ValidatingAdmissionPolicyBinding', spec: {policyName: name, validationActions: ['Deny']}},
+	);
+	await until('the policy is enforced', async () => {
+		const {stderr} = await trial.kubectl(
+			['run', 'probe', '--image=probe', '--dry-run=server', '--overrides={"spec":{"hostPID":true}}'],
+			{mayFail: true},
+		);
+		return stderr.includes('ValidatingAdmissionPolicy');
+	});
+}
 
 const incidents: readonly Incident[] = [
 	{code: 'image-pull', path: 'image', container: {image: 'example.test/web:typo'}, fate: 'pull'},
@@ -86,6 +130,54 @@ const incidents: readonly Incident[] = [
 				spec: {limits: [{type: 'Container', max: {memory: '2Gi'}}]},
 			}),
 	},
+	killedByProbe('Liveness'),
+	killedByProbe('Startup'),
+	{
+		code: 'missing-key',
+		path: 'env',
+		container: {env: [{name: 'URL', valueFrom: {configMapKeyRef: {name: 'db', key: 'url'}}}]},
+		status: waiting('CreateContainerConfigError', "couldn't find key url in ConfigMap shop/db"),
+	},
+	{
+		code: 'container-start',
+		path: 'command',
+		container: {command: ['serve']},
+		status: waiting('RunContainerError', 'exec: "serve": executable file not found in $PATH'),
+	},
+	{code: 'missing-persistentvolumeclaim', ...withVolume({persistentVolumeClaim: {claimName: 'absent'}})},
+	{
+		code: 'mount-failed',
+		...withVolume({hostPath: {path: '/data'}}),
+		...creating('FailedMount', 'MountVolume.SetUp failed for volume "data" : hostPath type check failed'),
+	},
+	{
+		code: 'multi-attach',
+		path: 'volumes',
+		pod: {
+			volumes: [{name: 'data', csi: {driver: 'example.test'}}],
+			nodeSelector: {'kubernetes.io/hostname': 'node-2'},
+		},
+		...creating('FailedAttachVolume', 'Multi-Attach error for volume "data"'),
+	},
+	{
+		code: 'pod-sandbox',
+		path: 'hostNetwork',
+		pod: {hostNetwork: true},
+		...creating('FailedCreatePodSandBox', 'Failed to create pod sandbox'),
+	},
+	{code: 'missing-runtimeclass', path: 'runtimeClassName', pod: {runtimeClassName: 'absent'}},
+	{code: 'pod-rejected', path: 'priority', pod: {priority: 7}},
+	{code: 'admission-denied', path: 'hostPID', pod: {hostPID: true}, prepare: denyHostPid},
+	{code: 'pod-not-ready', path: 'args', container: {args: ['--standby']}, fate: 'unready', isOverdue: true},
+	{code: 'scheduling-gated', path: 'schedulingGates', pod: {schedulingGates: [{name: 'queue'}]}, isOverdue: true},
+	{
+		code: 'readiness-gate',
+		path: 'readinessGates',
+		pod: {readinessGates: [{conditionType: 'example.test/registered'}]},
+		status: {ready: true, started: true, state: {running: {}}},
+		podStatus: {phase: 'Running', conditions: [{type: 'Ready', status: 'False', reason: 'ReadinessGatesNotReady'}]},
+		isOverdue: true,
+	},
 ];
 
 async function deploy(trial: Trial, major: Major, {container, pod, fate}: Template = {}): Promise<void> {
@@ -110,7 +202,7 @@ async function deploy(trial: Trial, major: Major, {container, pod, fate}: Templa
 	});
 }
 
-async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise<void> {
+async function simulateKubelet(trial: Trial, {status, podStatus, event}: Incident): Promise<void> {
 	let name = '';
 	await until('the pod is scheduled', async () => {
 		({stdout: name} = await trial.kubectl([
@@ -124,6 +216,7 @@ async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise
 	const patch = {
 		status: {
 			containerStatuses: [{name: 'web', image: 'web', imageID: '', ready: false, restartCount: 0, ...status}],
+			...podStatus,
 		},
 	};
 	await trial.kubectl([
@@ -148,7 +241,7 @@ async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise
 }
 
 /** Waits for a cause, or for no findings at all. */
-async function waitForCause(trial: Trial, major: Major, code: string | null): Promise<Triage> {
+async function waitForCause(trial: Trial, major: Major, code: string | null, isOverdue = false): Promise<Triage> {
 	const session = await openClusterSession(trial.kubeconfig, {
 		namespace: trial.namespace,
 		helm: trial.program(major),
@@ -156,9 +249,7 @@ async function waitForCause(trial: Trial, major: Major, code: string | null): Pr
 	const query = {namespace: trial.namespace, name: 'web', live: true};
 	return vi.waitFor(
 		async () => {
-			const result = await drainSteps(triageRelease(session, query, new AbortController().signal));
-			assert(result.ok);
-			const {triage} = result.value;
+			const triage = await diagnose(session, query, isOverdue);
 			expect(code === null ? triage.findings.map(({title}) => title) : triage.findings[0]?.cause?.code).toEqual(
 				code ?? [],
 			);
@@ -190,7 +281,7 @@ describe.concurrent('pod failures', () => {
 					await simulateKubelet(trial, incident);
 				}
 
-				const triage = await waitForCause(trial, major, incident.code);
+				const triage = await waitForCause(trial, major, incident.code, incident.isOverdue);
 				expect(triage.findings[0]?.changes?.[0]?.path).toContain(incident.path);
 				expect(triage.recommended?.id).toBe(incident.option ?? 'rollback');
 				await followRecommendation(trial, triage);

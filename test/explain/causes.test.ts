@@ -1,5 +1,6 @@
 import {expect, it} from 'vitest';
 import {findErrorCause} from '../../source/explain/causes.ts';
+import {findChartError} from '../../source/explain/chart-errors.ts';
 import {extractRejectionReason, findFailureOutcome, summarizeError} from '../../source/explain/error-text.ts';
 import {explainLog} from '../../source/explain/explain-log.ts';
 
@@ -46,6 +47,8 @@ it.each([
 	['control-plane-transient', `${failed} etcdserver: no leader`],
 	['cluster-blocks', `${failed} failed calling webhook "a.example.test": x509: certificate has expired`],
 	['release-not-found', 'Error: release: "db" not found'],
+	['release-not-found', `${failed} release not found`],
+	['wait-timed-out', 'deploy: helm upgrade failed: timeout waiting for the condition'],
 	['name-in-use', 'Error: a release named db already exists.'],
 	['forbidden', 'Error: configmaps is forbidden: User "ci" cannot list configmaps in the namespace "db"'],
 	['resource-not-in-manifest', 'Error: no Secret with the name "db" found'],
@@ -127,4 +130,15 @@ it.each([
 	['context deadline exceeded', null],
 ])('extracts the reason from %j', (text, reason) => {
 	expect(extractRejectionReason(text)).toBe(reason);
+});
+
+it.each([
+	['chart-unavailable', 'Error: failed to download "shop/db" at version "9"'],
+	['chart-unavailable', `${failed} chart "db" matching 9 not found in shop index`],
+	['chart-access-denied', 'Error: failed to fetch https://example.test/db-1.tgz : 401 Unauthorized'],
+	['chart-dependency-missing', `${failed} found in Chart.yaml, but missing in charts/ directory: db`],
+	[undefined, 'Error: failed to download the Go toolchain'],
+])('reports chart error %s, and no finding, for: %s', (code, log) => {
+	expect(findChartError(log)?.code).toBe(code);
+	expect(listCauses(log)).toEqual([]);
 });

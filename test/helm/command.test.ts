@@ -5,12 +5,10 @@ import {policyDefaultsByOperation} from '../../source/config/policy.ts';
 import {
 	buildHelmRollbackCommand,
 	buildHelmUninstallCommand,
-	buildRecoverValuesCommand,
 	buildTriageUninstallCommand,
 	quoteCommand,
 	splitCommand,
 	validateCommandTarget,
-	validateTriageCommandTarget,
 } from '../../source/helm/command.ts';
 import {helm3, helm4} from '../support/builders/facts.ts';
 
@@ -107,40 +105,6 @@ describe('buildHelmRollbackCommand', () => {
 			'--wait',
 			'--timeout=5m0s',
 		]);
-	});
-});
-
-describe('buildRecoverValuesCommand', () => {
-	it('includes the revision, output file and connection flags', () => {
-		expect(
-			buildRecoverValuesCommand({
-				release: 'web',
-				namespace: 'shop',
-				revision: 3,
-				connectionFlags: ['--context=eu', '--driver=configmap'],
-			}),
-		).toEqual([
-			'helm-triage',
-			'show',
-			'web@3',
-			'values',
-			'--recover=values-3.yaml',
-			'--context=eu',
-			'--driver=configmap',
-			'--namespace=shop',
-		]);
-	});
-
-	it('rejects control characters and invalid release names', () => {
-		expect(
-			validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=/dumps/a b']}),
-		).toBeNull();
-		expect(validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=a\nb']})).toBe(
-			'a connection flag contains control characters',
-		);
-		expect(validateTriageCommandTarget({release: '-web', namespace: 'shop', connectionFlags: []})).toBe(
-			'the release name is not valid for Helm',
-		);
 	});
 });
 

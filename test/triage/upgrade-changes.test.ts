@@ -14,9 +14,9 @@ describe('upgrade changes', () => {
 		);
 		expect(recommended).toMatchObject({id: 'upgrade', command: null});
 		expect(recommended?.needs).toContain(
-			'the values of revision 1 in a private file: helm-triage show web@1 values --recover=values-1.yaml --context=eu --namespace=shop; then your chart',
+			'helm-triage upgrade web --values-from=1 --chart=CHART --context=eu --namespace=shop',
 		);
-		expect(recommended?.needs).toContain('without --reuse-values');
+		expect(recommended?.needs).toContain('the release record has no templates');
 	});
 
 	it('reports that a lost value has no default', () => {

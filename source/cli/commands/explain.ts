@@ -16,8 +16,9 @@ import type {Output, SafeJson} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 /** The documented format of `explain -o json`. Details that are missing from the log are null. */
-const serializeLogFindings = (findings: readonly ExplainFinding[], output: Output): SafeJson => ({
+const serializeLogFindings = ({findings, chartError}: ExplainedLog, output: Output): SafeJson => ({
 	findings: findings.map(finding => serializeLogFinding(finding, output)),
+	...(chartError !== undefined && {chartError: serializeCause(chartError, output)}),
 });
 
 const serializeLogFinding = (
@@ -37,6 +38,13 @@ const serializeLogFinding = (
 	...serializeDiagnosis({row: ruleId, text}, output),
 });
 
+const serializeCause = ({code, title, meaning, fix}: ErrorCause, output: Output): SafeJson => ({
+	code: output.name(code),
+	summary: output.text(title),
+	meaning: output.text(meaning),
+	fix: output.text(fix),
+});
+
 const serializeDiagnosis = (
 	finding: Pick<ExplainFinding, 'row' | 'text'>,
 	output: Output,
@@ -45,15 +53,7 @@ const serializeDiagnosis = (
 	const reason = extractRejectionReason(output.text(finding.text));
 	const outcome = findFailureOutcome(finding.text);
 	return {
-		cause:
-			cause === null
-				? null
-				: {
-						code: output.name(cause.code),
-						summary: output.text(cause.title),
-						meaning: output.text(cause.meaning),
-						fix: output.text(cause.fix),
-					},
+		cause: cause === null ? null : serializeCause(cause, output),
 		reason: reason === null ? null : output.text(reason),
 		outcome: outcome === null ? null : output.name(outcome.code),
 	};
@@ -72,14 +72,16 @@ const emptyText = safeLiteral('');
 /** Longer messages are truncated in text output, but not in JSON. */
 const maxExcerptLength = 1000;
 
-const formatLogFindings = ({findings, lines}: ExplainedLog, output: Output): SafeText =>
+const formatLogFindings = ({findings, lines, chartError}: ExplainedLog, output: Output): SafeText =>
 	findings.length === 0
 		? formatFindingSection(
 				null,
 				[
 					lines === 0
 						? safeLiteral('The log is empty.')
-						: safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`,
+						: chartError === undefined
+							? safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`
+							: output.text(`${chartError.title}. ${chartError.meaning} ${chartError.fix}.`),
 				],
 				output,
 			)
@@ -232,7 +234,7 @@ const runExplain = async (path: string, {output, openLocal, format, signal}: Com
 	const {findings, isWhole: isComplete} = result.value;
 
 	if (format === 'json') {
-		output.json(serializeLogFindings(findings, output));
+		output.json(serializeLogFindings(result.value, output));
 	} else {
 		output.print(formatLogFindings(result.value, output));
 	}

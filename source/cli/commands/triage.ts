@@ -1,3 +1,4 @@
+import {diagnoseRelease} from '../../actions/diagnose.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
@@ -72,6 +73,7 @@ const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandCon
 			session.value,
 			{namespace, name, live: true, log: log.value, watchFor: session.value.watchFor ?? 0},
 			signal,
+			diagnoseRelease,
 		),
 	);
 

@@ -96,6 +96,11 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		needs: helmWaitTimeoutPattern,
 		unless: nonHelmTimeoutPattern,
 	}),
+	// Tools that wrap Helm reword its message.
+	defineErrorSignature('wait-timed-out', errorDepths.wait, ['time out waiting for', 'timeout waiting for'], {
+		confidence: 'likely',
+		needs: /(?:upgrade|install|installation)\s+failed:\s+time\s?out\s+waiting\s+for\s+(?:the\s+)?condition/iv,
+	}),
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['context deadline exceeded'], {
 		needs: helmWaitTimeoutPattern,
 		unless: nonHelmTimeoutPattern,
@@ -242,6 +247,11 @@ export const lockErrorSignatures: readonly ErrorSignature[] = [
 	}),
 	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['invalid release revision'], {
 		confidence: 'likely',
+	}),
+	defineErrorSignature('history-hole', errorDepths.ledger, ['release not found'], {
+		confidence: 'likely',
+		needs: new RegExp(buildCausePattern(String.raw`release\s+not\s+found`), 'v'),
+		alternatives: ['no-deployed-release'],
 	}),
 	defineErrorSignature('history-hole', errorDepths.ledger, ['release: not found'], {
 		confidence: 'likely',

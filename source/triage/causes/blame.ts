@@ -8,6 +8,7 @@ import type {Release} from '../../helm/types.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import {readChartFiles} from '../../release/record/chart-files.ts';
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
@@ -42,6 +43,8 @@ export type Blame = {
 	readonly edits: readonly ManualEdit[];
 	/** Successful revisions from before the blamed change, newest first. */
 	readonly baselines: readonly DecodedRevision[];
+	/** The Helm values behind the changes. Empty unless they account for all of them. */
+	readonly values: ReadonlyArray<readonly string[]>;
 };
 
 export function findStoredDocument(release: Release, resource: ResourceReference): ManifestDocument | null {
@@ -176,13 +179,48 @@ function findSourceValue(field: FieldChange, values: readonly DiffChange[]): Dif
 	return best === undefined || best.score === second?.score ? null : best.value;
 }
 
+/** Helm replaces lists as a whole, so a path ends at the first one. */
+function toValueKeys({path}: DiffChange): readonly string[] {
+	const end = path.findIndex(key => typeof key !== 'string');
+	return path.slice(0, end === -1 ? undefined : end).filter(key => typeof key === 'string');
+}
+
+/** A new mapping whose values are all blamed is named itself, so that removing them leaves no empty mapping. */
+function listBlamedValues(
+	blamed: readonly DiffChange[],
+	all: readonly DiffChange[],
+	before: JsonValue,
+): Blame['values'] {
+	const paths = blamed.map(change => {
+		const keys = toValueKeys(change);
+		return (
+			keys
+				.map((_, index) => keys.slice(0, index + 1))
+				.find(
+					parent =>
+						lookupField(before, parent) === null &&
+						all.every(
+							other => blamed.includes(other) || parent.some((key, index) => other.path[index] !== key),
+						),
+				) ?? keys
+		);
+	});
+	return [...new Map(paths.map(path => [JSON.stringify(path), path])).values()];
+}
+
+const hasSameTemplates = (a: Release, b: Release): boolean =>
+	isJsonEqual(
+		readChartFiles(a, () => true),
+		readChartFiles(b, () => true),
+	);
+
 /** `revisions` are those after the baseline, newest first. */
 function describeRevisionChanges(
 	facts: Facts,
 	fields: readonly FieldChange[],
 	baseline: DecodedRevision,
 	revisions: readonly DecodedRevision[],
-): readonly Change[] {
+): Pick<Blame, 'changes' | 'values'> {
 	const values = {
 		before: computeReleaseValues(baseline.release),
 		after: computeReleaseValues(revisions[0]!.release),
@@ -190,7 +228,14 @@ function describeRevisionChanges(
 	};
 	const valueChanges = [...compareValues(values.before, values.after, null)].flatMap(change => flattenChange(change));
 	const redactValue = createValuesDiffRedactor(facts.redactor, values);
-	return fields.map(field => {
+	const sources = fields.map(field => findSourceValue(field, valueChanges));
+	// A switch such as `tls.enabled` does not appear in what it renders, but is to blame if nothing else changed.
+	const blamed = sources.every(source => source !== null)
+		? sources
+		: valueChanges.length === 1 && hasSameTemplates(baseline.release, revisions[0]!.release)
+			? valueChanges
+			: [];
+	const changes = fields.map((field, index) => {
 		const {kind, namespace, name} = field.suspect.resource;
 		const resource = {kind, namespace, name};
 		const hasChange = ({release}: DecodedRevision): boolean => {
@@ -202,7 +247,7 @@ function describeRevisionChanges(
 
 		const {revision, release} = revisions.findLast(candidate => hasChange(candidate)) ?? revisions[0]!;
 		const redacted = createObjectDiffRedactor(facts.redactor, field.documents)(field);
-		const source = findSourceValue(field, valueChanges);
+		const source = sources[index] ?? null;
 		const isSecret = !isJsonEqual(redacted.before, field.before) || !isJsonEqual(redacted.after, field.after);
 		const displayed = source === null || isSecret || source.change !== 'changed' ? redacted : redactValue(source);
 		const valuePath = source === null ? null : formatFieldPath(source.path);
@@ -231,6 +276,7 @@ function describeRevisionChanges(
 			summary: `Revision ${revision.revision}${formatWhen(facts, time)}: ${subject} ${transition}${origin}`,
 		};
 	});
+	return {changes, values: listBlamedValues(blamed, valueChanges, values.before)};
 }
 
 function findManualEdits(facts: Facts, {suspects, since}: Cause): readonly ManualEdit[] {
@@ -291,7 +337,7 @@ const isLive = (facts: Facts, {suspect, path}: FieldChange): boolean =>
 			resource.changes.some(change => formatFieldPath(change.path) === formatFieldPath(path)),
 	);
 
-const noBlame: Blame = {changes: [], edits: [], baselines: []};
+const noBlame: Blame = {changes: [], edits: [], baselines: [], values: []};
 
 function blameRevision(facts: Facts, {suspects, since = null, wasHealthy = false}: Cause): Blame {
 	const revisions = getRevisionsVisibleToHelm(facts.history)
@@ -306,7 +352,8 @@ function blameRevision(facts: Facts, {suspects, since = null, wasHealthy = false
 					)
 				: [];
 		if (fields.length > 0) {
-			const changes = describeRevisionChanges(facts, fields, baseline, revisions.slice(0, index)).filter(
+			const described = describeRevisionChanges(facts, fields, baseline, revisions.slice(0, index));
+			const changes = described.changes.filter(
 				({time}) =>
 					!wasHealthy || (since ?? facts.now ?? 0) - (parseTimestamp(time) ?? Infinity) <= maxFailureDelayMs,
 			);
@@ -315,12 +362,32 @@ function blameRevision(facts: Facts, {suspects, since = null, wasHealthy = false
 				: {
 						changes,
 						edits: [],
+						values: changes.length === described.changes.length ? described.values : [],
 						baselines: revisions.slice(index).filter(({revision}) => revision.completed === true),
 					};
 		}
 	}
 
 	return noBlame;
+}
+
+/** Finds what a failed revision tried to change in the fields that the API server rejected. */
+export function blameRejection(facts: Facts, suspect: Suspect): Blame {
+	const revisions = getRevisionsVisibleToHelm(facts.history)
+		.slice(0, maxSearchedRevisions)
+		.flatMap(revision => toDecodedRevision(revision) ?? []);
+	const index = revisions.findIndex(({revision}) => revision.completed === true);
+	const baseline = revisions[index];
+	if (baseline === undefined || index === 0) {
+		return noBlame;
+	}
+
+	const fields = compareSuspects([suspect], baseline.release, revisions[0]!.release);
+	return {
+		...noBlame,
+		...describeRevisionChanges(facts, fields, baseline, revisions.slice(0, index)),
+		baselines: [baseline],
+	};
 }
 
 /** Finds the most recent revision or manual edit that touched a cause's suspect fields before the problem began. */
@@ -332,5 +399,5 @@ export function blameChanges(facts: Facts, cause: Cause): Blame {
 	);
 	return edits.length === 0
 		? revision
-		: {changes: edits.map(edit => describeManualEdit(facts, edit)), edits, baselines: []};
+		: {...noBlame, changes: edits.map(edit => describeManualEdit(facts, edit)), edits};
 }

@@ -112,11 +112,14 @@ export function classifyCreationFailure(text: string): PodFailure {
 
 	const webhook = capture(/failed calling webhook "([^"]+)"/v, text);
 	if (webhook !== null) {
-		return reject(
-			'webhook-unavailable',
-			`admission webhook ${webhook} is unavailable`,
-			`Restore the Service behind webhook ${webhook}`,
-		);
+		return {
+			...reject(
+				'webhook-unavailable',
+				`admission webhook ${webhook} is unavailable`,
+				`Restore the Service behind webhook ${webhook}`,
+			),
+			inspect: ['get', 'validatingwebhookconfigurations,mutatingwebhookconfigurations'],
+		};
 	}
 
 	const policy = capture(

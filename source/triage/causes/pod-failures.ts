@@ -8,6 +8,7 @@ import {
 	getSpec,
 } from '../../kubernetes/object-fields.ts';
 import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../../shared/json.ts';
+import {getName} from '../resources/fields.ts';
 import {capture, classifyMissingReference, classifyScheduling} from './placement-failures.ts';
 import type {PodFailure} from './types.ts';
 
@@ -53,6 +54,9 @@ function classifyImagePull({spec, events}: ContainerContext, reason: string, tex
 		message: `cannot pull image ${image}${why === undefined ? '' : `: ${why}`} (${reason})`,
 		fix: secret === null ? fix : `Create the image pull Secret ${secret}`,
 		containerFields: ['image'],
+		...((why === undefined || why === 'not found') && {
+			valueEdit: {key: /tag$/iv, from: image.split(':').at(-1)!, to: null},
+		}),
 		podFields: label === 'not found' ? [] : ['imagePullSecrets', 'serviceAccount'],
 		...(secret !== null && {dependency: {kind: 'Secret', name: secret}}),
 	};
@@ -181,6 +185,13 @@ function classifyTermination(container: ContainerContext, terminated: ApiObject)
 				limit === null ? 'is OOMKilled without a memory limit' : `is OOMKilled at its ${limit} memory limit`,
 			fix:
 				limit === null ? 'Set a memory request that covers its usage' : `Raise the memory limit above ${limit}`,
+			...(limit !== null && {
+				valueEdit: {
+					key: /^(?!.*request).*memory(?:Limit)?$/iv,
+					from: limit,
+					to: limit.replace(/^[\d.]+/v, amount => String(Number(amount) * 2)),
+				},
+			}),
 			containerFields: [String.raw`resources(?:\.limits(?:\.memory)?)?$`],
 			isApplicationError: true,
 		};
@@ -278,6 +289,7 @@ function classifyPodStatus(pod: ApiObject): PodFailure | null {
 			reason: 'Terminating',
 			message: 'has a pod stuck in Terminating',
 			fix: `Check the pod's finalizers and node ${node}`,
+			inspect: ['get', `pod/${getName(pod)}`, '--output=yaml'],
 		};
 	}
 
@@ -308,6 +320,7 @@ function classifyReadiness(pod: ApiObject, events: readonly EventRecord[]): PodF
 			reason: 'NodeNotReady',
 			message: `runs on node ${node}, which is not ready`,
 			fix: `Restore or drain node ${node}`,
+			inspect: ['describe', `node/${node}`],
 		};
 	}
 

@@ -15,11 +15,13 @@ import {
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {buildInspection} from '../detectors/cause.ts';
 import {getReleaseResources} from '../evidence/changes.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {buildKubectlCommand, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Impact, Option, Workload} from '../types.ts';
+import {offerRetry, offerValueEdit} from '../upgrade-options.ts';
 import {explainCrash, getTerminationMessage, isErrorLine} from './crash-output.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';
@@ -291,7 +293,7 @@ function buildLogEvidence({health: {log, logOf}}: Workload): readonly Evidence[]
 		.map(line => createEvidence(`log: ${line}`, `container ${logOf?.container ?? ''}`));
 }
 
-function buildFix(facts: Facts, workload: Workload, {code, fix, dependency}: PodFailure): Option {
+function buildFix(facts: Facts, workload: Workload, {code, fix, dependency, valueEdit, inspect}: PodFailure): Option {
 	const inManifest = listLiveResources(facts).some(
 		({kind, name}) => kind === dependency?.kind && name === dependency.name,
 	);
@@ -316,14 +318,19 @@ function buildFix(facts: Facts, workload: Workload, {code, fix, dependency}: Pod
 		};
 	}
 
-	return {
-		...buildUpgradeOption(
-			workload.isHook
-				? 'Then retry the upgrade. All hooks run again, so they must be idempotent.'
-				: 'Upgrade only if the fix is in the chart or values. Otherwise Kubernetes retries by itself.',
-		),
-		title: fix,
-	};
+	if (inspect !== undefined) {
+		return buildInspection(
+			fix,
+			buildKubectlCommand(facts, inspect, workload.namespace),
+			'The cause is outside the chart. Kubernetes retries by itself once it is fixed.',
+		);
+	}
+
+	const edit = valueEdit === undefined ? null : offerValueEdit(facts, workload.name, valueEdit);
+	const effect = workload.isHook
+		? 'Then retry the upgrade. All hooks run again, so they must be idempotent.'
+		: 'Upgrade only if the fix is in the chart or values. Otherwise Kubernetes retries by itself.';
+	return {...(edit ?? offerRetry(facts, effect)), title: fix};
 }
 
 /** Finds a failure that no pod shows, because pods were never created or their Job deleted them. */

@@ -8,12 +8,14 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detectors/cause.ts';
 import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../evidence/changes.ts';
 import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {getForeignOwnedResources} from '../evidence/ownership.ts';
-import {buildKubectlCommand, buildRollbackOption, suggestTriageCommand} from '../options.ts';
+import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from '../options.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
+import {offerValueRestore} from '../upgrade-options.ts';
 import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
 import type {Cause} from './types.ts';
 import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
@@ -78,10 +80,7 @@ function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: Dec
 		return `It would fail on an immutable field or a field conflict in ${formatKindAndName(rejected)}.`;
 	}
 
-	const failing = getWorkloads(facts).find(workload => hasFailingPods(workload, target, latest));
-	return failing === undefined
-		? null
-		: `Pods of ${formatKindAndName(failing)} also fail at revision ${target.revision.revision}.`;
+	return null;
 }
 
 /** The API server restores a removed `serviceAccountName` from its deprecated alias, `serviceAccount`. */
@@ -93,35 +92,85 @@ const needsPodDeletion = (workload: Workload | undefined): boolean =>
 	getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
 	workload.health.pods.some(({ready}) => !ready);
 
-function offerRollback(
-	facts: Facts,
-	cause: Cause,
-	{baselines, changes}: Blame,
-): {readonly option: Option; readonly isSafe: boolean} | null {
+/** The revision to return to, and what is known about doing so. */
+type Reversal = {
+	readonly latest: DecodedRevision;
+	readonly target: DecodedRevision;
+	readonly workload: Workload | undefined;
+	/** Why undoing the change would not fix the failure. */
+	readonly doubt: string | null;
+};
+
+function findReversal(facts: Facts, cause: Cause, {baselines, changes}: Blame): Reversal | null {
 	const latest = toDecodedRevision(getLastRevision(facts.history));
 	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, cause.resource));
 	// Without --wait, Helm also records broken revisions as successful. Ready pods are better evidence.
 	const serving = baselines.find(baseline => hasReadyPods(workload, baseline));
 	const target = serving ?? baselines[0];
-	const to = target?.revision.revision ?? null;
-	if (
-		latest === null ||
-		target === undefined ||
-		to === null ||
-		workload?.isHook === true ||
-		target.release.manifest === latest.release.manifest
-	) {
+	if (latest === null || target === undefined || cause.impact.level === 'info') {
 		return null;
 	}
 
-	const obstacle =
-		findRollbackObstacle(facts, latest, target) ??
+	const to = target.revision.revision;
+	const failing = getWorkloads(facts).find(candidate => hasFailingPods(candidate, target, latest));
+	const doubt =
+		(failing === undefined ? null : `Pods of ${formatKindAndName(failing)} also fail at revision ${to}.`) ??
 		(changes.every(change => addsServiceAccount(change))
 			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'
 			: null) ??
 		(isRollback(latest.revision) && serving === undefined
 			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
 			: null);
+	return {latest, target, workload, doubt};
+}
+
+/** The old version may be unable to read data that a hook has migrated. */
+const mayHaveMigrated = ({history}: Facts, {revision}: DecodedRevision): boolean =>
+	findStartedHooks(history, revision, ['pre-upgrade', 'post-upgrade']).some(({name}) =>
+		/migrat|schema|flyway|liquibase/v.test(name),
+	);
+
+/** Undoes only the blamed values, which often works where a rollback does not. */
+function offerFixForward(
+	facts: Facts,
+	cause: Cause,
+	{changes, values}: Blame,
+	{latest, target, workload, doubt}: Reversal,
+): Option | null {
+	const isUnsafeDowngrade =
+		changes.some(({path}) => path.endsWith('.image')) &&
+		(workload?.isHook === true || mayHaveMigrated(facts, latest));
+	const touchesData = changes.some(
+		({resource, path}) => dataLossKinds.has(resource.kind) || path.includes('volumeClaimTemplates'),
+	);
+	const isUnrelated = cause.prefersFix === true && changes.some(({valuePath}) => valuePath === null);
+	// A client-side patch starts from the deployed revision, so it cannot remove what only a failed one added.
+	const leavesFields =
+		latest.revision.status === 'failed' &&
+		!usesServerSideApply(facts) &&
+		workload?.isHook !== true &&
+		changes.some(({before, path}) => before === null && path !== '');
+	const option =
+		doubt !== null || leavesFields || isUnsafeDowngrade || touchesData || isUnrelated
+			? null
+			: offerValueRestore(facts, values, target.release);
+	const replaced = cause.fixes.find(({id}) => id === 'upgrade');
+	return option === null || replaced === undefined
+		? option
+		: {...option, effect: `${option.effect} Alternative: ${replaced.title}.`};
+}
+
+function offerRollback(
+	facts: Facts,
+	{changes}: Blame,
+	{latest, target, workload, doubt}: Reversal,
+): {readonly option: Option; readonly isSafe: boolean} | null {
+	const to = target.revision.revision;
+	if (to === null || workload?.isHook === true || target.release.manifest === latest.release.manifest) {
+		return null;
+	}
+
+	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
 	const hooks = findStartedHooks(facts.history, latest.revision, ['pre-upgrade', 'post-upgrade']);
 	const hookWarning =
 		hooks.length === 0
@@ -129,8 +178,7 @@ function offerRollback(
 			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
 	const warning = obstacle ?? hookWarning;
-	// The old version may be unable to read data that a hook has migrated.
-	const isSafe = obstacle === null && !hooks.some(({name}) => /migrat|schema|flyway|liquibase/v.test(name));
+	const isSafe = obstacle === null && !mayHaveMigrated(facts, latest);
 	const option = {
 		...buildRollbackOption(facts, {
 			to,
@@ -144,17 +192,7 @@ function offerRollback(
 		option: needsPodDeletion(workload)
 			? {
 					...option,
-					...suggestTriageCommand(
-						facts,
-						`rollback ${facts.release.name} ${to}`,
-						({release, namespace, connectionFlags}) => [
-							'helm-triage',
-							'rollback',
-							`${namespace}/${release}`,
-							String(to),
-							...connectionFlags,
-						],
-					),
+					...buildTriageCommand(facts, 'rollback', [String(to)]),
 					effect: `${option.effect} Also deletes the stuck pod, which helm rollback would leave in place.`,
 				}
 			: option,
@@ -229,10 +267,13 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 						`${resource.address.split('/')[0]!}/${resource.name}`,
 						'--type=json',
 						`--patch=${JSON.stringify(operations)}`,
+						...getFieldManagerFlags(facts),
 					],
 					resource.namespace,
 				)),
-		effect: `Sets the edited fields back to revision ${revision}. First ask why they were changed.`,
+		effect:
+			`Sets the edited fields back to revision ${revision}. First ask why they were changed.` +
+			describeLaterConflict(facts),
 		undo: 'Repeat the edit.',
 		revision: null,
 	};
@@ -240,10 +281,14 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 
 /** Recommends undoing the blamed change if that is safe, and the cause's own fix otherwise. */
 export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Finding, 'options' | 'recommended'> {
-	const rollback = cause.impact.level === 'info' ? null : offerRollback(facts, cause, blame);
+	const reversal = findReversal(facts, cause, blame);
+	const rollback = reversal === null ? null : offerRollback(facts, blame, reversal);
+	const forward = reversal === null ? null : offerFixForward(facts, cause, blame, reversal);
+	const fixes = cause.fixes.map(fix => (fix.id === 'upgrade' ? (forward ?? fix) : fix));
 	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame.edits);
 	const options = [
-		...(cause.prefersFix === true ? [...cause.fixes, undo] : [undo, ...cause.fixes]),
+		...(cause.prefersFix === true ? [...fixes, undo] : [undo, ...fixes]),
+		forward,
 		rollback?.option ?? null,
 	]
 		.filter(option => option !== null)

@@ -1,9 +1,10 @@
 import {detectConfigurationChanges} from '../detectors/configuration.ts';
 import {detectOutdatedCrds} from '../detectors/crds.ts';
 import {detectErasedEnv, detectRejectedDuplicateEnv} from '../detectors/duplicate-env.ts';
+import {detectEndlessWaits} from '../detectors/endless-waits.ts';
 import {detectPolicyProblems} from '../detectors/policies.ts';
 import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
-import {detectRolloutDeadlocks} from '../detectors/rollout-deadlock.ts';
+import {detectRolloutDeadlocks, detectRejectedStrategy} from '../detectors/rollout-deadlock.ts';
 import {detectStalledRollouts} from '../detectors/rollouts.ts';
 import {detectBrokenRoutes} from '../detectors/routes.ts';
 import {detectBrokenServices, detectPendingLoadBalancers} from '../detectors/services.ts';
@@ -15,6 +16,8 @@ export const detectors: readonly Detector[] = [
 	detectStorageProblems,
 	detectStalledRollouts,
 	detectRolloutDeadlocks,
+	detectRejectedStrategy,
+	detectEndlessWaits,
 	detectOutdatedCrds,
 	detectErasedEnv,
 	detectRejectedDuplicateEnv,

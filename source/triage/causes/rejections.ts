@@ -6,6 +6,8 @@ import {classifyClusterRejection} from '../evidence/cluster.ts';
 import {findOperationFailure, type OperationFailure} from '../evidence/failure.ts';
 import {getImpact} from '../precedence.ts';
 import type {Facts, Finding, ResourceReference} from '../types.ts';
+import {offerValueRestore} from '../upgrade-options.ts';
+import {blameRejection} from './blame.ts';
 
 const rejectionRuleIds: ReadonlySet<RuleId> = new Set([
 	'object-invalid',
@@ -29,6 +31,38 @@ function findRejectedResource({release}: Facts, {parsed, revision}: OperationFai
 	return {kind, namespace: rest.at(-2) ?? stored?.namespace ?? null, name};
 }
 
+/** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */
+function matchRejectedField(kind: string, path: string | null): RegExp | null {
+	if (kind === 'StatefulSet' && path === 'spec') {
+		return /^spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy)/v;
+	}
+
+	// Requests are validated against limits, so either may be wrong.
+	const parts = path?.replace(/(?<=\.resources)\..*/v, '').split(/\[[^\]]*\]/v);
+	return parts === undefined
+		? null
+		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gv, '.')).join('.*')}`, 'v');
+}
+
+/** Names the change to a rejected field, and offers to set its value back. */
+function explainRejectedField(facts: Facts, {row, options}: Finding, failure: OperationFailure): Partial<Finding> {
+	const resource = findRejectedResource(facts, failure);
+	const path = matchRejectedField(resource.kind, failure.parsed.path);
+	if (path === null || failure.revision === null || (row !== 'immutable-field' && row !== 'object-invalid')) {
+		return {};
+	}
+
+	const {
+		changes,
+		values,
+		baselines: [baseline],
+	} = blameRejection(facts, {resource, path});
+	// A Job is meant to change with the application, so setting its values back would abandon the upgrade.
+	const restore =
+		baseline === undefined || resource.kind === 'Job' ? null : offerValueRestore(facts, values, baseline.release);
+	return {changes, options: options.map(option => (option.id === 'upgrade' ? (restore ?? option) : option))};
+}
+
 /** Adds a structured cause to a finding about a rejected request, unless a detector has already explained it. */
 export function attachRejectionCause(facts: Facts, finding: Finding): Finding {
 	const {row, cause, symptomOf, title} = finding;
@@ -42,6 +76,7 @@ export function attachRejectionCause(facts: Facts, finding: Finding): Finding {
 		findErrorCause(parsed) ?? (row === 'cluster-blocks' ? classifyClusterRejection(parsed.text) : null);
 	return {
 		...finding,
+		...explainRejectedField(facts, finding, failure),
 		cause: {
 			code: specific?.code ?? row,
 			reason: extractRejectionReason(revision?.description ?? parsed.text),

@@ -4,9 +4,9 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
-import {buildUpgradeOption} from '../options.ts';
 import {getPendingDeletion} from '../ownership/owner.ts';
 import type {Facts} from '../types.ts';
+import {offerRetry} from '../upgrade-options.ts';
 import {unreadySymptoms} from './pods.ts';
 import type {Cause} from './types.ts';
 import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
@@ -64,7 +64,7 @@ function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 		suspects: [{resource, path: /^spec/v}],
 		fixes: [
 			{
-				...buildUpgradeOption('Upgrade only if the fix is in the chart or values.'),
+				...offerRetry(facts, 'Upgrade only if the fix is in the chart or values.'),
 				title: `Fix the error that ${name} reports`,
 			},
 		],

@@ -1,5 +1,6 @@
 import type {Confidence, RuleId} from '../../explain/types.ts';
 import type {Evidence, Facts, Impact, Option, ResourceReference} from '../types.ts';
+import type {ValueEdit} from '../upgrade-options.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {
@@ -56,6 +57,10 @@ export type PodFailure = {
 	readonly message: string;
 	/** An imperative sentence without a final period. */
 	readonly fix: string;
+	/** The value that carries out the fix, if the chart has it. */
+	readonly valueEdit?: ValueEdit;
+	/** For a failure that no upgrade can fix: the kubectl arguments that show what to repair. */
+	readonly inspect?: readonly string[];
 	/** Fields of the failing container, or of any container if none is to blame, that can cause the failure. */
 	readonly containerFields?: readonly string[];
 	readonly podFields?: readonly string[];

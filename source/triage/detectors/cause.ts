@@ -4,13 +4,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import type {Cause, Suspect} from '../causes/types.ts';
 import {createEvidence} from '../evidence/records.ts';
-import {
-	buildKubectlCommand,
-	buildRollbackOption,
-	buildUpgradeOption,
-	suggestTriageCommand,
-	type OptionCommand,
-} from '../options.ts';
+import {buildKubectlCommand, buildRollbackOption, buildUpgradeOption, type OptionCommand} from '../options.ts';
 import type {Labels} from '../resources/fields.ts';
 import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
 
@@ -84,6 +78,19 @@ export function formatKubectlTarget({apiVersion, kind, name}: ObjectName): strin
 export const buildDescribeCommand = (facts: Facts, resource: ObjectName): OptionCommand =>
 	buildKubectlCommand(facts, ['describe', formatKubectlTarget(resource)], resource.namespace);
 
+export const usesServerSideApply = ({history}: Facts): boolean =>
+	getLastRevision(history)?.record.decoded?.release?.applyMethod === 'ssa';
+
+/**
+ * A patch as `helm` leaves a client-side release with one field manager. Server-side apply conflicts with a patch under
+ * any name, and that name would only hide who made it.
+ */
+export const getFieldManagerFlags = (facts: Facts): readonly string[] =>
+	usesServerSideApply(facts) ? [] : ['--field-manager=helm'];
+
+export const describeLaterConflict = (facts: Facts): string =>
+	usesServerSideApply(facts) ? ' An upgrade that sets another value will need --force-conflicts.' : '';
+
 export type FieldUpdate = readonly [path: ReadonlyArray<string | number>, value: unknown];
 
 export function buildPatchCommand(facts: Facts, resource: ObjectName, updates: readonly FieldUpdate[]): OptionCommand {
@@ -98,7 +105,13 @@ export function buildPatchCommand(facts: Facts, resource: ObjectName, updates: r
 	return facts.redactor.text(patch) === patch
 		? buildKubectlCommand(
 				facts,
-				['patch', formatKubectlTarget(resource), '--type=json', `--patch=${patch}`, '--field-manager=helm'],
+				[
+					'patch',
+					formatKubectlTarget(resource),
+					'--type=json',
+					`--patch=${patch}`,
+					...getFieldManagerFlags(facts),
+				],
 				resource.namespace,
 			)
 		: {
@@ -116,22 +129,9 @@ export const buildPatchFix = (
 	buildFix(
 		title,
 		buildPatchCommand(facts, resource, updates),
-		`Changes the live ${resource.kind}. Make sure that the chart and values agree before the next upgrade.`,
+		`Changes the live ${resource.kind}. Make sure that the chart and values agree before the next upgrade.` +
+			describeLaterConflict(facts),
 		'Patch the field back to its current value.',
-	);
-
-export const buildTriageCommand = (facts: Facts, command: string, commandArguments: readonly string[]): OptionCommand =>
-	suggestTriageCommand(
-		facts,
-		[command, facts.release.name, ...commandArguments].join(' '),
-		({release, namespace, connectionFlags}) => [
-			'helm-triage',
-			command,
-			release,
-			...commandArguments,
-			...connectionFlags,
-			`--namespace=${namespace}`,
-		],
 	);
 
 /** A rollback to the latest revision restores missing fields and resources without needing the chart. */

@@ -7,7 +7,7 @@ import type {ApiObject, JsonValue} from '../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../shared/time.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads} from '../causes/workloads.ts';
-import {buildRollbackOption} from '../options.ts';
+import {buildRollbackOption, buildTriageCommand} from '../options.ts';
 import {
 	getContainers,
 	getContainerStartTime,
@@ -29,16 +29,7 @@ import {
 } from '../resources/lookup.ts';
 import {listClaimNames, listConfigUses, type ConfigUse} from '../resources/references.ts';
 import type {Facts, Option, Workload} from '../types.ts';
-import {
-	buildChartFix,
-	buildFix,
-	buildTriageCommand,
-	createCause,
-	formatNames,
-	formatResource,
-	observe,
-	suspect,
-} from './cause.ts';
+import {buildChartFix, buildFix, createCause, formatNames, formatResource, observe, suspect} from './cause.ts';
 
 function readData(config: ApiObject | null): ReadonlyMap<string, string> {
 	const [encoded, plain] = config?.['kind'] === 'Secret' ? ['data', 'stringData'] : ['binaryData', 'data'];

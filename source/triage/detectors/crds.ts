@@ -5,7 +5,7 @@ import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads} from '../causes/workloads.ts';
-import {buildKubectlCommand, type OptionCommand} from '../options.ts';
+import {buildKubectlCommand, type OptionCommand, buildTriageCommand} from '../options.ts';
 import {listAt, objectAt, textAt} from '../resources/fields.ts';
 import {listManifestResources} from '../resources/lookup.ts';
 import type {CrdPair} from '../resources/types.ts';
@@ -15,7 +15,6 @@ import {
 	buildFix,
 	buildInspection,
 	buildPatchCommand,
-	buildTriageCommand,
 	createCause,
 	formatNames,
 	formatResource,

@@ -15,6 +15,7 @@ import {
 	type ReleaseResource,
 } from '../resources/lookup.ts';
 import type {Facts} from '../types.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {
 	buildChartFix,
 	buildInspection,
@@ -168,7 +169,7 @@ function detectUnmatchedSelector(facts: Facts, policy: ReleaseResource): Cause |
 }
 
 /** Charts commonly protect a single replica on purpose. */
-function detectBlockedEvictions(budget: ReleaseResource): Cause | null {
+function detectBlockedEvictions(facts: Facts, budget: ReleaseResource): Cause | null {
 	const expected = Number(textAt(budget.live, 'status.expectedPods'));
 	return expected > 1 && Number(textAt(budget.live, 'status.desiredHealthy')) >= expected
 		? createCause({
@@ -178,7 +179,13 @@ function detectBlockedEvictions(budget: ReleaseResource): Cause | null {
 				summary: `${formatResource(budget)} never allows an eviction`,
 				impact: {level: 'info', summary: 'Node drains hang. Helm upgrades are not affected.'},
 				evidence: [observe(budget, `requires all ${expected} pods to be available`)],
-				fixes: [buildChartFix('Lower minAvailable, raise maxUnavailable or add a replica')],
+				fixes: [
+					offerValueEdit(facts, budget.name, {
+						key: /minAvailable$/iv,
+						from: textAt(budget.live, 'spec.minAvailable') ?? 'unset',
+						to: expected - 1,
+					}) ?? buildChartFix('Lower minAvailable, raise maxUnavailable or add a replica'),
+				],
 			})
 		: null;
 }
@@ -249,7 +256,7 @@ export const detectPolicyProblems: Detector = facts =>
 	[
 		...listReleaseResources(facts, 'HorizontalPodAutoscaler').map(item => detectAutoscalerProblem(facts, item)),
 		...listReleaseResources(facts, 'NetworkPolicy', 'PodDisruptionBudget').map(
-			item => detectUnmatchedSelector(facts, item) ?? detectBlockedEvictions(item),
+			item => detectUnmatchedSelector(facts, item) ?? detectBlockedEvictions(facts, item),
 		),
 		...listReleaseResources(facts, 'CronJob').map(item => detectSuspendedCronJob(facts, item)),
 		...listReleaseResources(facts, 'StatefulSet').map(item => detectMissingGoverningService(facts, item)),

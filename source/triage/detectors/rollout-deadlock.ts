@@ -1,11 +1,33 @@
 import {isDeepStrictEqual} from 'node:util';
+import {extractRejectionReason} from '../../explain/error-text.ts';
 import {findConditionWithStatus, getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads} from '../causes/workloads.ts';
-import {getContainers, getLabels, getName, isPodActive, isPodReady, listAt, textAt} from '../resources/fields.ts';
-import type {Facts, Workload} from '../types.ts';
-import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from './cause.ts';
+import {
+	getContainers,
+	getLabels,
+	getName,
+	isPodActive,
+	isPodReady,
+	listAt,
+	textAt,
+	objectAt,
+} from '../resources/fields.ts';
+import {listReleaseResources, type ReleaseResource} from '../resources/lookup.ts';
+import {listClaimNames} from '../resources/references.ts';
+import type {Facts, Option, Workload} from '../types.ts';
+import {offerValueEdit, findValueKey, offerUpgrade} from '../upgrade-options.ts';
+import {
+	buildChartFix,
+	buildPatchFix,
+	createCause,
+	formatNames,
+	formatResource,
+	observe,
+	usesServerSideApply,
+} from './cause.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */
 function getPlacement(pod: ApiObject): unknown {
@@ -17,7 +39,7 @@ function getPlacement(pod: ApiObject): unknown {
 		hostPorts: getContainers(pod)
 			.flatMap(container => listAt(container, 'ports'))
 			.flatMap(port => textAt(port, 'hostPort') ?? []),
-		claims: listAt(pod, 'spec.volumes').flatMap(volume => textAt(volume, 'persistentVolumeClaim.claimName') ?? []),
+		claims: listClaimNames(pod),
 	};
 }
 
@@ -90,7 +112,11 @@ function detectDeadlock(facts: Facts, workload: Workload): Cause | null {
 		],
 		fixes: [
 			{...patch, effect: `${downtime} ${patch.effect}`},
-			buildChartFix('Set maxUnavailable: 1 or the Recreate strategy'),
+			offerValueEdit(facts, workload.name, {
+				key: /rollingUpdate\.maxUnavailable$/v,
+				from: textAt(workload.live, 'spec.strategy.rollingUpdate.maxUnavailable') ?? '',
+				to: 1,
+			}) ?? buildChartFix('Set maxUnavailable: 1 or the Recreate strategy'),
 		],
 		explains: [workload],
 		avoid: ['Do not just delete an old pod: its ReplicaSet creates another.'],
@@ -102,3 +128,43 @@ export const detectRolloutDeadlocks: Detector = facts =>
 	getWorkloads(facts)
 		.filter(({kind}) => kind === 'Deployment')
 		.flatMap(workload => detectDeadlock(facts, workload) ?? []);
+
+function removeRollingUpdate(facts: Facts, {desired, name}: ReleaseResource): Option {
+	const effect = 'Applies the Recreate strategy.';
+	if ((objectAt(desired, 'spec.strategy')['rollingUpdate'] ?? null) === null) {
+		return offerUpgrade(facts, {effect});
+	}
+
+	const key = findValueKey(facts, name, {key: /\.type$/v, from: 'Recreate'})?.replace(/type$/v, 'rollingUpdate');
+	const title = 'Set rollingUpdate to null';
+	return key === undefined
+		? buildChartFix(title)
+		: offerUpgrade(facts, {title, effect, flags: [`--set=${key}=null`]});
+}
+
+/** Switching to Recreate, the usual cure for a deadlock, is rejected while `rollingUpdate` is set. */
+export const detectRejectedStrategy: Detector = facts => {
+	const last = getLastRevision(facts.history);
+	const error = last?.status === 'failed' ? (last.description ?? '') : '';
+	return listReleaseResources(facts, 'Deployment')
+		.filter(({name}) => error.includes(`"${name}" is invalid: spec.strategy.rollingUpdate: Forbidden`))
+		.map(deployment => {
+			// Server-side apply does not remove the defaults that the API server filled in.
+			const keepsDefaults =
+				usesServerSideApply(facts) && textAt(deployment.live, 'spec.strategy.type') !== 'Recreate';
+			const patch = buildPatchFix(facts, 'Switch the live Deployment to Recreate, then upgrade', deployment, [
+				['spec', 'strategy'],
+				{type: 'Recreate'},
+			]);
+			return createCause({
+				code: 'object-invalid',
+				rule: 'object-invalid',
+				resource: deployment,
+				reason: extractRejectionReason(error),
+				summary: `${formatResource(deployment)} cannot use the Recreate strategy while spec.strategy.rollingUpdate is set`,
+				impact: {level: 'blocked', summary: 'The API server rejects the Deployment, so every upgrade fails.'},
+				evidence: [],
+				fixes: [...(keepsDefaults ? [patch] : []), removeRollingUpdate(facts, deployment)],
+			});
+		});
+};

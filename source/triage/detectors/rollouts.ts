@@ -4,7 +4,7 @@ import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads, isSameResource} from '../causes/workloads.ts';
-import {buildKubectlCommand} from '../options.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../options.ts';
 import {
 	getAllContainers,
 	getAnnotations,
@@ -21,11 +21,11 @@ import {
 import {findStored, isPastGracePeriod, listReleaseResources, type ReleaseResource} from '../resources/lookup.ts';
 import {listClaimNames} from '../resources/references.ts';
 import type {Evidence, Facts, Option, Workload} from '../types.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {
 	buildChartFix,
 	buildFix,
 	buildPatchFix,
-	buildTriageCommand,
 	createCause,
 	formatKubectlTarget,
 	formatLabels,
@@ -186,7 +186,7 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 		resource: rollout,
 		summary: `${formatResource(rollout)} has not updated ${formatNames(held.map(pod => getName(pod)))} because of ${setting}`,
 		impact: {
-			level: isCanary ? 'risk' : 'blocked',
+			level: isCanary ? 'info' : 'blocked',
 			summary:
 				`The latest pod template has not reached ${held.length} of ` +
 				`${formatCount(rollout.pods.length, 'pod')}.${isCanary ? ' This may be a deliberate canary.' : ''}`,
@@ -199,7 +199,14 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 						['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
 						0,
 					]),
-		],
+			isOnDelete
+				? null
+				: offerValueEdit(facts, rollout.name, {
+						key: /partition$/iv,
+						from: String(getPartition(rollout)),
+						to: 0,
+					}),
+		].filter(fix => fix !== null),
 		avoid: isOnDelete
 			? ['Do not delete all pods at once. Follow the upgrade order of the application, usually standbys first.']
 			: [],

@@ -17,6 +17,7 @@ import {
 } from '../resources/lookup.ts';
 import {getReferencedPort, isGatewayApi, isIngress, listReferences, type Reference} from '../resources/references.ts';
 import type {Facts, Option} from '../types.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -208,7 +209,11 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 							...updateBackends(route, backend, 'port', isIngress(route) ? {number} : number),
 						),
 					]),
-			buildChartFix(`Correct the backend port of ${formatResource(route)}`),
+			offerValueEdit(facts, route.name, {
+				key: /(?:ingress|route).*port/iv,
+				from: port ?? '',
+				to: replacement === undefined ? null : number,
+			}) ?? buildChartFix(`Correct the backend port of ${formatResource(route)}`),
 		],
 		explains: [route],
 	});
@@ -320,11 +325,18 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 							getName(replacement),
 						]),
 					]),
-			buildChartFix(
-				classes.length === 0
-					? 'Install an ingress controller, or disable the Ingress'
-					: 'Set ingressClassName to an existing class',
-			),
+			(classes.length === 0
+				? null
+				: offerValueEdit(facts, ingress.name, {
+						key: /ingress.*class(?:Name)?$/iv,
+						from: wanted ?? '',
+						to: replacement === undefined ? null : getName(replacement),
+					})) ??
+				buildChartFix(
+					classes.length === 0
+						? 'Install an ingress controller, or disable the Ingress'
+						: 'Set ingressClassName to an existing class',
+				),
 		],
 	});
 }

@@ -16,6 +16,7 @@ import {
 	type Service,
 } from '../resources/services.ts';
 import type {Facts} from '../types.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe, suspect} from './cause.ts';
 
 /** A container can listen on a port that it does not declare, so any mention of the number clears it. */
@@ -79,6 +80,7 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other) !== undefined,
 	);
 	const corrected = textAt(stored, 'targetPort') ?? textAt(replacement, 'containerPort');
+	const value = corrected !== null && isNumeric(corrected) ? Number(corrected) : corrected;
 	return createCause({
 		code: 'service-target-port',
 		rule: 'traffic-blocked',
@@ -110,10 +112,11 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 				: [
 						buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
 							['spec', 'ports', ports.indexOf(port), 'targetPort'],
-							isNumeric(corrected) ? Number(corrected) : corrected,
+							value,
 						]),
 					]),
-			buildChartFix(`Make the targetPort of ${formatResource(service)} match a container port`),
+			offerValueEdit(facts, service.name, {key: /targetPort$/iv, from: target, to: value}) ??
+				buildChartFix(`Make the targetPort of ${formatResource(service)} match a container port`),
 		],
 	});
 }

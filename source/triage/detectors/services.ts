@@ -4,6 +4,7 @@ import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from 
 import {isPastGracePeriod, listLive, listReleaseResources, listWarnings} from '../resources/lookup.ts';
 import {listReferences} from '../resources/references.ts';
 import {isHeadless, listServingWorkloads, selects} from '../resources/services.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -93,7 +94,8 @@ export const detectPendingLoadBalancers: Detector = facts =>
 					buildDescribeCommand(facts, service),
 					'Shows what the controller reports. It retries by itself, so no upgrade is needed.',
 				),
-				buildChartFix('Use a ClusterIP or NodePort Service'),
+				offerValueEdit(facts, service.name, {key: /type$/iv, from: 'LoadBalancer', to: 'ClusterIP'}) ??
+					buildChartFix('Use a ClusterIP or NodePort Service'),
 			],
 			explains: [service],
 		});

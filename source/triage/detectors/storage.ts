@@ -8,6 +8,7 @@ import {getAnnotations, getName, isPodReady, isTerminating, listAt, objectAt, te
 import {findLive, isPastGracePeriod, listLive, listWarnings} from '../resources/lookup.ts';
 import {listClaimNames, type LiveResource} from '../resources/references.ts';
 import type {Facts, Option, Workload} from '../types.ts';
+import {offerValueEdit} from '../upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -71,6 +72,20 @@ function buildRecreateFix(facts: Facts, claim: Claim): Option {
 		'The storage class is immutable, so an upgrade alone is rejected. The claim holds no data as long as it is Pending.',
 		'The next upgrade recreates what was deleted.',
 	);
+}
+
+function offerExistingClass(
+	facts: Facts,
+	claim: Claim,
+	from: string,
+	classes: readonly ApiObject[],
+): readonly Option[] {
+	const replacement = classes.length === 1 ? classes[0] : findDefaultClass(classes);
+	const to = replacement === undefined ? null : getName(replacement);
+	const option = offerValueEdit(facts, claim.name, {key: /class(?:Name)?$/iv, from, to});
+	return option === null
+		? []
+		: [{...option, needs: `the unbound claim deleted first${option.needs === null ? '' : `; ${option.needs}`}`}];
 }
 
 function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosis | null {
@@ -209,7 +224,7 @@ function diagnosePending(facts: Facts, claim: Claim): Diagnosis | null {
 				code: 'storage-class-missing',
 				problem: `is Pending: StorageClass ${name} does not exist`,
 				detail: `available StorageClasses: ${formatNames(classes.map(item => getName(item)))}`,
-				fixes: [buildRecreateFix(facts, claim)],
+				fixes: [buildRecreateFix(facts, claim), ...offerExistingClass(facts, claim, name, classes)],
 			}
 		: diagnoseProvisioning(facts, claim, storageClass);
 }

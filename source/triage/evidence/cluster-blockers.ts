@@ -3,6 +3,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
 import {buildUpgradeOption, buildWaitOption} from '../options.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 import {
 	buildNamespaceEvidence,
 	buildQuotaEvidence,
@@ -57,7 +58,7 @@ const checkTerminatingNamespace = (facts: Facts): Finding | null => {
 			),
 			{
 				...buildUpgradeOption('Reinstalls the release in a new namespace.', 'helm upgrade --install'),
-				needs: 'a recreated or different namespace; then your chart and values',
+				needs: 'a recreated or different namespace',
 			},
 		],
 		recommended: hasFinalizers ? 'wait' : null,
@@ -147,13 +148,12 @@ const checkRejectedPods = (facts: Facts): Finding | null => {
 		],
 		options: [
 			isFailed
-				? {
-						...buildUpgradeOption(
+				? offerUpgrade(facts, {
+						effect:
 							'The upgrade succeeds once the pods are admitted. ' +
-								'Hooks run again, and manual edits are reverted or cause conflicts.',
-						),
-						needs: `${first.remedy}; then your chart and values: run helm upgrade as your pipeline does`,
-					}
+							'Hooks run again, and manual edits are reverted or cause conflicts.',
+						needs: first.remedy,
+					})
 				: buildWaitOption(first.remedy, 'The controller creates the pods as soon as they are admitted.'),
 		],
 		recommended: isFailed ? 'upgrade' : 'wait',

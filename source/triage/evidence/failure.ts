@@ -7,6 +7,7 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {ReleaseReference, Revision} from '../../release/history/types.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 import {isRollback} from './changes.ts';
 import {findStartedHooks, formatHookNames} from './hooks.ts';
 import {
@@ -126,7 +127,7 @@ const findFailureInRecord = ({history}: Facts): OperationFailure | null => {
 				row: getFailureRuleId(parsedError),
 				confidence: parsedError.confidence,
 				parsed: parsedError,
-				where: `record ${last.revision}`,
+				where: `revision ${last.revision}`,
 			};
 };
 
@@ -214,6 +215,8 @@ export type FailureDetails = {
 	readonly recommended?: OptionId | null;
 	/** Options to list before the upgrade. */
 	readonly first?: readonly Option[];
+	/** Replaces the plain retry. */
+	readonly upgrade?: Option;
 	readonly notChecked: string;
 	readonly avoid: readonly string[];
 };
@@ -291,6 +294,21 @@ export const buildFailureFinding = (facts: Facts, failure: OperationFailure, det
 	);
 };
 
+function offerUpgradeAfterFailure(
+	facts: Facts,
+	{row, revision}: OperationFailure,
+	{effect, needs}: FailureDetails,
+): Option {
+	// Without a record of the attempt, the stored chart and values are not the ones that failed.
+	if (revision === null) {
+		return {...buildUpgradeOption(effect), needs: `${needs}; then run the failed command again`};
+	}
+
+	return row === 'immutable-field' || row === 'object-invalid'
+		? {...buildUpgradeOption(effect), needs: `${needs}; then helm-triage upgrade with --set, -f or --chart`}
+		: offerUpgrade(facts, {effect, needs});
+}
+
 const assembleFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
 	row: failure.row,
 	severity: 'warning',
@@ -300,7 +318,7 @@ const assembleFailureFinding = (facts: Facts, failure: OperationFailure, details
 	evidence: [...buildFailureEvidence(facts, failure), createUncheckedEvidence(details.notChecked, 'not read')],
 	options: [
 		...(details.first ?? []),
-		{...buildUpgradeOption(details.effect), needs: `${details.needs}; then your chart and values`},
+		details.upgrade ?? offerUpgradeAfterFailure(facts, failure, details),
 		...(details.isRollbackIneffective === true || failure.revision === null
 			? []
 			: buildFailureRollbackOptions(facts, failure.revision)),

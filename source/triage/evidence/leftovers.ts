@@ -96,7 +96,7 @@ export const checkMissingRecords = (facts: Facts): Finding | null => {
 		options: [
 			buildReinstallOption(
 				'Reinstall over the existing resources',
-				'your chart and values: run helm upgrade --install with the same name and namespace. ' +
+				'the original chart and values: run helm upgrade --install with the same name and namespace. ' +
 					`The chart should render these resources: ${formatResourceList(objects)}`,
 				'Helm adopts the resources that have its ownership metadata, applies the chart and starts at ' +
 					'revision 1. Resources not in the chart remain untracked.',
@@ -159,7 +159,7 @@ export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
 			...buildFinalizerOptions(facts),
 			buildReinstallOption(
 				'Reinstall after the deletion',
-				'the deletion to finish; then your chart and values: run helm upgrade --install as your pipeline does',
+				'the deletion to finish; then run helm upgrade --install as your pipeline does',
 				'Starts a new history. An earlier install would adopt resources that are about to be deleted.',
 			),
 		],

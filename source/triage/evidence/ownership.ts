@@ -104,7 +104,8 @@ const addOwnershipWarning = (option: Option, foreignOwned: readonly OwnedObject[
 		default: {
 			return {
 				...option,
-				needs: `a chart without ${objects}, which ${ownerLabel} now owns; then ${option.needs ?? ''}`,
+				command: null,
+				needs: `a chart without ${objects}, which ${ownerLabel} now owns; then helm-triage upgrade with --chart`,
 			};
 		}
 	}

@@ -15,7 +15,7 @@ export const createRecordEvidence = (revision: Revision | null, what: string): E
 			? 'records'
 			: revision.revision === null
 				? revision.record.object.name
-				: `record ${revision.revision}`,
+				: `revision ${revision.revision}`,
 	seen: true,
 	revision: revision?.revision ?? null,
 });
@@ -54,7 +54,7 @@ export const summarizeDescription = ({description}: Revision): string => {
 /** Converts a history anomaly to evidence, linked to its record if it concerns exactly one that exists. */
 export const buildAnomalyEvidence = ({code, message, revisions}: Anomaly): Evidence => {
 	const revision = code === 'gap' || revisions.length !== 1 ? null : revisions[0]!;
-	return {what: message, where: revision === null ? 'records' : `record ${revision}`, seen: true, revision};
+	return {what: message, where: revision === null ? 'records' : `revision ${revision}`, seen: true, revision};
 };
 
 export const buildLatestRevisionEvidence = (last: Revision | null): Evidence =>

@@ -87,7 +87,7 @@ const toolPrefixesOnRecords: ReadonlyArray<readonly [string, DeploymentTool]> = 
 ];
 
 const formatRecordSource = ({revision, record}: Revision): string =>
-	revision === null ? record.object.name : `record ${revision}`;
+	revision === null ? record.object.name : `revision ${revision}`;
 
 const findOwnersByFieldManager = (revision: Revision): readonly ExternalOwner[] =>
 	revision.record.object.writers.flatMap(({manager}) => {

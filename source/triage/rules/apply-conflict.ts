@@ -8,21 +8,24 @@ import {
 } from '../evidence/failure.ts';
 import {buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 
-/**
- * The failed revision stores the intended manifest, so rolling back to it completes the upgrade without the chart.
- * That is no fix if a controller would take the field back, or if hooks have yet to run.
- */
+const overwriteWarning =
+	'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.';
+
+/** Forcing is no fix if a controller would take the field back. */
+const canForce = ({helm}: Facts, {revision: failed}: OperationFailure): boolean =>
+	failed !== null &&
+	!(helm.known && helm.value.major < 4) &&
+	explainLog(failed.description ?? '').every(
+		({row, manager}) => row === 'apply-conflict' && /^(?:kubectl|k9s)/v.test(manager ?? ''),
+	);
+
+/** Rolling back to the failed revision completes the upgrade without the chart, unless hooks have yet to run. */
 const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): readonly Option[] => {
 	const to = failed?.revision ?? null;
-	const conflicts = explainLog(failed?.description ?? '');
 	const hooks = failed?.record.decoded?.release?.hooks ?? [];
-	if (
-		to === null ||
-		(facts.helm.known && facts.helm.value.major < 4) ||
-		conflicts.some(({row, manager}) => row !== 'apply-conflict' || !/^(?:kubectl|k9s)/v.test(manager ?? '')) ||
-		hooks.some(({events}) => events.includes(to === 1 ? 'post-install' : 'post-upgrade'))
-	) {
+	if (to === null || hooks.some(({events}) => events.includes(to === 1 ? 'post-install' : 'post-upgrade'))) {
 		return [];
 	}
 
@@ -33,15 +36,7 @@ const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): r
 	};
 	return [
 		{
-			...buildRollbackOption(
-				{...facts, policies},
-				{
-					to,
-					risk: 'medium',
-					warning:
-						'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.',
-				},
-			),
+			...buildRollbackOption({...facts, policies}, {to, risk: 'medium', warning: overwriteWarning}),
 			id: 'fix',
 			title: `Apply revision ${to} again with --force-conflicts`,
 		},
@@ -57,10 +52,18 @@ const evaluateApplyConflict = (facts: Facts): Finding | null => {
 	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const {manager, path} = failure.parsed;
-	const forced = offerForcedApply(facts, failure);
+	const upgrade = canForce(facts, failure)
+		? offerUpgrade(facts, {
+				title: 'Upgrade with --force-conflicts',
+				effect: overwriteWarning,
+				flags: ['--force-conflicts'],
+			})
+		: null;
+	const forced = upgrade?.command === null ? offerForcedApply(facts, failure) : [];
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: field manager conflict on ${object}.`,
 		first: forced,
+		...(upgrade !== null && {upgrade}),
 		recommended: forced[0]?.id ?? 'upgrade',
 		meaning: `Server-side apply does not overwrite ${path ?? 'a field'}, which ${manager ?? 'another field manager'} owns, unless forced.`,
 		needs:

@@ -7,8 +7,8 @@ import {buildUnreadyEvidence, formatKindAndName} from '../evidence/live.ts';
 import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {createEvidence, createRecordEvidence} from '../evidence/records.ts';
 import {findUnsavedResources} from '../not-checked.ts';
-import {buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 
 const maxListedDifferences = 6;
 
@@ -137,7 +137,13 @@ const evaluateDrift = (facts: Facts): Finding | null => {
 			...buildUnreadyEvidence(facts),
 			createRecordEvidence(last, 'deployed according to Helm'),
 		],
-		options: [{...buildUpgradeOption(describeUpgradeEffect(worst)), title: 'Resolve the drift, then upgrade'}],
+		options: [
+			offerUpgrade(facts, {
+				title: 'Resolve the drift, then upgrade',
+				effect: describeUpgradeEffect(worst),
+				needs: 'a --set flag for each live change that you want to keep',
+			}),
+		],
 		recommended: null,
 		avoid: [
 			'Do not assume that a successful rollback fixed the drift: it may skip fields that are the same in both revisions.',

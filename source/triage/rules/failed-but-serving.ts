@@ -11,8 +11,9 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+import {buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
+import {offerRetry} from '../upgrade-options.ts';
 
 const describeFailedRevision = (revision: Revision): string => {
 	const {kind} = parseDescription(revision.description);
@@ -100,7 +101,7 @@ const evaluateFailedButServing = (facts: Facts): Finding | null => {
 				: [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			buildUpgradeOption('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
+			offerRetry(facts, 'Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
 			...(to === null
 				? []
 				: [

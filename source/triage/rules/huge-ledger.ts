@@ -8,9 +8,10 @@ import {
 	createUncheckedEvidence,
 	getRevisionSizes,
 } from '../evidence/records.ts';
-import {buildRepairOption, buildUpgradeOption} from '../options.ts';
+import {buildRepairOption} from '../options.ts';
 import {pruneOffers} from '../repairs/records.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 
 /** The default `--history-max` of Helm 3 and 4. helm-triage rolls back without pruning, so a few more are normal. */
 const defaultHistoryMax = 10;
@@ -89,16 +90,14 @@ const evaluateLargeHistory = (facts: Facts): Finding | null => {
 					risk,
 				}),
 			),
-			{
-				...buildUpgradeOption(
-					`Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. ` +
-						'The deployed revision is kept.',
-				),
+			offerUpgrade(facts, {
 				title: 'Limit the history at the next upgrade',
-				needs:
-					'a backup of any old revisions you may need; then your chart and values: ' +
-					`run helm upgrade with --history-max=${defaultHistoryMax}`,
-			},
+				effect:
+					`Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. ` +
+					'The deployed revision is kept.',
+				flags: [`--history-max=${defaultHistoryMax}`],
+				needs: 'a backup of any old revisions you may need',
+			}),
 		],
 		recommended: isHuge && isSafe ? (pruneOffers(facts).length === 0 ? 'upgrade' : 'repair') : null,
 		avoid: [

@@ -309,7 +309,7 @@ const evaluateMixedWriters = (facts: Facts): Finding | null => {
 								'server-side apply.',
 						),
 						title: 'Choose one tool, then upgrade',
-						needs: 'a single tool and Helm major version for the release; then your chart and values',
+						needs: 'a single tool and Helm major version for the release',
 					},
 				],
 				recommended: null,

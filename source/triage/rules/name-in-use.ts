@@ -80,9 +80,7 @@ const evaluateNameInUse = (facts: Facts): Finding | null => {
 									: `${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`,
 								'helm upgrade --install',
 							),
-							...(isBusy && {
-								needs: 'the unfinished operation resolved first (see its finding); then your chart and values',
-							}),
+							...(isBusy && {needs: 'the unfinished operation resolved first (see its finding)'}),
 						},
 					],
 		recommended: isBusy || mayBeMisordered ? null : 'upgrade',

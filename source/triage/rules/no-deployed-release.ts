@@ -20,6 +20,7 @@ import {
 import {isPartialHistory} from '../not-checked.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Facts, Finding, OptionId, Rule} from '../types.ts';
+import {offerRetry} from '../upgrade-options.ts';
 
 /**
  * Handles a log that reports a missing release when the release has neither records nor resources here.
@@ -59,13 +60,13 @@ const checkReleaseNotFound = (facts: Facts): Finding | null => {
 				? {
 						...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
 						title: 'Upgrade the existing release',
-						needs: "the release's namespace, context and storage driver; then your chart and values",
+						needs: "the release's namespace, context and storage driver",
 					}
 				: {
 						...buildUpgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
 						needs:
 							'confirmation that the namespace, context and HELM_DRIVER are correct; ' +
-							'then your chart and values: run helm upgrade --install',
+							'then run helm upgrade --install',
 					},
 		],
 		recommended: null,
@@ -159,7 +160,8 @@ const evaluateNoDeployedRelease = (facts: Facts): Finding | null => {
 		to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `${capitalize(why)}.`})];
 	const upgrade = canUpgrade
 		? [
-				buildUpgradeOption(
+				offerRetry(
+					facts,
 					`Helm upgrades from revision ${last.revision}. ` +
 						'Resources that a failed revision created remain if they are not in the chart.',
 				),
@@ -219,7 +221,7 @@ export const noDeployedReleaseRule: Rule = {
 			'drivers, and see which revision best matches the live resources.',
 		safe:
 			'First check whether the release exists elsewhere. ' +
-			'Then roll back to the last successful revision, or upgrade with your chart and values.',
+			'Then roll back to the last successful revision, or run helm-triage upgrade.',
 		dangerous:
 			'Uninstalling in production to clean up. Editing a label manually. ' +
 			'Running upgrade --install when the release is in another namespace, which installs a duplicate.',

@@ -118,7 +118,7 @@ const evaluateRecordTooLarge = (facts: Facts): Finding | null => {
 							'a smaller ' +
 							`chart${parts.length === 0 ? '' : ` (largest part of the latest record: ${parts[0]})`}: ` +
 							'exclude files with .helmignore, move out dashboards and CRDs, or split the chart; ' +
-							'then your chart and values',
+							'then helm-triage upgrade with --chart',
 					},
 				],
 				recommended: summary.severity === 'info' || summary.confidence === 'cannot-tell' ? null : 'upgrade',

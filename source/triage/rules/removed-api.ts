@@ -44,7 +44,7 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 				? ''
 				: `: ${joinWithAnd(removed.objects.slice(0, 3))}` +
 					(removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : '')),
-		where: `record ${removed.revisions[0]}`,
+		where: `revision ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,
 	},
@@ -72,7 +72,7 @@ const buildMigrateApiOption = (facts: Facts, removed: readonly RemovedApi[], rec
 const buildApiUpgradeOption = (removed: readonly RemovedApi[]): Option => ({
 	...buildUpgradeOption('The next revision uses only APIs that the cluster serves.'),
 	needs:
-		'your chart and values, with ' +
+		'a chart with ' +
 		joinWithAnd(
 			removed.map(api =>
 				api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`,

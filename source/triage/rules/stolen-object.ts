@@ -59,7 +59,7 @@ const buildForeignOwnerEvidence = (object: OwnedObject): readonly Evidence[] => 
 		...(owner.kind === 'other-release' ? [buildOtherReleaseEvidence(owner)] : []),
 		{
 			what: `included in ${formatRevisionList(revisions)} of this release; ${describeKeepPolicy(object)}`,
-			where: `record ${revisions[0]}`,
+			where: `revision ${revisions[0]}`,
 			seen: true,
 			revision: revisions[0] ?? null,
 		},

@@ -22,8 +22,9 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption, describeValuesRecovery} from '../options.ts';
+import {buildRollbackOption} from '../options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
+import {offerUpgrade} from '../upgrade-options.ts';
 
 /** A user-supplied value that a later revision no longer sets. It may be secret. */
 type LostValue = {
@@ -257,16 +258,11 @@ const evaluateValuesLost = (facts: Facts): Finding | null => {
 			createUncheckedEvidence('whether the values were omitted on purpose', 'ask whoever ran the upgrade'),
 		],
 		options: [
-			{
-				...buildUpgradeOption(
-					`Restores the values of revision ${lastGoodRevision} and applies the intended change.`,
-				),
+			offerUpgrade(facts, {
 				title: `Upgrade with the values of revision ${lastGoodRevision}`,
-				needs:
-					`${describeValuesRecovery(facts, lastGoodRevision)}; then your chart: ` +
-					'run helm upgrade -f with that file and the intended change, without --reuse-values, ' +
-					'--reset-values or --reset-then-reuse-values',
-			},
+				effect: `Restores the missing values and keeps those that revision ${revision.revision} sets.`,
+				flags: [`--values-from=${lastGoodRevision}`],
+			}),
 			buildRollbackOption(facts, {
 				to: lastGoodRevision,
 				risk: 'medium',
@@ -297,9 +293,8 @@ export const valuesLostRule: Rule = {
 			'Compare the user-supplied values and chart versions of the latest and the last successful ' +
 			'revision. Check whether the computed values fell back to chart defaults.',
 		safe:
-			'Recover the values of the last successful revision into a private file (helm-triage show ' +
-			'NAME@REVISION values --recover=FILE). Upgrade with that file and the intended change, without any ' +
-			'flag that reuses values.',
+			'Run helm-triage upgrade NAME --values-from=REVISION, which restores the missing values and keeps the ' +
+			'intended change. Then correct the values in your pipeline.',
 		dangerous:
 			'Using --reuse-values across chart versions, which ignores new defaults and can break templates. ' +
 			'Using --reset-then-reuse-values, which reuses the incomplete values. ' +

@@ -16,8 +16,9 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+import {buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
+import {offerRetry} from '../upgrade-options.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
 const timeoutPattern =
@@ -110,7 +111,8 @@ const evaluateWaitTimedOut = (facts: Facts): Finding | null => {
 				: [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			buildUpgradeOption(
+			offerRetry(
+				facts,
 				'Fix the resources that are not ready, then retry the upgrade. ' +
 					'Hooks run again, and manual edits are reverted or cause conflicts.',
 			),

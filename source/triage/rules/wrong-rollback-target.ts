@@ -17,8 +17,9 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+import {buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
+import {offerRetry} from '../upgrade-options.ts';
 
 const implicitTargetWarning =
 	'Do not run helm rollback without a revision: it picks the previous one, even if that failed.';
@@ -173,7 +174,8 @@ const checkFailedDefaultTarget = (facts: Facts): Finding | null => {
 		],
 		options: [
 			...options,
-			buildUpgradeOption(
+			offerRetry(
+				facts,
 				'Fix the resources that are not ready, then retry: a failed revision does not block upgrades.',
 			),
 		],

@@ -50,6 +50,8 @@ export type RecordInput = {
 	readonly config?: Readonly<Record<string, JsonValue>>;
 	/** The chart's default values. */
 	readonly chartValues?: Readonly<Record<string, JsonValue>>;
+	/** The paths of the chart's templates, which are empty. */
+	readonly templates?: readonly string[];
 	readonly chartVersion?: string;
 	readonly rollbackRevision?: number;
 	/** Helm 4 stores this; Helm 3 omits it. */
@@ -116,7 +118,7 @@ export const releaseJson = (input: RecordInput): string =>
 				appVersion: '1.0',
 				...(input.chartAnnotations && {annotations: input.chartAnnotations}),
 			},
-			templates: [],
+			templates: (input.templates ?? []).map(name => ({name, data: ''})),
 			values: input.chartValues ?? {},
 		},
 		config: input.config ?? {},

@@ -140,7 +140,9 @@ describe('managing tools in release records', () => {
 		['crossplane-helm-provider', 'crossplane'],
 		['fleetagent', 'fleet'],
 	] as const)('detects the field manager %s', (manager, tool) => {
-		expect(findOwners({revision: 1, manager})).toEqual([{tool, mark: `written by ${manager}`, where: 'record 1'}]);
+		expect(findOwners({revision: 1, manager})).toEqual([
+			{tool, mark: `written by ${manager}`, where: 'revision 1'},
+		]);
 	});
 
 	it.each([
@@ -149,7 +151,7 @@ describe('managing tools in release records', () => {
 		['labels', 'argocd.argoproj.io/instance', 'argocd'],
 	] as const)('detects a tool from manifest %s: %s', (kind, key, tool) => {
 		expect(findOwners({revision: 1, manifest: createManifestWithKey(kind, key)})).toEqual([
-			{tool, mark: key, where: 'ConfigMap/web in record 1'},
+			{tool, mark: key, where: 'ConfigMap/web in revision 1'},
 		]);
 	});
 
@@ -159,7 +161,7 @@ describe('managing tools in release records', () => {
 		['catalog.cattle.io/ui-source-repo', 'rancher-charts', 'rancher'],
 	] as const)('detects the chart annotation %s=%s', (key, value, tool) => {
 		expect(findOwners({revision: 1, chartAnnotations: {[key]: value}})).toEqual([
-			{tool, mark: `${key}=${value}`, where: 'chart in record 1'},
+			{tool, mark: `${key}=${value}`, where: 'chart in revision 1'},
 		]);
 	});
 
@@ -184,7 +186,7 @@ describe('managing tools in release records', () => {
 					manifest: createManifestWithKey('labels', 'helm.toolkit.fluxcd.io/name'),
 				},
 			),
-		).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'record 2'}]);
+		).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'revision 2'}]);
 	});
 });
 
