@@ -1,0 +1,96 @@
+/** Triage for the front ends: a rollback is recommended only after the rollback action's own preflight. */
+import {createCachedSession} from '../session/cache.ts';
+import type {CachedSession, Session} from '../session/types.ts';
+import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import {collectReleaseFacts, type ReleaseFacts, type TriagedRelease, type TriageQuery} from '../triage/collect.ts';
+import {triage} from '../triage/evaluate.ts';
+import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/rollback-check.ts';
+import type {Option, Triage} from '../triage/types.ts';
+import type {PlanBlocker, RollbackPlan} from './plan/types.ts';
+import type {BlockerCode} from './preflight/blocker.ts';
+
+const permissionCodes: ReadonlySet<string> = new Set<BlockerCode>(['may-not-write', 'may-not-read', 'may-not-delete']);
+
+/** These describe what this user or machine cannot check, not whether the rollback is right. */
+const inconclusiveCodes: ReadonlySet<string> = new Set<BlockerCode>([
+	'object-unread',
+	'record-unread',
+	'discovery-failed',
+	'kind-unanswered',
+	'helm-missing',
+	'helm-unsupported',
+]);
+
+const formatBlocker = ({code, object, message}: PlanBlocker): string =>
+	`${code}${object === null ? '' : ` (${object})`}: ${message}`;
+
+function toRollbackCheck({backend}: Session, revision: number, plan: Result<RollbackPlan>): RollbackCheck {
+	if (!plan.ok) {
+		return {revision, blockers: [], unchecked: plan.problem.message, lacksPermissions: false, replacesPods: false};
+	}
+
+	const {reasons, notes, steps} = plan.value;
+	const gaps = reasons.filter(({code}) => permissionCodes.has(code) || inconclusiveCodes.has(code));
+	const skippedDryRuns =
+		backend === 'cluster' ? notes.find(note => note.includes('without a server-side dry run')) : undefined;
+	return {
+		revision,
+		blockers: reasons
+			.filter(reason => !reason.acknowledged && !gaps.includes(reason))
+			.map(reason => formatBlocker(reason)),
+		unchecked: backend === 'folder' ? 'dry runs need a cluster' : (gaps[0]?.message ?? skippedDryRuns ?? null),
+		lacksPermissions: gaps.some(({code}) => permissionCodes.has(code)),
+		replacesPods: steps.some(({id}) => id === 'write'),
+	};
+}
+
+/** Suspending Flux is recommended for the sake of the step after it. */
+function findRecommendedRollback({recommended, findings}: Triage): Option | undefined {
+	const candidates = recommended?.id === 'flux' ? findings[0]!.options : [recommended];
+	return candidates.filter(option => option !== null).find(option => runsRollback(option));
+}
+
+/** Evaluates collected facts. It makes further requests only if the result recommends a rollback. */
+export async function* diagnoseFacts(
+	session: CachedSession,
+	read: ReleaseFacts,
+	signal: AbortSignal,
+): AsyncTask<Triage> {
+	const initial = triage(read.facts);
+	const option = findRecommendedRollback(initial);
+	const to = option?.revision ?? null;
+	if (option === undefined || to === null) {
+		return ok(initial);
+	}
+
+	const {planRollbackFromFacts} = await import('./rollback/collect.ts');
+	const {namespace, name} = read.history.release;
+	const isForced = forcesConflicts(option);
+	// Triage reports a GitOps owner itself, and a forced fix applies the failed revision on purpose.
+	const acknowledge = ['owned-elsewhere', ...(isForced && option.id === 'fix' ? ['target-not-completed'] : [])];
+	const flags = isForced ? {forceConflicts: true} : {};
+	const plan = yield* forwardProgress(
+		planRollbackFromFacts(session, read, {namespace, name, to, acknowledge, flags}, signal),
+	);
+	return signal.aborted
+		? fail('interrupted', `Triage of ${name} was interrupted.`)
+		: ok(triage(read.facts, toRollbackCheck(session, to, plan)));
+}
+
+/** Like `triageRelease`, with preflight for a recommended rollback. */
+export async function* diagnoseRelease(
+	session: Session,
+	query: TriageQuery,
+	signal: AbortSignal,
+): AsyncTask<TriagedRelease> {
+	const cachedSession = createCachedSession(session);
+	const read = yield* forwardProgress(collectReleaseFacts(session, query, signal, cachedSession));
+	if (!read.ok) {
+		return read;
+	}
+
+	const {facts: _facts, ...loaded} = read.value;
+	const diagnosis = yield* forwardProgress(diagnoseFacts(cachedSession, read.value, signal));
+	return diagnosis.ok ? ok({...loaded, triage: diagnosis.value}) : diagnosis;
+}
