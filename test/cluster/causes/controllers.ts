@@ -1,0 +1,199 @@
+/** Causes that a controller reports. Where the test cluster lacks it, the test writes the status that it would. */
+import {expect} from 'vitest';
+import {
+	autoscaler,
+	claim,
+	claimUser,
+	networkPolicy,
+	resource,
+	service,
+	widgetCrd,
+	workload,
+	type Manifest,
+} from '../../support/builders/manifests.ts';
+import {apply} from '../harness/trial.ts';
+import {badUpgrade, rollback, volume, type Incident} from './release.ts';
+
+const web = workload();
+const gatewayGroup = 'gateway.networking.k8s.io';
+const condition = (type: string, status: string, reason: string) => ({
+	conditions: [{type, status, reason, message: reason}],
+});
+
+const crd = (group: string, kind: string, version = 'v1'): Manifest =>
+	resource('apiextensions.k8s.io/v1', 'CustomResourceDefinition', `${kind.toLowerCase()}s.${group}`, {
+		metadata: {annotations: {'api-approved.kubernetes.io': 'unapproved, test only'}},
+		spec: {
+			group,
+			scope: 'Namespaced',
+			names: {kind, plural: `${kind.toLowerCase()}s`},
+			versions: [
+				{
+					name: version,
+					served: true,
+					storage: true,
+					subresources: {status: {}},
+					schema: {openAPIV3Schema: {type: 'object', 'x-kubernetes-preserve-unknown-fields': true}},
+				},
+			],
+		},
+	});
+
+const routed = (parent: object) => [
+	resource(`${gatewayGroup}/v1`, 'Gateway', 'edge', {spec: {listeners: [{name: 'http', port: 80}]}}),
+	resource(`${gatewayGroup}/v1`, 'HTTPRoute', 'web', {spec: {parentRefs: [{name: 'edge', ...parent}]}}),
+];
+
+const storageClass = (name: string, fields: object = {}): Manifest =>
+	resource('storage.k8s.io/v1', 'StorageClass', name, {provisioner: 'csi.example.test', ...fields});
+
+const withBoundClaim =
+	(incident: Incident): Incident =>
+	async release => {
+		await release.createClusterResources(volume(release.trial.namespace, {}));
+		await release.deployHealthy([claimUser, claim({volumeName: release.trial.namespace})]);
+		await incident(release);
+	};
+
+const removeFinalizers = '--patch={"metadata":{"finalizers":null}}';
+
+export const controllerIncidents: Readonly<Record<string, Incident>> = {
+	async 'an HTTPRoute with a wrong Gateway, then a wrong listener'({
+		createClusterResources,
+		deployHealthy,
+		deploy,
+		follow,
+	}) {
+		await createClusterResources(crd(gatewayGroup, 'Gateway'), crd(gatewayGroup, 'HTTPRoute'));
+		await deployHealthy(routed({sectionName: 'http'}));
+		await deploy(routed({name: 'gone'}));
+		await follow('gateway-missing', rollback);
+		await deploy(routed({sectionName: 'https'}));
+		await follow('route-not-accepted', /helm rollback shop 3 /v);
+	},
+	async 'a load balancer without an address'({deploy, follow, setStatus, skipGracePeriods}) {
+		await deploy([web, service({type: 'LoadBalancer'})]);
+		skipGracePeriods();
+		await follow('load-balancer-pending', /^kubectl describe service\/web/v);
+		await setStatus('service/web', {loadBalancer: {ingress: [{hostname: 'web.example.test'}]}});
+	},
+	'an autoscaler without a target': badUpgrade(
+		'autoscaler-target-missing',
+		rollback,
+		[web],
+		[web, autoscaler('gone')],
+	),
+	async 'an autoscaler without requests or metrics'({deploy, expectCause, follow, skipGracePeriods}) {
+		const sized = workload({container: {resources: {requests: {cpu: '10m'}}}});
+		await deploy([web, autoscaler('web')]);
+		skipGracePeriods();
+		await expectCause('autoscaler-request-missing');
+		await deploy([sized, autoscaler('web')]);
+		await follow('autoscaler-metrics-unavailable', /^kubectl get apiservices/v);
+		// The test cluster cannot run metrics-server.
+		await deploy([sized]);
+	},
+	async 'a NetworkPolicy that selects no pods'({deployHealthy, deploy, follow}) {
+		const manifests = [web, networkPolicy(8080, '{{ .Values.app }}')];
+		await deployHealthy(manifests, '--set=app=web');
+		await deploy(manifests, '--set=app=site');
+		await follow('policy-selects-no-pods', /upgrade shop --set='app=web' /v);
+	},
+	async 'a budget that allows no eviction'({deploy, follow}) {
+		const spec = {minAvailable: '{{ toJson .Values.minAvailable }}', selector: {matchLabels: {app: 'web'}}};
+		await deploy(
+			[workload({spec: {replicas: 2}}), resource('policy/v1', 'PodDisruptionBudget', 'web', {spec})],
+			'--set=minAvailable=2',
+		);
+		await follow('disruption-budget-blocks-evictions', /upgrade shop --set='minAvailable=1' /v);
+	},
+	async 'a provisioner that does nothing'({
+		createClusterResources,
+		deploy,
+		follow,
+		skipGracePeriods,
+		trial: {namespace},
+	}) {
+		await createClusterResources(storageClass(namespace));
+		await deploy([claim({storageClassName: namespace})]);
+		skipGracePeriods();
+		await follow('provisioning-failed', /^kubectl describe persistentvolumeclaim\/data/v);
+		await createClusterResources(
+			volume(namespace, {storageClassName: namespace, claimRef: {namespace, name: 'data'}}),
+		);
+	},
+	async 'a claim that no pod mounts'({createClusterResources, deploy, expectCause, trial: {namespace}}) {
+		const spec = {storageClassName: namespace};
+		await createClusterResources(
+			storageClass(namespace, {volumeBindingMode: 'WaitForFirstConsumer'}),
+			volume(namespace, spec),
+		);
+		await deploy([web, claim(spec)], '--wait', '--timeout=3s');
+		await expectCause('claim-not-mounted');
+		await deploy([claimUser, claim(spec)]);
+	},
+	'a lost volume': withBoundClaim(async ({trial, follow}) => {
+		await trial.kubectl(['delete', `pv/${trial.namespace}`, '--wait=false']);
+		await trial.kubectl(['patch', `pv/${trial.namespace}`, removeFinalizers]);
+		await follow('volume-lost', /^kubectl describe/v);
+		await apply(trial, volume(trial.namespace, {}));
+	}),
+	'a failed resize': withBoundClaim(async ({setStatus, follow}) => {
+		await setStatus('pvc/data', condition('ControllerResizeError', 'True', 'QuotaExceeded'));
+		await follow('volume-resize-failed', /^kubectl describe/v);
+		await setStatus('pvc/data', {conditions: null});
+	}),
+	'a claim deleted while in use': withBoundClaim(async ({trial, follow, deploy}) => {
+		await trial.kubectl([
+			'patch',
+			`pv/${trial.namespace}`,
+			'--patch={"spec":{"persistentVolumeReclaimPolicy":"Delete"}}',
+		]);
+		await trial.kubectl(['delete', 'pvc/data', '--wait=false']);
+		await follow('claim-terminating', /^kubectl patch persistentvolume\/.*Retain/v);
+		await trial.kubectl(['delete', 'deployment/web', 'pvc/data', '--ignore-not-found']);
+		await deploy([claimUser, claim({volumeName: trial.namespace})]);
+		await follow('volume-unavailable', /^kubectl patch persistentvolume\//v);
+	}),
+	async 'a field that the CRD lacks'({createClusterResources, deployHealthy, deploy, expectCause, trial}) {
+		const group = `${trial.namespace}.example.test`;
+		const widget = (spec: object) => [resource(`${group}/v1`, 'Widget', 'one', {spec})];
+		await createClusterResources(widgetCrd(group, 'size'));
+		await deployHealthy(widget({size: 1}));
+		await deploy(widget({size: 1, shards: 2}));
+		const {recommended} = await expectCause('field-not-in-crd');
+		expect(recommended?.title).toBe(`Update CRD widgets.${group}`);
+		await apply(trial, widgetCrd(group, 'size', 'shards'));
+		await deploy(widget({size: 1, shards: 3}));
+	},
+	async 'a custom resource that reports an error'({
+		createClusterResources,
+		deployHealthy,
+		deploy,
+		follow,
+		setStatus,
+		trial,
+	}) {
+		const group = `${trial.namespace}.example.test`;
+		const widget = (size: number) => [resource(`${group}/v1`, 'Widget', 'one', {spec: {size}})];
+		await createClusterResources(crd(group, 'Widget'));
+		await deployHealthy(widget(1));
+		await deploy(widget(0));
+		await setStatus(`widgets.${group}/one`, condition('Stalled', 'True', 'InvalidSize'));
+		await follow('resource-not-ready', rollback);
+		await setStatus(`widgets.${group}/one`, condition('Ready', 'True', 'Ready'));
+	},
+	async 'failures under Flux'({createClusterResources, deploy, follow, setStatus, trial}) {
+		const group = 'helm.toolkit.fluxcd.io';
+		await createClusterResources(crd(group, 'HelmRelease', 'v2'));
+		await deploy([workload({fate: 'crash'})]);
+		await apply(trial, resource(`${group}/v2`, 'HelmRelease', 'shop', {spec: {}}));
+		await setStatus('helmrelease/shop', condition('Stalled', 'True', 'RetriesExceeded'));
+		await follow('crash-loop', /^kubectl annotate .*resetAt/v);
+		await deploy([web, service()], '--wait');
+		await setStatus('helmrelease/shop', {conditions: null});
+		await deploy([web, service({selector: {app: 'site'}})]);
+		await follow('service-selects-no-pods', /^kubectl patch helmreleases.*suspend/v);
+		await follow('service-selects-no-pods', /helm rollback shop 2 /v);
+	},
+};
