@@ -191,22 +191,6 @@ export const validateTriageCommandTarget = ({
 	validateCommandTarget({release, namespace, context: null}) ??
 	(connectionFlags.some(flag => hasControlCharacters(flag)) ? 'a connection flag contains control characters' : null);
 
-/** Builds the command that saves a revision's user-supplied values to a file that only the user can read. */
-export const buildRecoverValuesCommand = ({
-	release,
-	namespace,
-	revision,
-	connectionFlags,
-}: TriageCommandTarget & {readonly revision: number}): string[] => [
-	'helm-triage',
-	'show',
-	`${release}@${revision}`,
-	'values',
-	`--recover=values-${revision}.yaml`,
-	...connectionFlags,
-	`--namespace=${namespace}`,
-];
-
 export const buildUnlockCommand = ({
 	release,
 	namespace,

@@ -1,3 +1,4 @@
+import {diagnoseFacts} from '../actions/diagnose.ts';
 import {
 	diagnosisFileName,
 	parseSavedDiagnosis,
@@ -8,6 +9,7 @@ import {buildAuditEntries, isMutation, type AuditEntry} from '../audit/entries.t
 import {buildHistory} from '../release/history/build.ts';
 import type {History} from '../release/history/types.ts';
 import {parseBackup} from '../session/backups.ts';
+import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {decodeBackupRecords, readReleaseJournal} from '../session/journal.ts';
 import type {Session} from '../session/types.ts';
@@ -15,7 +17,6 @@ import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} 
 import {fail, ok, type Result} from '../shared/result.ts';
 import {formatUtcTime} from '../shared/time.ts';
 import {collectReleaseFacts, createEmptyHistory, type TriagedRelease, triageRelease} from '../triage/collect.ts';
-import {triage} from '../triage/evaluate.ts';
 import {
 	listExecutedCommands,
 	listFollowUpTasks,
@@ -94,7 +95,8 @@ export async function* createReleaseReport(
 	{earlier: earlierSession, ...query}: ReleaseQuery & {readonly earlier?: Session | undefined},
 	signal: AbortSignal,
 ): AsyncTask<IncidentReport> {
-	const read = yield* forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
+	const cachedSession = createCachedSession(session);
+	const read = yield* forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal, cachedSession));
 	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
@@ -133,7 +135,12 @@ export async function* createReleaseReport(
 	}
 
 	const time = formatUtcTime(session.location.snapshotTime ?? session.clock.now());
-	const current = read.ok ? {...read.value, triage: triage(read.value.facts)} : null;
+	const diagnosis = read.ok ? yield* forwardProgress(diagnoseFacts(cachedSession, read.value, signal)) : null;
+	if (diagnosis?.ok === false) {
+		return diagnosis;
+	}
+
+	const current = read.ok && diagnosis !== null ? {...read.value, triage: diagnosis.value} : null;
 	const currentDiagnosis =
 		current === null ? {...notInstalledDiagnosis, time} : toSavedDiagnosis(current.triage, time);
 	const incident = {current, earlier: earlier.value, now: currentDiagnosis, actions, redactor: session.redactor};

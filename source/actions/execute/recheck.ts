@@ -1,9 +1,9 @@
+import {diagnoseRelease} from '../diagnose.ts';
 import {writeJournal} from './audit.ts';
 import type {Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {drainSteps, type AsyncTask} from '../../shared/progress.ts';
 import {ok} from '../../shared/result.ts';
-import {triageRelease} from '../../triage/collect.ts';
 import type {Triage} from '../../triage/types.ts';
 import type {ActionOutcome} from '../action.ts';
 import type {SavedFinding} from '../plan/saved-plan.ts';
@@ -84,7 +84,7 @@ export async function* executeAndRecheck<T extends ActionOutcome>(
 	const {namespace, name} = plan.release;
 	// --client-dead was about the old lock, not about a deploy that has started since.
 	const triaged = await drainSteps(
-		triageRelease({...session, clientDead: null}, {namespace, name, live: true}, readSignal),
+		diagnoseRelease({...session, clientDead: null}, {namespace, name, live: true}, readSignal),
 	);
 	const recheck: Recheck = triaged.ok
 		? compareDiagnoses(priorFindings, triaged.value.triage, pods)

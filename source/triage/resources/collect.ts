@@ -17,6 +17,7 @@ import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads} from '../causes/workloads.ts';
 import type {Facts} from '../types.ts';
 import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from './fields.ts';
+import {listAwaitedServices} from './init-containers.ts';
 import {
 	buildListKey,
 	getPreviousRevision,
@@ -129,7 +130,11 @@ async function readNetworking(reader: ResourceReader, facts: Facts): Promise<voi
 				)
 			: workloadNamespaces;
 	await Promise.all([
-		reader.get([...resources.flatMap(resource => listReferences(resource)), ...governingServices]),
+		reader.get([
+			...resources.flatMap(resource => listReferences(resource)),
+			...governingServices,
+			...getWorkloads(facts).flatMap(workload => listAwaitedServices(workload)),
+		]),
 		...podNamespaces.map(async namespace => reader.list('v1', 'Pod', namespace)),
 		...listNamespaces(listReleaseResources(facts, 'NetworkPolicy')).map(async namespace =>
 			reader.list('networking.k8s.io/v1', 'NetworkPolicy', namespace),

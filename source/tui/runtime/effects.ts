@@ -1,3 +1,4 @@
+import {diagnoseRelease} from '../../actions/diagnose.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
@@ -300,7 +301,12 @@ async function* loadReleaseTriage(
 	const triageSession = {...session, clientDead};
 	return yield* settle
 		? triageRelease(triageSession, query, signal)
-		: triageAndWatchLock(triageSession, {...query, watchFor: session.watchFor ?? defaultLockWatchSeconds}, signal);
+		: triageAndWatchLock(
+				triageSession,
+				{...query, watchFor: session.watchFor ?? defaultLockWatchSeconds},
+				signal,
+				diagnoseRelease,
+			);
 }
 
 /**
