@@ -68,7 +68,7 @@ export const createWorkspace = async ({chart = {}, values = {}}: Partial<HelmInp
 
 export const withWorkspace = async <T>(
 	inputs: Partial<HelmInputs>,
-	use: (workspace: Workspace) => Promise<Result<T>>,
+	work: (workspace: Workspace) => Promise<Result<T>>,
 ): Promise<Result<T>> => {
 	const workspace = await createWorkspace(inputs);
 	if (!workspace.ok) {
@@ -76,7 +76,7 @@ export const withWorkspace = async <T>(
 	}
 
 	try {
-		return await use(workspace.value);
+		return await work(workspace.value);
 	} finally {
 		await workspace.value.remove();
 	}

@@ -129,6 +129,7 @@ export const traceObjectWriter = (objects: ResourceWriter, trace: Trace): Resour
 
 /** Traces every Helm run and its exit status. Helm's output is never traced. */
 export const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
+	...helm,
 	async find(signal) {
 		const result = await helm.find(signal);
 		trace(
@@ -137,9 +138,9 @@ export const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
 		);
 		return result;
 	},
-	running: async () => helm.running(),
-	async *run(arguments_, signal) {
-		const result = yield* helm.run(arguments_, signal);
+
+	async *run(arguments_, signal, inputs) {
+		const result = yield* helm.run(arguments_, signal, inputs);
 		trace(
 			`run helm ${arguments_.join(' ')}`,
 			formatTraceResult(result, ({exitCode, signal: exitSignal}) =>

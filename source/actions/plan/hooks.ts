@@ -1,8 +1,6 @@
 import type {Hook, Release} from '../../helm/types.ts';
 import {compareText} from '../../shared/format.ts';
 
-const isRollbackEvent = (event: string): boolean => event === 'pre-rollback' || event === 'post-rollback';
-
 const compareHookOrder = (a: Hook, b: Hook): number =>
 	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
 
@@ -22,8 +20,6 @@ export const listRollbackHooks = (
 	target: Release | null,
 ): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
 	listHooksForEvents(target, ['pre-rollback', 'post-rollback']);
-
-export const isRollbackHook = ({events}: Hook): boolean => events.some(event => isRollbackEvent(event));
 
 /** `before-hook-creation` is also Helm's default for a hook without a delete policy. */
 export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boolean =>

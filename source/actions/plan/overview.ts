@@ -132,20 +132,23 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 };
 
 /** A checksum annotation only shows that something else changed. */
-const isChecksum = ({path, live, wanted}: PlannedField): boolean =>
+export const isChecksum = ({path, live, wanted}: Pick<PlannedField, 'path' | 'live' | 'wanted'>): boolean =>
 	path.includes('annotations') &&
 	(/checksum|hash/iv.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/v.test(JSON.stringify(wanted ?? live)));
 
 const rankField = (field: PlannedField): number =>
 	isChecksum(field) ? 4 : (describeException(field) === null ? 2 : 0) + Number(field.path.includes('metadata'));
 
+const hasOnlyChecksums = (fields: readonly PlannedField[]): boolean =>
+	fields.length > 0 && fields.every(field => isChecksum(field));
+
 const rankResource = ({refusal, change, fields, kind, wanted}: PlannedObject): number =>
 	[
 		refusal !== null,
 		change === 'delete',
 		fields.some(field => describeException(field) !== null),
-		listWorkloadImages(wanted).length > 0,
-		kind !== 'CustomResourceDefinition',
+		listWorkloadImages(wanted).length > 0 && !hasOnlyChecksums(fields),
+		kind !== 'CustomResourceDefinition' && !hasOnlyChecksums(fields),
 		true,
 	].indexOf(true);
 

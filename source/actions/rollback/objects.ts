@@ -24,7 +24,7 @@ import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
-import {findStoredRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
+import {findStoredRevision, getBaseRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
 
 /**
  * Only equivalent values are normalized here, because a rollback also resets fields that another manager legitimately
@@ -92,7 +92,9 @@ const findConflictRejection = (
 
 	const descriptions =
 		dryRunResult?.kind === 'applied'
-			? getNonHelmConflicts(dryRunResult).map(conflict => formatFieldConflict(conflict))
+			? (write.migrates ? getNonHelmConflicts(dryRunResult) : dryRunResult.conflicts).map(conflict =>
+					formatFieldConflict(conflict),
+				)
 			: conflicts.map(({path, entry}) => formatFieldConflict({...entry, path: formatFieldPath(path)}));
 	return descriptions.length === 0 ? null : {code: 'conflict', message: formatConflictMessage(descriptions)};
 };
@@ -314,12 +316,13 @@ function planTargetResource(
 		});
 	}
 
+	const base = findStoredRevision(facts.history, getBaseRevision(facts));
 	const compared = predictFieldChanges({
 		method,
 		write: {
 			method,
 			forced: method === 'ssa' && policy.forceConflicts.value,
-			migrates: true,
+			migrates: !facts.rendered || (base !== null && base.applyMethod !== 'ssa'),
 			// An upgrade that adopts a resource uses the new manifest as the patch base.
 			previous: previous ?? (facts.rendered ? desired : null),
 			desired,

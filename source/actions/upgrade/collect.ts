@@ -68,7 +68,9 @@ export async function* planUpgrade(
 		);
 	}
 
-	const {namespace, name, acknowledge, ...request} = input;
+	const {namespace: requested, name, acknowledge, ...request} = input;
+	// An install must not turn into an upgrade of a release with the same name in another namespace.
+	const namespace = requested ?? (request.install === true ? session.location.namespace : null);
 	const cachedSession = createCachedSession(session);
 	const found = yield* forwardProgress(
 		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),

@@ -99,7 +99,10 @@ const upgradeEvaluator: HelmResultEvaluator<UpgradePlan> = {
 	describeFailure(outcome) {
 		const {plan, exitCode, output, facts} = outcome;
 		return [
-			`The ${plan.action} of ${plan.release.name} failed: ${exitCode === 0 ? 'Helm reported success, but the release records do not confirm it.' : describeHelmExit(outcome)}`,
+			`The ${plan.action} of ${plan.release.name} failed: ` +
+				(exitCode === 0
+					? 'Helm reported success, but the release records do not confirm it.'
+					: describeHelmExit(outcome)),
 			describeExpiredTimeout(plan.policy, output.lines.join('\n')) ?? [],
 			facts,
 			willRecover(outcome) ? [] : describeState(outcome),

@@ -15,7 +15,7 @@ import {selectReadableRevision} from '../../session/load-history.ts';
 const maxValuesFileBytes = 16 * 1024 * 1024;
 
 const editorHeader =
-	'# Save and quit to preview the upgrade. Secrets are masked; an unchanged mask keeps its secret.\n';
+	'# Save and quit to preview the upgrade.\n# Secrets are masked; an unchanged mask keeps its secret.\n';
 
 /** The last edit of each session, kept until it renders so that a mistake does not cost the whole edit. */
 const drafts = new WeakMap<Session['files'], {readonly original: string; readonly text: string}>();
@@ -30,7 +30,9 @@ const editValues = async (
 	values: Mapping,
 ): Promise<Result<Mapping>> => {
 	const masked = redactor.json(values, ['config']);
-	const original = `# User-supplied values of ${release.namespace}/${release.name}.\n${editorHeader}${isJsonEqual(masked, {}) ? '' : printYaml(masked)}`;
+	const original =
+		`# User-supplied values of ${release.namespace}/${release.name}.\n${editorHeader}` +
+		(isJsonEqual(masked, {}) ? '' : printYaml(masked));
 	const draft = drafts.get(files);
 	const edited =
 		(await files.editText?.(draft?.original === original ? draft.text : original)) ??

@@ -63,7 +63,9 @@ const listHookChanges = ({preview, redactor}: UpgradeContext): readonly PlannedV
 			return difference.changes.map(change => {
 				const {before, after} = redact(change);
 				return {
-					path: `${shortenAddress(getDiffLabel(difference))}${change.path.length === 0 ? '' : ` ${formatFieldPath(change.path)}`}`,
+					path:
+						shortenAddress(getDiffLabel(difference)) +
+						(change.path.length === 0 ? '' : ` ${formatFieldPath(change.path)}`),
 					change: change.change,
 					from: before,
 					to: after,
@@ -161,7 +163,9 @@ const buildRunStep = (facts: RollbackFacts, {flags}: UpgradePreview, effect: str
 			policy: {...policy, cleanupOnFail: policy.cleanupOnFail && recovery === null},
 		}),
 		patch: null,
-		effect: `Helm creates revision ${to}, ${effect}${recovery === null ? '' : `; on failure: ${describeRecovery(recovery)}`}`,
+		effect:
+			`Helm creates revision ${to}, ${effect}` +
+			(recovery === null ? '' : `; on failure: ${describeRecovery(recovery)}`),
 		precondition: 'the cluster, release records, chart and rendered output are unchanged since planning',
 		reverse: operation === 'install' ? 'uninstall the release' : 'roll back',
 	};
@@ -237,7 +241,7 @@ export const assembleUpgradePlan = (
 		...(request.edit === true && release !== null && {request: resolvedRequest}),
 		expectedManifest: repeated.every(({state}) => state === 'equal') ? (release?.manifest ?? null) : null,
 		values: listValueChanges(stored?.config ?? {}, inputs.values, redactor),
-		hookChanges: listHookChanges(context),
+		hookChanges: stored === null ? [] : listHookChanges(context),
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
 		method: getRollbackApplyMethod(facts),
 		rollouts: pods.rollouts,
@@ -247,7 +251,8 @@ export const assembleUpgradePlan = (
 				? ['The chart was not rendered, so there is no preview.']
 				: [
 						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
-							`VALUES is a private file with ${from === null ? 'your values' : `the values of revision ${from} and your changes`}.`,
+							'VALUES is a private file with ' +
+							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
 						...buildApplyNotes(facts, objects, images),
 					],
 	};

@@ -1,3 +1,4 @@
+import {isChecksum} from '../plan/overview.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {
 	getBaseRevision,
@@ -29,7 +30,7 @@ import {
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {getNonEmptyStringField, getStringField} from '../../shared/json.ts';
+import {getNonEmptyStringField, getStringField, isMapping} from '../../shared/json.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {isPending} from '../../release/history/status.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
@@ -66,7 +67,9 @@ const checkUpgradeStatus = (facts: BaseRollbackFacts): readonly Blocker[] => {
 	return [
 		{
 			code: 'not-upgradable',
-			message: `Helm cannot upgrade the release while revision ${revision ?? '?'} is ${status ?? 'unreadable'}. ${nextStep}`,
+			message:
+				`Helm cannot upgrade the release while revision ${revision ?? '?'} is ${status ?? 'unreadable'}. ` +
+				nextStep,
 			object: null,
 		},
 	];
@@ -108,10 +111,23 @@ export const checkSubcharts = (
 		const message =
 			`Helm does not store subcharts, so the release record lacks ${name}. ` +
 			(lost.length === 0 ? '' : `Without it the release would lose ${formatList(lost)}. `) +
-			`Pass the complete chart with --chart${canFetch ? `, or fetch it from ${repository} with --dependency-update` : ''}.`;
+			'Pass the complete chart with --chart' +
+			(canFetch ? `, or fetch it from ${repository} with --dependency-update.` : '.');
 		return [{code: 'subchart-missing', message, object: name}];
 	});
 };
+
+/** Helm 4 drops null defaults that Helm 3 renders. The API server treats them as absent. */
+const isNullOnly = ({before, after}: DiffChange): boolean =>
+	[before, after].every(
+		side =>
+			side === null ||
+			(isMapping(side) && Object.values(side).length > 0 && Object.values(side).every(value => value === null)),
+	);
+
+/** A chart that generates a secret once and looks it up afterward has another checksum on its first render. */
+const isChecksumChange = ({change, path, before, after}: DiffChange): boolean =>
+	change === 'changed' && isChecksum({path, live: before, wanted: after});
 
 /** Reports differences from the stored manifest, except those that also occur between two renders. */
 export const checkStoredManifest = (
@@ -129,7 +145,12 @@ export const checkStoredManifest = (
 						: other.source === source && (other.after ?? other.before)?.kind === (after ?? before)?.kind),
 			)
 			.flatMap(({changes}) => changes);
-		const changes = difference.changes.filter(({path}) => !unstable.some(other => isPathPrefix(other.path, path)));
+		const changes = difference.changes.filter(
+			change =>
+				!isNullOnly(change) &&
+				!isChecksumChange(change) &&
+				!unstable.some(({path}) => isPathPrefix(path, change.path)),
+		);
 		if (state === 'equal' || (changes.length === 0 && difference.changes.length > 0)) {
 			return [];
 		}
@@ -162,7 +183,9 @@ export const checkStableRender = (repeated: readonly ObjectDiff[], isInstall: bo
 		.map(difference => ({
 			code: 'unstable-render',
 			message:
-				`The chart renders ${difference.state === 'differs' ? formatPaths(difference.changes) : "this resource's name"} differently each time, ` +
+				'The chart renders ' +
+				(difference.state === 'differs' ? formatPaths(difference.changes) : "this resource's name") +
+				' differently each time, ' +
 				(difference.after?.kind === 'Secret' && !isInstall
 					? 'so this password or key would be regenerated and whatever uses the current one may stop working. '
 					: 'so Helm will not deploy the previewed value. ') +
@@ -185,8 +208,13 @@ const checkOwnership: RollbackCheck = (facts, changes, objects) => {
 		...conflicts.map(({address, owner}): Blocker => ({
 			code: 'ownership-conflict',
 			message:
-				`This resource exists and ${owner === null || owner === formatRelease(facts) ? 'lacks Helm ownership metadata' : `belongs to release ${owner}`}, so Helm would stop. ` +
-				`To take it over, run \`${quoteCommand(['helm-triage', 'adopt', formatRelease(facts), stripControlCharacters(address, 'mark')])}\`.`,
+				'This resource exists and ' +
+				(owner === null || owner === formatRelease(facts)
+					? 'lacks Helm ownership metadata'
+					: `belongs to release ${owner}`) +
+				', so Helm would stop. To take it over, run `' +
+				quoteCommand(['helm-triage', 'adopt', formatRelease(facts), stripControlCharacters(address, 'mark')]) +
+				'`.',
 			object: address,
 		})),
 		...checkOwnershipTakeover(

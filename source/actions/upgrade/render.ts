@@ -167,14 +167,16 @@ const verifyStoredChart = async (
 		return [
 			{
 				code: 'chart-mismatch',
-				message: `The stored chart cannot be verified, because it does not render with the stored values. ${first.problem.message}`,
+				message:
+					'The stored chart cannot be verified, because it does not render with the stored values. ' +
+					first.problem.message,
 				object: null,
 			},
 		];
 	}
 
 	const differences = await compareReleases(context, stored, first.value.release);
-	if (differences.every(({state}) => state === 'equal')) {
+	if (checkStoredManifest(differences, []).length === 0) {
 		return [];
 	}
 
@@ -189,11 +191,12 @@ const explainRenderError = (error: AppError, facts: BaseRollbackFacts): Result<n
 	const hint = error.message.includes('current release manifest')
 		? `Run \`helm-triage repair ${facts.cluster.namespace}/${facts.release.name}\` to fix the stored manifest.`
 		: error.message.includes('ensure CRDs are installed')
-			? 'A dry run needs every kind to be served. Apply the CRDs first (`helm show crds CHART`), or correct the apiVersion.'
+			? 'A dry run needs every kind to be served. ' +
+				'Apply the CRDs first (`helm show crds CHART`), or correct the apiVersion.'
 			: 'Correct the values or the chart and plan again.';
 	return fail(
 		error.code,
-		error.message,
+		`Cannot render ${facts.release.name}. ${error.message}`,
 		error.hint ?? (error.code === 'usage' ? `Nothing was changed. ${hint}` : null),
 	);
 };

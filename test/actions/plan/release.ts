@@ -1,7 +1,6 @@
 /** Builds real release records, histories and rollback facts from short revision specs. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
-import {isRollbackHook} from '../../../source/actions/plan/hooks.ts';
 import {findStoredRevision, type RollbackFacts} from '../../../source/actions/rollback/facts.ts';
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {defaultProtection} from '../../../source/config/protected.ts';
@@ -234,7 +233,7 @@ export const buildRollbackFacts = (
 		),
 		target: splitManifest(target?.manifest ?? ''),
 		hooks: (target?.hooks ?? [])
-			.filter(hook => isRollbackHook(hook))
+			.filter(hook => hook.events.some(event => event.endsWith('-rollback')))
 			.flatMap(({manifest}) => splitManifest(manifest)),
 		live: new Map(),
 		dryRunResult: new Map(),
