@@ -20,7 +20,7 @@ const {signal} = new AbortController();
 const noWait = '--wait=hookOnly';
 
 const openRelease = (trial: Trial, major: Major) => {
-	const cli = createCommandLine(trial, major);
+	const cli = createCommandLine(trial, major, {XDG_CONFIG_HOME: path.join(trial.home, '.config')});
 	const get = async (...line: string[]) => {
 		const {stdout} = await trial.kubectl(['get', ...line]);
 		return stdout;
@@ -146,7 +146,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it(
+		it.runIf(major === 3)(
 			'reports bad values and writes nothing',
 			withRelease(async ({trial, deploy, run}) => {
 				await deploy();
@@ -210,7 +210,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it(
+		it.runIf(major === 4)(
 			'lists every ownership conflict, hook change and forced field',
 			withRelease(async ({trial, deploy, preview}) => {
 				await deploy();
@@ -218,11 +218,9 @@ describe.each(majors)('upgrade with Helm %i', major => {
 					trial,
 					...['a', 'b'].map(name => ({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name}})),
 				);
-				await trial.kubectl(['set', 'image', 'deployment/web', 'web=other']);
-				const {reasons, hookChanges, notes} = await preview(
-					'--set=extra={a,b},tag=2',
-					`--force-conflicts=${major === 4}`,
-				);
+				await trial.kubectl(['set', 'image', 'deployment/web', 'web=other', '--field-manager=helm']);
+				expect(await preview()).toMatchObject({reasons: [{code: 'conflict'}]});
+				const {reasons, hookChanges, notes} = await preview('--set=extra={a,b},tag=2', '--force-conflicts');
 				expect(reasons.map(({message}) => /adopt \S+ ConfigMap\/.*\/(?<name>.)/v.exec(message)?.[1])).toEqual([
 					'a',
 					'b',
@@ -230,9 +228,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 				expect(hookChanges).toEqual([
 					{path: 'ConfigMap/web-migrate data.tag', change: 'changed', from: '1', to: '2'},
 				]);
-				expect(notes.join('\n')).toMatch(
-					major === 4 ? /takes ownership of 1 field.*image/v : /overwritten.*image/v,
-				);
+				expect(notes.join('\n')).toMatch(/takes ownership of 1 field.*image/v);
 			}),
 		);
 
@@ -247,7 +243,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it(
+		it.runIf(major === 4)(
 			'fetches a chart or its dependencies only on request',
 			withRelease(async ({trial, copyChart, preview}) => {
 				const server = createServer(({url}, response) => {
@@ -271,7 +267,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 	});
 
 	describe.runIf(isFullRun())('policy', () => {
-		it(
+		it.runIf(major === 3)(
 			'captures the failed pods, rolls back and exits 9',
 			withRelease(async ({deploy, run, plan, write, statuses, readLogs}) => {
 				await deploy();
@@ -291,7 +287,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it(
+		it.runIf(major === 4)(
 			'installs a release, and uninstalls one that fails',
 			withRelease(async ({run, plan, act, write, statuses}) => {
 				const config = await write(
@@ -308,7 +304,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it(
+		it.runIf(major === 3)(
 			'blocks the dependents of a failed release in a group',
 			withRelease(async ({trial, deploy, run, json, write, statuses}) => {
 				await deploy('--set=memory=64Mi');

@@ -35,15 +35,15 @@ describe('invalid values', () => {
 		['release: {wait: true}', '1:17: release.wait is the boolean true; expected a mapping'],
 		[
 			'release: {wait: {strategy: hookonly}}',
-			'1:28: release.wait.strategy is "hookonly"; expected one of watcher, hookOnly and legacy. Did you mean hookOnly?',
+			'1:28: release.wait.strategy is "hookonly"; expected one of watcher, hookOnly, legacy and ordered. Did you mean hookOnly?',
 		],
 		[
-			'release: {wait: {strategy: ordered}}',
-			'1:28: release.wait.strategy is "ordered"; expected one of watcher, hookOnly and legacy',
+			'release: {wait: {strategy: eager}}',
+			'1:28: release.wait.strategy is "eager"; expected one of watcher, hookOnly, legacy and ordered',
 		],
 		[
 			'release: {wait: {strategy: true}}',
-			'1:28: release.wait.strategy is the boolean true; expected one of watcher, hookOnly and legacy',
+			'1:28: release.wait.strategy is the boolean true; expected one of watcher, hookOnly, legacy and ordered',
 		],
 		['release: {wait: {jobs: yes}}', '1:24: release.wait.jobs is a string; expected true or false'],
 		['release: {history: {max: -1}}', '1:26: release.history.max is -1; expected an integer from 0 to 999999'],
@@ -78,11 +78,11 @@ describe('invalid values', () => {
 });
 
 describe('invalid keys', () => {
-	const allowedKeys = 'allowed keys: timeout, chart_hooks, wait, history, rollback, uninstall and upgrade';
+	const allowedKeys = 'allowed keys: timeout, chart_hooks, wait, history, rollback, uninstall, upgrade and install';
 	it.each([
 		[
 			'timeout: 5m',
-			'1:1: unknown key "timeout" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. It is valid in release, release.rollback, release.uninstall, release.upgrade, policies.NAME and releases[]',
+			'1:1: unknown key "timeout" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. It is valid in release, release.rollback, release.uninstall, release.upgrade, release.install, policies.NAME and releases[]',
 		],
 		['release:\n  timout: 5m', `2:3: unknown key "timout" in release; ${allowedKeys}. Did you mean timeout?`],
 		[
@@ -91,7 +91,7 @@ describe('invalid keys', () => {
 		],
 		[
 			'release: {rollback: {on_failure: keep}}',
-			'1:22: unknown key "on_failure" in release.rollback; allowed keys: timeout, chart_hooks, wait, history and cleanup_on_failure. It is valid in release.upgrade',
+			'1:22: unknown key "on_failure" in release.rollback; allowed keys: timeout, chart_hooks, wait, history and cleanup_on_failure. It is valid in release.upgrade and release.install',
 		],
 		[
 			'release: {uninstall: {history: {max: 3}}}',
@@ -112,11 +112,11 @@ describe('invalid keys', () => {
 		['release: {force_conflicts: true}', `1:11: unknown key "force_conflicts" in release; ${allowedKeys}`],
 		[
 			'policies: {slow: {cleanup_on_failure: true}}',
-			'1:19: unknown key "cleanup_on_failure" in policies.slow; allowed keys: inherits, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in policies.slow.rollback and policies.slow.upgrade',
+			'1:19: unknown key "cleanup_on_failure" in policies.slow; allowed keys: inherits, timeout, chart_hooks, wait, history, rollback, uninstall, upgrade and install. It is valid in policies.slow.rollback and policies.slow.upgrade',
 		],
 		[
 			'releases: [{match: {name: a}, max: 3}]',
-			'1:31: unknown key "max" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in releases[0].history',
+			'1:31: unknown key "max" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall, upgrade and install. It is valid in releases[0].history',
 		],
 		[
 			'releases: [{match: {naame: a}, timeout: 1m}]',
@@ -124,7 +124,7 @@ describe('invalid keys', () => {
 		],
 		[
 			'releases: [{name: a, timeout: 1m}]',
-			'1:13: unknown key "name" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in drift.ignore[].target and releases[].match',
+			'1:13: unknown key "name" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall, upgrade and install. It is valid in drift.ignore[].target and releases[].match',
 		],
 		['release: {timeout: 1m, timeout: 2m}', '1:24: duplicate key timeout in release; first defined on line 1'],
 		[

@@ -170,13 +170,13 @@ describe('policy precedence', () => {
 		);
 	});
 
-	it('reads every setting except forceConflicts from the config', () => {
+	it('reads every setting that is not flag-only from the config', () => {
 		const all = 'timeout: 1s, chart_hooks: false, wait: {strategy: legacy, jobs: true}, history: {max: 1}';
 		const text = `release: {rollback: {${all}, cleanup_on_failure: true}, upgrade: {${all}, on_failure: rollback, cleanup_on_failure: true}, uninstall: {timeout: 1s, chart_hooks: false, wait: {strategy: legacy}}}`;
 		for (const operation of ['rollback', 'uninstall', 'upgrade'] as const) {
 			const policy = resolveFromConfig(text, {operation});
 			expect(settingsByOperation[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(
-				operation === 'rollback' ? ['forceConflicts'] : [],
+				operation === 'uninstall' ? [] : ['readinessTimeout', 'forceConflicts'],
 			);
 		}
 	});
@@ -229,5 +229,24 @@ describe('inheritance', () => {
 		expect(resolveInheritanceOrder(['p4999'], toPolicyMap(many))).toHaveLength(5000);
 		expect(findGraphCycles(new Map(Object.entries(many)))).toEqual([]);
 		expect(findGraphCycles(new Map(Object.entries({...many, p0: ['p4999']})))[0]).toHaveLength(5001);
+	});
+});
+
+describe('the install section', () => {
+	const target = {context: null, namespace: 'shop', name: 'web', isOwned: false};
+
+	it('applies only to installs, and flags override it', () => {
+		const policies = parsePolicies('release: {timeout: 1m, install: {crds: skip, on_failure: uninstall}}');
+		expect(getPolicyValues(resolvePolicy('install', target, policies, {}))).toMatchObject({
+			timeout: 60,
+			skipCrds: true,
+			onFailure: 'uninstall',
+		});
+		expect(resolvePolicy('upgrade', target, policies, {}).onFailure.value).toBe('keep');
+		expect(resolvePolicy('install', target, policies, {onFailure: 'keep'}).onFailure.value).toBe('keep');
+	});
+
+	it.each(['on_failure: rollback', 'crds: replace', 'wait: {strategy: hookOnly, jobs: true}'])('rejects %s', text => {
+		expect(() => parsePolicies(`release: {install: {${text}}}`)).toThrow('release.install');
 	});
 });

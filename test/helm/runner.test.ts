@@ -1,6 +1,16 @@
 /** Tests the Helm runner against small shell scripts that stand in for the binary. */
 import {spawn} from 'node:child_process';
-import {chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {
+	chmodSync,
+	existsSync,
+	mkdirSync,
+	mkdtempSync,
+	readdirSync,
+	readFileSync,
+	rmSync,
+	statSync,
+	writeFileSync,
+} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -443,5 +453,32 @@ describe('on Windows', () => {
 	it('finds helm.exe in Path', () => {
 		const file = writeScript('', 'helm.exe');
 		expect(locateHelm(null, {Path: folder}, 'win32')).toEqual({ok: true, value: {file, shown: 'helm'}});
+	});
+});
+
+describe('chart and values files', () => {
+	const command = ['upgrade', 'web', 'CHART', '--values=VALUES'];
+	const inputs = {chart: {'Chart.yaml': btoa('name: web\n')}, values: {password: 'hunter2secret'}};
+
+	it('keeps them private, and until Helm exits even if nobody waits for it', async () => {
+		writeScript(
+			`echo "$@"; until [ -e ${folder}/go ]; do sleep 0.05; done; cat "$3/Chart.yaml" "\${4#*=}" > ${folder}/read`,
+		);
+		const steps = createHelmRunner(defaultOptions()).run(command, neverAborted, inputs);
+		const {value: line} = await steps.next();
+		const file = /--values=(?<file>\S+)/v.exec(line as string)![1]!;
+		await steps.return(undefined as never);
+		const mode = statSync(file).mode.toString(8);
+		writeFileSync(path.join(folder, 'go'), '');
+		expect(line).not.toContain('hunter2');
+		expect(mode).toBe('100600');
+		await expect.poll(() => existsSync(path.dirname(file)), {timeout: 20_000}).toBe(false);
+		expect(readFileSync(path.join(folder, 'read'), 'utf8')).toBe('name: web\npassword: hunter2secret\n');
+	});
+
+	it('rejects a file name outside the chart', async () => {
+		writeScript('true');
+		const steps = createHelmRunner(defaultOptions()).run(command, neverAborted, {...inputs, chart: {'../x': ''}});
+		expect(await steps.next()).toHaveProperty('value.problem.message', expect.stringContaining('unsafe file name'));
 	});
 });

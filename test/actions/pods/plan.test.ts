@@ -225,6 +225,23 @@ describe('plan text', () => {
 		});
 	});
 
+	it('lists a checksum annotation after the fields that explain it', async () => {
+		const render = (version: string): Resource[] => [
+			{
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				metadata: {name: 'a', namespace: 'shop', annotations: {'checksum/config': version, team: version}},
+				data: {mode: version},
+			},
+		];
+		const session = createSession(render('v1'), render('v2'));
+		expect(condensePlanChanges(await plan(session), session.redactor).resources[0]!.fields).toEqual([
+			'data.mode v2 → v1',
+			expect.stringContaining('team'),
+			expect.stringContaining('checksum/config'),
+		]);
+	});
+
 	it('gives the --watch-for duration in the watch step', async () => {
 		const {session} = createActionFixture(
 			[

@@ -1,0 +1,104 @@
+import fc from 'fast-check';
+import {describe, expect, it} from 'vitest';
+import {
+	applyValueChanges,
+	formatValuePath,
+	listValueChanges,
+	parseAssignments,
+	parseValuesFile,
+	restoreMaskedValues,
+} from '../../../source/actions/upgrade/values.ts';
+import {createRedactor} from '../../../source/redact/redactor.ts';
+
+describe('value changes', () => {
+	it.each([
+		['a.b=1,c=TRUE,d=null,e=', {a: {b: 1}, c: true, d: null, e: ''}],
+		['a=007,b=1.10,c=x=y,d=-3', {a: '007', b: '1.10', c: 'x=y', d: -3}],
+		[String.raw`a\.b=x\,y`, {'a.b': 'x,y'}],
+		['a={x,2},b[1].c=d', {a: ['x', 2], b: [null, {c: 'd'}]}],
+		['id=9007199254740993', {id: '9007199254740993'}],
+	])('parses --set %s', (text, value) => {
+		expect(applyValueChanges({}, {set: [text]})).toEqual({ok: true, value});
+	});
+
+	it.each(['', 'hunter2', 'a=x,hunter2', '=hunter2', 'a..b=hunter2', 'a[x]=hunter2', 'a[99999]=1', 'a={hunter2'])(
+		'rejects --set %s without quoting it',
+		text => {
+			expect(parseAssignments({set: [text]})).toHaveProperty(
+				'problem.message',
+				'--set is not of the form KEY=VALUE.',
+			);
+		},
+	);
+
+	it('parses every key that it prints', () => {
+		const key = fc.string({minLength: 1});
+		fc.assert(
+			fc.property(key, fc.array(fc.oneof(key, fc.nat(9))), (first, rest) => {
+				const path = [first, ...rest];
+				expect(parseAssignments({set: [`${formatValuePath(path)}=1`]})).toEqual({
+					ok: true,
+					value: [{path, value: 1}],
+				});
+			}),
+			{seed: 1},
+		);
+	});
+
+	it('applies restored values, --unset, files, --set and --set-string in order', () => {
+		expect(
+			applyValueChanges(
+				{image: {tag: 'new'}, limits: {cpu: 1}, args: ['a', 'b']},
+				{
+					restored: {image: {tag: 'old', registry: 'ours'}},
+					unset: ['limits.cpu'],
+					files: [{x: 1, y: 1}],
+					set: ['y=2,z=2,args[1]=c'],
+					setString: ['z=3'],
+				},
+			),
+		).toEqual({ok: true, value: {image: {tag: 'new', registry: 'ours'}, args: ['a', 'c'], x: 1, y: 2, z: '3'}});
+	});
+
+	it('suggests a key when --unset has a typo', () => {
+		expect(applyValueChanges({memory: 1}, {unset: ['memroy']})).toHaveProperty(
+			'problem.hint',
+			'Did you mean memory?',
+		);
+	});
+
+	it('merges the documents of a file and locates errors', () => {
+		expect(parseValuesFile('# Top\n---\na: yes\n---\nb: 1\n', 'f')).toEqual({ok: true, value: {a: true, b: 1}});
+		expect(parseValuesFile('a: 1\n---\nb: c: d', 'f')).toHaveProperty(
+			'problem.message',
+			expect.stringContaining('f, line 3'),
+		);
+		expect(parseValuesFile('- a', 'f')).toHaveProperty('problem.message', expect.stringContaining('mapping'));
+	});
+});
+
+describe('secrets', () => {
+	const redactor = createRedactor(new Uint8Array(32));
+	const original = {password: 'correct-horse', env: [{name: 'API_TOKEN', value: 'battery-staple'}]};
+	const masked = redactor.json(original, ['config']) as typeof original;
+
+	it('masks them in the list of changes', () => {
+		const changes = listValueChanges({}, original, redactor);
+		expect(changes.map(({path}) => path)).toEqual(['password', 'env']);
+		expect(JSON.stringify(changes)).not.toMatch(/horse|staple/v);
+	});
+
+	it('restores them after an edit that shifts a list', () => {
+		expect(restoreMaskedValues({...masked, env: [{name: 'A'}, ...masked.env]}, masked, original)).toEqual({
+			ok: true,
+			value: {...original, env: [{name: 'A'}, ...original.env]},
+		});
+	});
+
+	it('never deploys a mask', () => {
+		expect(restoreMaskedValues({renamed: masked.password}, masked, original)).toHaveProperty(
+			'problem.message',
+			expect.stringContaining('renamed was edited or moved'),
+		);
+	});
+});
