@@ -279,7 +279,11 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 			send({kind: 'abort', id});
 		};
 
-		signal?.addEventListener('abort', abort);
+		if (signal !== undefined) {
+			setMaxListeners(0, signal);
+			signal.addEventListener('abort', abort);
+		}
+
 		let isSuspended = false;
 		try {
 			let reply = await request({
