@@ -10,8 +10,8 @@ export type CountingProxy = {
 /** Starts a loopback TCP proxy that counts response bytes, including TLS overhead. */
 export const startCountingProxy = async (serverPort: number): Promise<CountingProxy> => {
 	let received = 0;
-	const proxy = createServer(client => {
-		const server = connect(serverPort, '127.0.0.1');
+	const proxy = createServer({noDelay: true}, client => {
+		const server = connect({port: serverPort, host: '127.0.0.1', noDelay: true});
 		server.on('data', (chunk: Uint8Array) => {
 			received += chunk.length;
 		});

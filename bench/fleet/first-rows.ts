@@ -1,6 +1,7 @@
 import {spawn} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import process from 'node:process';
+import {setTimeout as wait} from 'node:timers/promises';
 import type {BenchmarkContext, Command, ProcessUsage} from './measured.ts';
 
 /** Terminal queries that block a program until they are answered. */
@@ -54,15 +55,18 @@ const readProcessTreeUsage = (root: number): {readonly cpu: number; readonly mem
 	return {cpu, memory};
 };
 
+type RunningProgram = {readonly pid: number; readonly type: (keys: string) => void; readonly usage: ProcessUsage};
+
 /**
- * Runs a program in a 160×50 terminal and measures it until the pattern appears. Throws after two minutes. Linux only,
- * because `script` provides the terminal.
+ * Runs a program in a 160×50 terminal and calls `measure` once the pattern appears. Throws after two minutes. Linux
+ * only, because `script` provides the terminal.
  */
-export const measureFirstRows = async (
+const runInTerminal = async <T>(
 	{file, arguments: arguments_}: Command,
 	rowPattern: RegExp,
 	{scratch, environment, takeBytes}: BenchmarkContext,
-): Promise<ProcessUsage> => {
+	measure: (program: RunningProgram) => Promise<T>,
+): Promise<T> => {
 	takeBytes();
 	const line = [
 		'stty',
@@ -76,7 +80,7 @@ export const measureFirstRows = async (
 	const startedAt = performance.now();
 	const child = spawn('script', ['-qec', line, '/dev/null'], {
 		stdio: ['pipe', 'pipe', 'ignore'],
-		env: {PATH: process.env['PATH'], HOME: scratch, TERM: 'xterm-256color', ...environment},
+		env: {PATH: process.env['PATH'], HOME: scratch, TERM: 'xterm-256color', LANG: 'C.UTF-8', ...environment},
 	});
 	const {promise, resolve, reject} = Promise.withResolvers<ProcessUsage>();
 	let output = '';
@@ -92,6 +96,7 @@ export const measureFirstRows = async (
 		}
 
 		if (rowPattern.test(output)) {
+			child.stdout.removeAllListeners('data').resume();
 			resolve({
 				wall: (performance.now() - startedAt) / 1000,
 				...readProcessTreeUsage(child.pid!),
@@ -105,9 +110,42 @@ export const measureFirstRows = async (
 		);
 	});
 	try {
-		return await promise;
+		return await measure({
+			pid: child.pid!,
+			type(keys) {
+				child.stdin.write(keys);
+			},
+			usage: await promise,
+		});
 	} finally {
 		clearTimeout(timeout);
 		child.kill('SIGKILL');
 	}
 };
+
+export const measureFirstRows = async (command: Command, context: BenchmarkContext): Promise<ProcessUsage> =>
+	runInTerminal(command, /rel-\d/v, context, async ({usage}) => usage);
+
+export type WatchUsage = {readonly secondsToLive: number; readonly idleCpuPercent: number; readonly memory: number};
+
+/** Long enough for every watch to be renewed once. */
+const idleSeconds = 30;
+
+/** Waits until the UI shows health and is live, pages down five times, and then leaves it idle. */
+export const measureWatching = async (command: Command, context: BenchmarkContext): Promise<WatchUsage> =>
+	runInTerminal(command, /● live/v, context, async ({pid, type, usage}) => {
+		for (let page = 0; page < 5; page++) {
+			await wait(500);
+			type('\u{4}');
+		}
+
+		await wait(10_000);
+		const before = readProcessTreeUsage(pid);
+		await wait(idleSeconds * 1000);
+		const {cpu, memory} = readProcessTreeUsage(pid);
+		if (memory === 0) {
+			throw new Error('The UI exited while it was watching.');
+		}
+
+		return {secondsToLive: usage.wall, idleCpuPercent: (100 * (cpu - before.cpu)) / idleSeconds, memory};
+	});

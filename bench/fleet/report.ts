@@ -1,4 +1,5 @@
 import process from 'node:process';
+import type {WatchUsage} from './first-rows.ts';
 import type {ProcessUsage} from './measured.ts';
 
 const formatBytes = (bytes: number): string =>
@@ -15,41 +16,38 @@ export const printUsageTable = (title: string, costs: ReadonlyMap<string, Proces
 	process.stdout.write(`\n${title}\n${Array.from(costs, ([peer, cost]) => formatLine(peer, cost)).join('\n')}\n`);
 };
 
-/** Time to first rows measured for k9s 0.50.16 with 2,000 releases of 10 revisions. Used when k9s is not installed. */
-const k9sFirstRowsSeconds = 14;
-
 type FleetResults = {
 	readonly list: ReadonlyMap<string, ProcessUsage>;
 	readonly rows: ReadonlyMap<string, ProcessUsage>;
-	readonly k9s: ProcessUsage | null;
+	readonly watching: WatchUsage;
 };
 
-/** Prints each performance target next to the measured result. */
-export const printTargets = ({list, rows, k9s}: FleetResults): void => {
-	const [triageUsage] = list.values();
-	const [firstRows] = rows.values();
-	const helmUsages = [list.get('helm list -A (3)')!, list.get('helm list -A (4)')!];
-	const computeHelmRatio = (key: keyof ProcessUsage): number =>
-		Math.min(...helmUsages.map(cost => cost[key])) / triageUsage![key];
-	const baselineRatio = triageUsage!.wall / list.get('bare Node program')!.wall;
-	const firstRowsSpeedup = (k9s?.wall ?? k9sFirstRowsSeconds) / firstRows!.wall;
-	const formatTarget = (text: string, isReached: boolean): string =>
-		`  ${isReached ? 'reached' : 'MISSED '}  ${text}`;
-	process.stdout.write(
-		`\ntargets\n${[
-			formatTarget(
-				`list at least 15× faster than helm list -A: ${computeHelmRatio('wall').toFixed(1)}×`,
-				computeHelmRatio('wall') >= 15,
-			),
-			formatTarget(
-				`at least 5× less memory than helm list -A: ${computeHelmRatio('memory').toFixed(1)}×`,
-				computeHelmRatio('memory') >= 5,
-			),
-			formatTarget(`within 2× of a bare Node program: ${baselineRatio.toFixed(2)}×`, baselineRatio <= 2),
-			formatTarget(
-				`first rows at least 50× faster than k9s (${k9s === null ? `${k9sFirstRowsSeconds} s, measured earlier` : 'measured in this run'}): ${firstRowsSpeedup.toFixed(1)}×`,
-				firstRowsSpeedup >= 50,
-			),
-		].join('\n')}\n`,
-	);
+const formatTarget = (text: string, isReached: boolean): string => `  ${isReached ? 'reached' : 'MISSED '}  ${text}`;
+
+const formatRatio = (name: string, ratio: number, target: number): string =>
+	formatTarget(`${name}: ${ratio.toFixed(1)}× (target ${target}×)`, ratio >= target);
+
+/** Prints each performance target next to the measured result. Ratios are against the better Helm major. */
+export const printTargets = ({list, rows, watching: {idleCpuPercent, memory, secondsToLive}}: FleetResults): void => {
+	const [withHealth, withoutHealth] = list.values();
+	const [firstRows, k9s] = rows.values();
+	const getHelm = (key: keyof ProcessUsage): number =>
+		Math.min(list.get('helm list -A (3)')![key], list.get('helm list -A (4)')![key]);
+	const baselineRatio = withoutHealth!.wall / list.get('bare Node program')!.wall;
+	const lines = [
+		formatRatio('list, faster than Helm', getHelm('wall') / withHealth!.wall, 15),
+		formatRatio('list --no-health, faster than Helm', getHelm('wall') / withoutHealth!.wall, 25),
+		formatRatio('list, less memory than Helm', getHelm('memory') / withHealth!.memory, 5),
+		formatTarget(
+			`list --no-health within 2× of a bare Node program: ${baselineRatio.toFixed(2)}×`,
+			baselineRatio <= 2,
+		),
+		k9s === undefined
+			? '  skipped  first rows against k9s; build it with `npm run cluster -- --build k9s`'
+			: formatRatio('first rows, sooner than k9s', k9s.wall / firstRows!.wall, 50),
+		formatTarget(`idle CPU under 1% while watching: ${idleCpuPercent.toFixed(2)}%`, idleCpuPercent < 1),
+		formatTarget(`peak memory of the UI under 200 MiB: ${memory.toFixed(0)} MiB`, memory < 200),
+	];
+	process.stdout.write(`\nhealth shown and live after ${secondsToLive.toFixed(2)} s\n`);
+	process.stdout.write(`\ntargets (set for 2,000 releases × 10 revisions)\n${lines.join('\n')}\n`);
 };

@@ -1,7 +1,8 @@
-/** Writes release records directly to the API server, which creates a large fleet in seconds. */
+/** Writes records and workloads directly to the API server. Helm and the controllers would take hours. */
 import {Buffer} from 'node:buffer';
 import https from 'node:https';
-import {encodeRelease} from '../../source/release/record/encode.ts';
+import {gzipSync} from 'node:zlib';
+import {buildWorkloads} from './workloads.ts';
 
 /** Generates text that compresses poorly, so that a stored record has a realistic size of about 20 KB. */
 const generateFiller = (seed: number): string => {
@@ -16,7 +17,7 @@ const fillerTemplate = Buffer.from(generateFiller(7)).toString('base64');
 
 const buildFleetSecret = (name: string, namespace: string, version: number, status: string): unknown => {
 	const time = new Date(Date.UTC(2026, 9, 1) + version * 3_600_000).toISOString();
-	const encoded = encodeRelease(
+	const encoded = gzipSync(
 		JSON.stringify({
 			name,
 			info: {first_deployed: time, last_deployed: time, description: 'Upgrade complete', status},
@@ -34,10 +35,6 @@ const buildFleetSecret = (name: string, namespace: string, version: number, stat
 			namespace,
 		}),
 	);
-	if (!encoded.ok) {
-		throw new Error('The generated release record exceeds the size limit.');
-	}
-
 	return {
 		apiVersion: 'v1',
 		kind: 'Secret',
@@ -47,7 +44,7 @@ const buildFleetSecret = (name: string, namespace: string, version: number, stat
 			namespace,
 			labels: {owner: 'helm', name, status, version: String(version), modifiedAt: '1790000000'},
 		},
-		data: {release: Buffer.from(encoded.payload).toString('base64')},
+		data: {release: Buffer.from(encoded.toString('base64')).toString('base64')},
 	};
 };
 
@@ -74,22 +71,27 @@ export const getFleetRelease = (
 
 const writeConcurrency = 24;
 
-/** Creates the namespaces and release records. Throws on any response other than 201. */
+/** Creates the namespaces, release records and workloads. One release in 50 is down. Throws if a write fails. */
 export const writeFleet = async ({server, token, authority}: ApiServerConnection, fleet: FleetSize): Promise<void> => {
 	const agent = new https.Agent({keepAlive: true, maxSockets: writeConcurrency, ca: authority});
-	const post = async (target: string, body: unknown): Promise<void> =>
+	const send = async (target: string, body: unknown, method = 'POST'): Promise<void> =>
 		new Promise((resolve, reject) => {
 			const request = https.request(
-				`${server}${target}`,
+				`${server}${target}?fieldValidation=Ignore&fieldManager=helm`,
 				{
-					method: 'POST',
+					method,
 					agent,
-					headers: {authorization: `Bearer ${token}`, 'content-type': 'application/json'},
+					headers: {
+						authorization: `Bearer ${token}`,
+						'content-type': 'application/json',
+						// The cheapest response for the server to encode.
+						accept: 'application/vnd.kubernetes.protobuf',
+					},
 				},
 				response => {
 					response.resume();
 					response.on('end', () => {
-						if (response.statusCode === 201) {
+						if (response.statusCode === 201 || response.statusCode === 200) {
 							resolve();
 						} else {
 							reject(new Error(`${target}: ${response.statusCode}`));
@@ -102,21 +104,26 @@ export const writeFleet = async ({server, token, authority}: ApiServerConnection
 		});
 
 	for (let index = 0; index < fleet.namespaces; index++) {
-		await post('/api/v1/namespaces', {metadata: {name: `fleet-${index}`}});
+		await send('/api/v1/namespaces', {metadata: {name: `fleet-${index}`}});
+		await send(`/api/v1/namespaces/fleet-${index}/serviceaccounts`, {metadata: {name: 'default'}});
 	}
 
-	const jobs = Array.from({length: fleet.releases * fleet.revisions}, (_, index) => ({
-		release: Math.floor(index / fleet.revisions),
-		version: (index % fleet.revisions) + 1,
-	})).values();
+	const releases = Array.from({length: fleet.releases}).keys();
 	await Promise.all(
 		Array.from({length: writeConcurrency}, async () => {
-			for (const {release, version} of jobs) {
+			for (const release of releases) {
 				const {namespace, name} = getFleetRelease(fleet, release);
-				await post(
-					`/api/v1/namespaces/${namespace}/secrets`,
-					buildFleetSecret(name, namespace, version, pickRevisionStatus(fleet, release, version)),
-				);
+				for (let version = 1; version <= fleet.revisions; version++) {
+					await send(
+						`/api/v1/namespaces/${namespace}/secrets`,
+						buildFleetSecret(name, namespace, version, pickRevisionStatus(fleet, release, version)),
+					);
+				}
+
+				for (const {path, object, status} of buildWorkloads({namespace, name}, release % 50 !== 3)) {
+					await send(path, object);
+					await send(`${path}/${name}/status`, {...object, status}, 'PUT');
+				}
 			}
 		}),
 	);

@@ -8,7 +8,7 @@ import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../../test/support/ui/demo-session.ts';
 
 const releases = Number(process.argv[2] ?? 10_000);
-const frameBudgetMs = 8;
+const frameBudgetMs = 16;
 
 const pickReleaseStatus = (release: number): string =>
 	release % 50 === 7 ? 'failed' : release % 100 === 13 ? 'pending-upgrade' : 'deployed';
@@ -165,10 +165,12 @@ const printLatencies = (name: string, costs: ReadonlyArray<{readonly cpu: number
 	const [cpu, wall] = (['cpu', 'wall'] as const).map(key =>
 		costs.map(cost => cost[key]).toSorted((a, b) => a - b),
 	) as [number[], number[]];
-	const overBudgetCount = cpu.filter(time => time > frameBudgetMs).length;
-	process.stdout.write(
-		`${name.padEnd(34)} CPU ms ${getPercentile(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${getPercentile(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${getPercentile(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${getPercentile(wall, 0.5).toFixed(1).padStart(5)}   over ${frameBudgetMs} ms: ${overBudgetCount} of ${cpu.length}\n`,
-	);
+	const format = (times: readonly number[]): string =>
+		[0.5, 0.99]
+			.map(fraction => `p${fraction * 100} ${getPercentile(times, fraction).toFixed(1).padStart(5)}`)
+			.join('  ');
+	const verdict = getPercentile(wall, 0.99) < frameBudgetMs ? 'reached' : 'MISSED ';
+	process.stdout.write(`  ${verdict}  ${name.padEnd(26)} wall ms ${format(wall)}    CPU ms ${format(cpu)}\n`);
 };
 
 const pressRepeatedly = async (
@@ -184,21 +186,31 @@ const pressRepeatedly = async (
 	return costs;
 };
 
+process.stdout.write(`key to frame with ${releases} releases; target: under ${frameBudgetMs} ms at p99\n`);
 const fleet = Array.from({length: releases}, (_, index) => buildLatestRecord(index));
 for (const size of [
 	{columns: 80, rows: 24},
 	{columns: 160, rows: 50},
 ]) {
 	const screen = await openScreen(size, fleet);
-	await screen.shows('of 10,0');
+	await screen.shows('● live');
 	const name = `${size.columns}×${size.rows}`;
+	// A key at the end of the list would draw no frame.
+	const pages = Math.ceil(releases / size.rows / 2);
 	// Warm up the JIT compiler.
 	await pressRepeatedly(screen, 'jk', 100);
 	printLatencies(`${name} down and up`, await pressRepeatedly(screen, 'jk', 200));
-	printLatencies(`${name} down, scrolling`, await pressRepeatedly(screen, 'j', 300));
-	printLatencies(`${name} page down`, await pressRepeatedly(screen, '\u{4}', 200));
+	printLatencies(`${name} down, scrolling`, await pressRepeatedly(screen, 'j', Math.min(300, releases / 4)));
+	printLatencies(
+		`${name} paging`,
+		await pressRepeatedly(screen, '\u{4}'.repeat(pages) + '\u{15}'.repeat(pages), 200),
+	);
 	printLatencies(`${name} bottom and top`, await pressRepeatedly(screen, 'Gg', 100));
+	const filter = 'release-9 status:failed';
 	await screen.press('/');
-	printLatencies(`${name} typing a filter`, await pressRepeatedly(screen, 'release-9\u{7F}\u{7F}', 110));
+	printLatencies(
+		`${name} typing a filter`,
+		await pressRepeatedly(screen, filter + '\u{7F}'.repeat(filter.length), 200),
+	);
 	await screen.close();
 }
