@@ -1,0 +1,137 @@
+import {describe, expect, it} from 'vitest';
+import {collectHealthFacts} from '../../source/health/releases/collect.ts';
+import {buildHealthIndex, summarizePod, summarizeWorkload} from '../../source/health/releases/evaluate.ts';
+import type {ApiObject} from '../../source/shared/json.ts';
+import {fail, type AppError} from '../../source/shared/result.ts';
+import {runCli} from '../cli/host.ts';
+import {demoSession} from '../support/ui/demo-session.ts';
+
+const creationTimestamp = '2026-11-30T01:00:00Z';
+
+const deployment = (ready: number, status: object = {}, replicas = 1): ApiObject => ({
+	metadata: {
+		name: 'web',
+		namespace: 'apps',
+		generation: 1,
+		creationTimestamp,
+		annotations: {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'},
+	},
+	spec: {replicas, selector: {matchLabels: {app: 'web'}}},
+	status: {
+		observedGeneration: 1,
+		replicas,
+		updatedReplicas: replicas,
+		readyReplicas: ready,
+		availableReplicas: ready,
+		conditions: [{type: 'Available', status: 'True'}],
+		...status,
+	},
+});
+
+const pod = (status: object, metadata: object = {}): ApiObject => ({
+	metadata: {name: 'web-1', namespace: 'apps', labels: {app: 'web'}, creationTimestamp, ...metadata},
+	status,
+});
+
+const waiting = (reason: string, lastExit?: string) => ({
+	containerStatuses: [{state: {waiting: {reason}}, lastState: {terminated: {reason: lastExit}}}],
+});
+const crash = waiting('CrashLoopBackOff', 'Error');
+
+function evaluate(
+	workloads: ApiObject[],
+	pods: ApiObject[],
+	{seconds = 5, kind = 'Deployment', problem = null as AppError | null} = {},
+): string {
+	const {releases, fallback} = buildHealthIndex(
+		{
+			workloads: [{items: workloads.map(object => summarizeWorkload(object, kind)!), problem}],
+			pods: [{items: pods.flatMap(object => summarizePod(object) ?? []), problem: null}],
+		},
+		Date.parse(creationTimestamp) + seconds * 1000,
+	);
+	const health = releases.get('shop/web') ?? fallback;
+	return `${health.status} ${health.ready}/${health.desired} ${health.problem ?? ''}`.trim();
+}
+
+describe('release health', () => {
+	it.each([
+		['ready 1/1', [deployment(1)], []],
+		['ready 0/0', [deployment(0, {}, 0)], []],
+		['none 0/0', [], []],
+		['degraded 1/1 CrashLoopBackOff', [deployment(1, {replicas: 2})], [pod(crash)]],
+		['down 1/2 OOMKilled', [deployment(1), deployment(0)], [pod(waiting('CrashLoopBackOff', 'OOMKilled'))]],
+		['down 0/1 Init:CrashLoopBackOff', [deployment(0)], [pod({initContainerStatuses: crash.containerStatuses})]],
+		[
+			'down 0/1 FailedCreate',
+			[deployment(0, {conditions: [{type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate'}]})],
+			[],
+		],
+	])('reports %s', (expected, workloads, pods) => {
+		expect(evaluate(workloads, pods)).toBe(expected);
+	});
+
+	it('counts the pods of StatefulSets and DaemonSets', () => {
+		expect(evaluate([deployment(2, {}, 3)], [pod(crash)], {kind: 'StatefulSet'})).toBe(
+			'degraded 2/3 CrashLoopBackOff',
+		);
+		expect(
+			evaluate([deployment(0, {desiredNumberScheduled: 5, numberReady: 4})], [pod(crash)], {kind: 'DaemonSet'}),
+		).toBe('degraded 4/5 CrashLoopBackOff');
+	});
+
+	it('gives a new pod time to start', () => {
+		const pods = [pod(waiting('ContainerCreating'))];
+		expect(evaluate([deployment(0)], pods)).toBe('progressing 0/1 rollout in progress');
+		expect(evaluate([deployment(0)], pods, {seconds: 121})).toBe('down 0/1 ContainerCreating');
+	});
+
+	it.each([
+		{namespace: 'other'},
+		{labels: {app: 'api'}},
+		{deletionTimestamp: creationTimestamp},
+		{ownerReferences: [{kind: 'Job'}]},
+	])('ignores a pod with %j', metadata => {
+		expect(evaluate([deployment(0)], [pod(crash, metadata)])).toBe('progressing 0/1 rollout in progress');
+	});
+
+	it('reports problems but never readiness if a kind cannot be listed', () => {
+		const {problem} = fail('forbidden', 'Cannot list statefulsets.');
+		expect(evaluate([deployment(1)], [], {problem})).toBe('unknown null/null');
+		expect(evaluate([], [], {problem})).toBe('unknown null/null');
+		expect(evaluate([deployment(0)], [pod(crash)], {problem})).toBe('down 0/1 CrashLoopBackOff');
+	});
+
+	it('reads all releases with four lists', async () => {
+		const {session} = await demoSession();
+		const {workloads, pods} = await collectHealthFacts(session, null, new AbortController().signal);
+		expect([workloads.length, pods.length]).toEqual([3, 1]);
+	});
+});
+
+describe('list', () => {
+	it.each(['--demo', '--from=fixtures/scenarios/mixed-releases'])('puts outages first with %s', async backend => {
+		const {code, stdout} = await runCli(['list', backend, '-n', 'payments', '-o', 'json']);
+		expect(code).toBe(0);
+		expect(JSON.parse(stdout)).toMatchObject({
+			releases: [
+				{
+					name: 'fraud',
+					status: 'deployed',
+					health: 'down',
+					readyPods: 0,
+					desiredPods: 2,
+					problem: 'CrashLoopBackOff',
+				},
+				{name: 'api'},
+				{name: 'ledger'},
+			],
+		});
+	});
+
+	it('leaves out health with --no-health', async () => {
+		const {stdout} = await runCli(['list', '--demo', '-n', 'payments', '--no-health']);
+		expect(stdout).toMatch(/UPDATED +DETAILS\npayments +api /v);
+		expect(stdout).not.toContain('CrashLoopBackOff');
+	});
+});

@@ -1,0 +1,47 @@
+import {expect, it} from 'vitest';
+import {drainSteps} from '../../../source/shared/progress.ts';
+import {fail} from '../../../source/shared/result.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+
+it('turns a release green when someone else fixes it, and keeps the cursor on it', async () => {
+	const {session, clock} = await demoSession();
+	const ui = openInTest(session);
+	await ui.see('● live');
+	ui.type('/ns:search\r');
+	await ui.see('▸ ✖ search/indexer', '3 of 23');
+	const rollback = drainSteps(
+		session.helm!.run(['rollback', 'indexer', '1', '--namespace=search'], new AbortController().signal),
+	);
+	await ui.frame();
+	await clock.pass(10_000);
+	expect(await rollback).toMatchObject({value: {exitCode: 0}});
+	await ui.see('▸ ✔ search/indexer', '3 healthy', 'Rollback to 1');
+	expect(await ui.frame()).toMatch(/search\/gateway.*\n ▸/v);
+});
+
+it('polls a store that cannot be watched, and recovers from outages by itself', async () => {
+	const {session, clock} = await demoSession({backend: 'cluster'});
+	let isDown = true;
+	const ui = openInTest({
+		...session,
+		store: {
+			...session.store,
+			async *list(scope, signal) {
+				return isDown ? fail('unreachable', 'Connection refused.') : yield* session.store.list(scope, signal);
+			},
+		},
+	});
+	await ui.see('Connection refused.');
+	isDown = false;
+	await clock.pass(1000);
+	await ui.see('○ polling', 'CrashLoopBackOff');
+
+	isDown = true;
+	await clock.pass(6000);
+	await ui.see('offline since', 'Reconnecting: Connection refused.', 'payments/fraud');
+	isDown = false;
+	await clock.pass(3000);
+	await ui.see('○ polling');
+	expect(await ui.frame()).not.toContain('Connection refused.');
+});
