@@ -12,6 +12,8 @@ type ListReleasesInput = {
 	readonly namespace: string | null;
 	/** Also decodes the latest record of each release and verifies it against its labels. */
 	readonly check: boolean;
+	/** False skips building partial lists. */
+	readonly partial?: boolean;
 };
 
 /** Releases sorted by severity, and the underlying listing with any read errors. */
@@ -44,7 +46,7 @@ const buildReleaseList = (
  */
 export async function* listReleases(
 	session: Session,
-	{namespace, check}: ListReleasesInput,
+	{namespace, check, partial = true}: ListReleasesInput,
 	signal: AbortSignal,
 ): AsyncTask<ListedReleases> {
 	const buildFromCache = (listing: ReleaseRecordListing): ListedReleases =>
@@ -57,9 +59,12 @@ export async function* listReleases(
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {
-			yield step.value.kind === 'progress'
-				? step.value
-				: {kind: 'partial', value: buildFromCache(step.value.value)};
+			if (step.value.kind === 'progress') {
+				yield step.value;
+			} else if (partial) {
+				yield {kind: 'partial', value: buildFromCache(step.value.value)};
+			}
+
 			continue;
 		}
 
@@ -72,7 +77,10 @@ export async function* listReleases(
 			return ok(buildFromCache(result.value));
 		}
 
-		yield {kind: 'partial', value: buildFromCache(result.value)};
+		if (partial) {
+			yield {kind: 'partial', value: buildFromCache(result.value)};
+		}
+
 		return yield* verifyLatestRecords(session, result.value, signal);
 	}
 }

@@ -94,7 +94,9 @@ export async function* watchReleases(
 			{
 				listed: replaceRows(listed),
 				async list() {
-					const result = await drainSteps(listReleases(session, {namespace, check: false}, signal));
+					const result = await drainSteps(
+						listReleases(session, {namespace, check: false, partial: false}, signal),
+					);
 					feed.notify();
 					return replaceRows(result);
 				},

@@ -238,6 +238,7 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	const scope = {
 		namespace: location.allNamespaces ? null : location.namespace,
 		check: flags.isSet('check') || format === 'wide',
+		partial: false,
 	};
 	const healthRead = new AbortController();
 	const facts =

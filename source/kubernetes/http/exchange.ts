@@ -75,8 +75,8 @@ export type HttpResult =
 /** Larger than any page of metadata or single resource, and within V8's limit on string length. */
 const maxResponseBytes = 256 * 1024 * 1024;
 
-/** Each chunk is a round trip to the thread pool and large lists are several megabytes, so use big chunks. */
-const gunzipChunkBytes = 256 * 1024;
+/** Each chunk is a round trip to the thread pool. From 128 KiB, V8 maps new memory for each one's text. */
+const gunzipChunkBytes = 96 * 1024;
 
 /** Client-go's limit for opening a connection, which applies whatever the request timeout is. */
 const dialTimeoutMs = 30_000;

@@ -1,0 +1,29 @@
+/* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
+import {readFile} from 'node:fs/promises';
+import path from 'node:path';
+import type {Plugin} from 'esbuild';
+
+const fastPaths = JSON.stringify(path.join(import.meta.dirname, '../source/tui/runtime/ink-fast-paths.ts'));
+
+/** An esbuild plugin that lets Ink skip its cell-by-cell work for plain rows of text. */
+export const inkFastPaths: Plugin = {
+	name: 'ink-fast-paths',
+	setup({onResolve, onLoad}) {
+		onLoad({filter: /[\\/]ink[\\/]build[\\/]output\.js$/}, async ({path: file}) => ({
+			contents: `${await readFile(file, 'utf8')}
+				import {joinRows} from ${fastPaths};
+				const composeCells = Output.prototype.get;
+				Output.prototype.get = function () { return joinRows(this) ?? composeCells.call(this); };`,
+		}));
+
+		onResolve({filter: /^string-width$/}, ({path: name, importer}) =>
+			/node_modules[\\/](?:ink|widest-line|wrap-ansi|cli-truncate)[\\/]/.test(importer)
+				? {path: name, namespace: 'ink-width'}
+				: undefined,
+		);
+		onLoad({filter: /./, namespace: 'ink-width'}, () => ({
+			contents: `export {measureStyledText as default} from ${fastPaths};`,
+			resolveDir: import.meta.dirname,
+		}));
+	},
+};
