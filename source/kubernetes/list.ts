@@ -159,7 +159,8 @@ export async function* listPages<T = unknown>(
 			onHeaders?.();
 		};
 
-		const response = await connection.get(url, accept, signal, restart, {
+		const response = await connection.get(url, accept, signal, {
+			onHeaders: restart,
 			onText(text) {
 				stream.push(text);
 			},

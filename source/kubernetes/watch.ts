@@ -87,8 +87,8 @@ const watchCollection = async (
 		`${buildCollectionPath(query)}?${parameters.toString()}`,
 		query.isMetadataOnly === true ? metadataAcceptHeader : 'application/json',
 		signal,
-		onOpen,
 		{
+			onHeaders: onOpen,
 			watchIdleMs: idleTimeoutMs,
 			onText(text) {
 				const lines = (partialLine + text).split('\n');

@@ -70,8 +70,7 @@ export type Connection = {
 		path: string,
 		accept: string,
 		signal: AbortSignal,
-		onHeaders: (() => void) | null,
-		stream?: BodyStream,
+		listener: BodyStream['onHeaders'] | BodyStream | null,
 	) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
@@ -237,8 +236,17 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	return ok({
 		server: access.server,
 		login: login.value,
-		get: async (path, accept, signal, onHeaders, stream) =>
-			sendWithRetries({method: 'GET', path, accept, body: null, signal, onHeaders, stream}),
+		get: async (path, accept, signal, listener) =>
+			sendWithRetries({
+				method: 'GET',
+				path,
+				accept,
+				body: null,
+				signal,
+				...(listener === null || typeof listener === 'function'
+					? {onHeaders: listener}
+					: {onHeaders: listener.onHeaders, stream: listener}),
+			}),
 		dryRunApply: async (path, query, text, signal) =>
 			sendWithRetries({
 				method: 'PATCH',

@@ -36,6 +36,7 @@ export const parseJsonResponse = ({text, contentType}: ApiResponse, server: stri
 
 /** Receives the body of a 200 response as it arrives. The response's own text is then empty. */
 export type BodyStream = {
+	readonly onHeaders: () => void;
 	readonly onText: (text: string) => void;
 	/** Set for a watch. It replaces the request timeout, and the caller handles retries. */
 	readonly watchIdleMs?: number;

@@ -277,6 +277,13 @@ export const createRequestSender = (
 				signal,
 				onHeaders,
 			});
+			if (!httpResult.ok && httpResult.why === 'idle') {
+				// After a network change, the pooled connections are dead too, and each would cost another timeout.
+				for (const socket of Object.values((route.agent ?? socksAgent)?.freeSockets ?? {}).flat()) {
+					socket?.destroy();
+				}
+			}
+
 			onExchange?.({
 				method,
 				url: `${origin}${path}`,
