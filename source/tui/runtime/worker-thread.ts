@@ -19,7 +19,9 @@ type ServiceName = (typeof serviceNames)[number];
 type NonPromiseMethod<Service> = {
 	[Key in keyof Service]-?: NonNullable<Service[Key]> extends (...parameters: never[]) => Promise<unknown>
 		? never
-		: Key;
+		: NonNullable<Service[Key]> extends (...parameters: never[]) => unknown
+			? Key
+			: never;
 }[keyof Service] &
 	string;
 
@@ -33,9 +35,16 @@ const specialMethods: Readonly<Record<string, 'stream' | 'local'>> = {
 	'stream' | 'local'
 >;
 
+type RemoteService = {readonly methods: readonly string[]; readonly fields: object};
+
+const describeService = (service: object): RemoteService => ({
+	methods: Object.entries(service).flatMap(([key, value]) => (typeof value === 'function' ? [key] : [])),
+	fields: Object.fromEntries(Object.entries(service).filter(([, value]) => typeof value !== 'function')),
+});
+
 export type WorkerData = {
-	/** The session, with each service replaced by the names of its methods. */
-	readonly session: Readonly<Record<ServiceName, readonly string[] | null>>;
+	/** The session, with each service replaced by its description. */
+	readonly session: Readonly<Record<ServiceName, RemoteService | null>>;
 	readonly redactorKey: Uint8Array;
 	/** Not zero in the demo, whose clock starts at the time of the recording. */
 	readonly clockOffsetMs: number;
@@ -46,8 +55,8 @@ const maxYoungGenerationSizeMb = 6;
 
 const spawnWorker = (session: Session, entry: URL, signal?: AbortSignal): ReturnType<typeof openChannel> => {
 	const {redactor, terminal: _terminal, watcher: _watcher, ...settings} = session;
-	const methodNames = Object.fromEntries(
-		serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]),
+	const services = Object.fromEntries(
+		serviceNames.map(name => [name, session[name] === null ? null : describeService(session[name])]),
 	);
 	const methods = new Map(
 		serviceNames.flatMap(name =>
@@ -55,7 +64,7 @@ const spawnWorker = (session: Session, entry: URL, signal?: AbortSignal): Return
 		),
 	);
 	const workerData: WorkerData = {
-		session: {...settings, ...(methodNames as WorkerData['session'])},
+		session: {...settings, ...(services as WorkerData['session'])},
 		redactorKey: redactor.sync.key(),
 		clockOffsetMs: session.clock.now() - Date.now(),
 	};
@@ -109,10 +118,15 @@ export const serveUseCases = (
 			channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
 	const services = Object.fromEntries(
 		serviceNames.map(name => {
-			const keys = data.session[name];
+			const service = data.session[name];
 			return [
 				name,
-				keys === null ? null : Object.fromEntries(keys.map(key => [key, remoteMethod(`${name}.${key}`)])),
+				service === null
+					? null
+					: {
+							...service.fields,
+							...Object.fromEntries(service.methods.map(key => [key, remoteMethod(`${name}.${key}`)])),
+						},
 			];
 		}),
 	);
