@@ -1,5 +1,5 @@
 /**
- * Measures the main-thread CPU time from a key press to the end of the frame, with 10,000 releases in the list. `npm
+ * Measures the wall and CPU time from a key press to the end of the frame, with 10,000 releases in the list. `npm
  * run bench keys ROWS` sets the number of releases.
  */
 import {execFileSync} from 'node:child_process';

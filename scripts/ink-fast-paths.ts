@@ -16,8 +16,23 @@ export const inkFastPaths: Plugin = {
 				Output.prototype.get = function () { return joinRows(this) ?? composeCells.call(this); };`,
 		}));
 
+		onLoad({filter: /[\\/]ink[\\/]build[\\/]sanitize-ansi\.js$/}, async ({path: file}) => {
+			const source = await readFile(file, 'utf8');
+			return {
+				contents: `${source.replace('export default sanitizeAnsi;', '')}
+					import {hasOnlyColors} from ${fastPaths};
+					export default text => hasOnlyColors(text) ? text : sanitizeAnsi(text);`,
+			};
+		});
+
+		// Redraws a changed line whole. Finding the part that changed costs more than the bytes that it saves.
+		onLoad({filter: /[\\/]ink[\\/]build[\\/]line-update\.js$/}, () => ({
+			contents: `import escapes from 'ansi-escapes';
+				export default (previous, next) => escapes.cursorTo(0) + escapes.eraseEndLine + next;`,
+		}));
+
 		onResolve({filter: /^string-width$/}, ({path: name, importer}) =>
-			/node_modules[\\/](?:ink|widest-line|wrap-ansi|cli-truncate)[\\/]/.test(importer)
+			/node_modules[\\/](?:ink|widest-line|wrap-ansi|cli-truncate|slice-ansi)[\\/]/.test(importer)
 				? {path: name, namespace: 'ink-width'}
 				: undefined,
 		);

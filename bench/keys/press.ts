@@ -1,9 +1,11 @@
 /** The bundled entry point of the key press benchmark. */
 import process from 'node:process';
 import {Readable, Writable} from 'node:stream';
+import {pathToFileURL} from 'node:url';
 import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
 import {encodeRelease} from '../../source/release/record/encode.ts';
-import {startTui} from '../../source/tui/start.tsx';
+import {runTui} from '../../source/tui/run.tsx';
+import {startWorker} from '../../source/tui/runtime/worker-thread.ts';
 import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../../test/support/ui/demo-session.ts';
 
@@ -91,12 +93,13 @@ const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]):
 		records: [...scenario.records, ...records],
 	}));
 	let written = '';
+	let isLoaded = false;
 	const drawn = {frames: 0};
 	const stdout = Object.assign(
 		new Writable({
 			decodeStrings: false,
 			write(data: string, _encoding, done) {
-				written += data;
+				written = isLoaded ? '' : written + data;
 				drawn.frames++;
 				done();
 			},
@@ -105,15 +108,16 @@ const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]):
 	);
 	const stdin = Object.assign(new Readable({read: noop}), {isTTY: true, setRawMode: noop, ref: noop, unref: noop});
 	const environment = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
-	const exited = startTui(
+	const exited = runTui(
 		session,
-		{environment},
 		{
 			stdout: stdout as unknown as NodeJS.WriteStream,
 			stdin: stdin as unknown as NodeJS.ReadStream,
 			environment,
 			maxFps: 1000,
 		},
+		startWorker(session, pathToFileURL('distribution/worker.js')),
+		{release: null, contexts: undefined, error: null},
 	);
 
 	/** Waits until rendering has stopped. */
@@ -148,10 +152,10 @@ const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]):
 				await waitForIdle();
 			}
 
-			written = '';
+			isLoaded = true;
 		},
 		async close() {
-			while ((await Promise.race([exited, waitForIdle().then(() => null)])) === null) {
+			while ((await Promise.race([exited, waitForIdle().then(() => false)])) === false) {
 				stdin.push('\u{3}');
 			}
 		},

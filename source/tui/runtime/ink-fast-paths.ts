@@ -9,6 +9,10 @@ const colorPattern = /\u{1B}\[[\d;]*m/gv;
 
 export const measureStyledText = (text: string): number => getDisplayWidth(text.replaceAll(colorPattern, ''));
 
+/** Whether Ink's filter for control sequences would leave the text as it is. */
+export const hasOnlyColors = (text: string): boolean =>
+	!/[\p{Control}\p{Mark}]/v.test(text.replaceAll(colorPattern, ''));
+
 type InkOperation =
 	| {readonly type: 'clip' | 'unclip'}
 	| {

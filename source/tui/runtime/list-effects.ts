@@ -11,7 +11,7 @@ const largeClusterReleases = 500;
 
 /**
  * V8 reacts to a burst of long-lived objects by growing its heap far beyond their size, and an idle UI never gives that
- * memory back. On a large cluster, more frequent collections save about 90 MiB.
+ * memory back. On a large cluster, more frequent collections save about 80 MiB.
  */
 async function* loadReleaseList(
 	session: Session,

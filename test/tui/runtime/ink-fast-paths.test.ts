@@ -2,7 +2,7 @@ import {createRequire} from 'node:module';
 import path from 'node:path';
 import fc from 'fast-check';
 import {expect, it} from 'vitest';
-import {joinRows, type InkOutput} from '../../../source/tui/runtime/ink-fast-paths.ts';
+import {hasOnlyColors, joinRows, type InkOutput} from '../../../source/tui/runtime/ink-fast-paths.ts';
 
 type Output = InkOutput & {
 	write: (x: number, y: number, text: string, options: object) => void;
@@ -24,6 +24,11 @@ const compose = (writes: ReadonlyArray<readonly [number, number, string, boolean
 
 	return output;
 };
+
+it('leaves every control sequence but colors for Ink to filter', () => {
+	const texts = [dim('✔ web'), '\u{1B}[2J', '\u{1B}]0;title\u{7}', '\u{9B}2J', '\u{1B}\u{1B}[m[m', '\u{1B}[4:3m'];
+	expect(texts.filter(text => hasOnlyColors(text))).toEqual([dim('✔ web')]);
+});
 
 it('draws the same cells as Ink, or leaves the frame to Ink', () => {
 	const unit = fc.constantFrom('ab', ' ', '✔', '日本', '🚀', '\n', '\u{200B}', 'e\u{301}', '\u{1B}[31mred\u{1B}[39m');
