@@ -299,15 +299,3 @@ export const buildReleaseRows = (
 		groupRecordsByRelease(records).map(group => buildReleaseRow(group)),
 		clock,
 	);
-
-export const getReleaseSearchText = (row: ReleaseRow): string =>
-	[
-		`${row.namespace ?? ''}/${row.name}`,
-		row.status,
-		row.chart,
-		row.chartVersion,
-		row.description,
-		...row.faults.map(({message}) => message),
-	]
-		.join('\n')
-		.toLowerCase();

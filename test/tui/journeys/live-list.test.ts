@@ -45,3 +45,10 @@ it('polls a store that cannot be watched, and recovers from outages by itself', 
 	await ui.see('○ polling');
 	expect(await ui.frame()).not.toContain('Connection refused.');
 });
+
+it('shows no tick for a record that has not been decoded', async () => {
+	const {session} = await demoSession();
+	const ui = openInTest({...session, store: {...session.store, read: async () => fail('forbidden', 'Denied.')}});
+	await ui.see('● live', '· legacy/crm');
+	expect(await ui.frame()).not.toContain('✔');
+});

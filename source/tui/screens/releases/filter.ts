@@ -1,5 +1,4 @@
 import type {RowWithHealth} from '../../../health/releases/evaluate.ts';
-import {getReleaseSearchText} from '../../../release/history/summaries.ts';
 
 type Matcher = (row: RowWithHealth, value: string) => boolean;
 
@@ -18,18 +17,18 @@ const fields = new Map<string, Matcher>([
 	['health', ({health}, value) => health.status.startsWith(value)],
 ]);
 
-/** Caches the searchable text of each row, because the filter runs on every key press. */
-const searchTextCache = new WeakMap<RowWithHealth, string>();
+const contains = (text: string | null, value: string): boolean => text?.toLowerCase().includes(value) === true;
 
-const matchText: Matcher = (row, value) => {
-	let text = searchTextCache.get(row);
-	if (text === undefined) {
-		text = getReleaseSearchText(row) + (row.health.problem === null ? '' : `\n${row.health.problem.toLowerCase()}`);
-		searchTextCache.set(row, text);
-	}
-
-	return text.includes(value);
-};
+/** Kubernetes names are lowercase already. */
+const matchText: Matcher = (row, value) =>
+	row.name.includes(value) ||
+	(value.includes('/') ? `${row.namespace ?? ''}/${row.name}` : (row.namespace ?? '')).includes(value) ||
+	(row.status ?? '').includes(value) ||
+	contains(row.health.problem, value) ||
+	contains(row.chart, value) ||
+	contains(row.chartVersion, value) ||
+	contains(row.description, value) ||
+	row.faults.some(({message}) => contains(message, value));
 
 /** A term with an unknown field, such as `nginx:1.27`, is plain text. An incomplete term matches everything. */
 const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {

@@ -199,10 +199,12 @@ const toReleaseRowModel = (
 	{current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>,
 ): ReleaseRowModel => {
 	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
+	// A corrupt record has the labels of a good one, so the tick waits until the record is decoded.
+	const glyph = verdict.glyph === 'fine' && row.newest.decoded === null ? null : verdict.glyph;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
-		glyph: verdict.glyph,
-		tone: verdict.glyph === null ? 'quiet' : tonesByGlyph[verdict.glyph],
+		glyph,
+		tone: glyph === null ? 'quiet' : tonesByGlyph[glyph],
 		ready: formatReadyPods(row.health),
 		status: verdict.status,
 		namespace: row.namespace,

@@ -72,7 +72,12 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 			kind: 'needs',
 			glyph: 'broken',
 			status,
-			what: description === '' ? formatLastGoodRevision(row) : description,
+			what:
+				description === ''
+					? 'operation failed'
+					: /^(?:failed )?(?:pre|post)-\w+(?: hooks failed)?:/v.test(description)
+						? 'hook failed'
+						: description,
 		};
 	}
 
@@ -160,9 +165,5 @@ export const evaluateReleaseRow = (row: RowWithHealth, clock: LockClock): Releas
 
 	// While some pods still serve, a stale lock matters more, because it blocks the fix.
 	const isLockFirst = status === 'degraded' && records.kind === 'needs' && isPending(row.status);
-	return {
-		...records,
-		...healthStyles[status],
-		what: isLockFirst ? records.what : joinNonEmpty(problem ?? '', records.what),
-	};
+	return {...records, ...healthStyles[status], what: isLockFirst ? records.what : (problem ?? '')};
 };

@@ -26,6 +26,9 @@ const getListingLockClock = (state: ReleasesState, {now, staleAfter}: ScreenCont
 
 export const getSelectedRow = (state: ReleasesState): RowWithHealth | null => state.rows[state.position.cursor] ?? null;
 
+export const getVisibleRows = (state: ReleasesState, height: number): readonly RowWithHealth[] =>
+	state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
+
 /**
  * Stores the sorted rows and applies the filter. The cursor follows the selected release. With `followsTop`, a cursor
  * on the first row stays there instead.
@@ -38,6 +41,7 @@ export const setSortedRows = (
 ): ReleasesState => {
 	const current = getSelectedRow(state);
 	const rows = filterReleaseRows(sorted, state.filter);
+	const isUnchanged = rows.length === state.rows.length && rows.every((row, at) => row === state.rows[at]);
 	const {cursor, top} = state.position;
 	const index =
 		current === null || (followsTop && cursor === 0)
@@ -49,7 +53,7 @@ export const setSortedRows = (
 		...state,
 		sorted,
 		rows,
-		order: {sort: state.sort, filter: state.filter},
+		order: isUnchanged ? state.order : {sort: state.sort, filter: state.filter},
 		position: clampListPosition(position, rows.length, getReleaseListHeight(state, height)),
 	};
 };
@@ -78,16 +82,16 @@ const withRecord = (row: RowWithHealth, record: ReleaseRecord): RowWithHealth =>
 	return records.includes(record) ? {...buildReleaseRow({...row, records}), health: row.health} : row;
 };
 
-/** Replaces rows built from labels with rows built from decoded records. */
+/** Replaces visible rows built from labels with rows built from decoded records. */
 export const mergeDecodedRows = (
 	state: ReleasesState,
 	loaded: readonly ReleaseRow[],
 	context: ScreenContext,
 ): ReleasesState => {
-	const byName = Map.groupBy(loaded, ({name}) => name);
+	const byKey = new Map(loaded.map(row => [getReleaseRowKey(row), row]));
 	const replaced = new Map<RowWithHealth, RowWithHealth>();
-	for (const row of state.sorted) {
-		const match = byName.get(row.name)?.find(other => getReleaseRowKey(other) === getReleaseRowKey(row));
+	for (const row of getVisibleRows(state, context.height)) {
+		const match = byKey.get(getReleaseRowKey(row));
 		if (match !== undefined) {
 			replaced.set(
 				row,
@@ -97,8 +101,15 @@ export const mergeDecodedRows = (
 	}
 
 	const clock = getListingLockClock(state, context);
-	const replaceRows = (rows: readonly RowWithHealth[]): readonly RowWithHealth[] =>
-		rows.map(row => replaced.get(row) ?? row);
+	const replaceRows = (rows: readonly RowWithHealth[]): readonly RowWithHealth[] => {
+		const copy = [...rows];
+		for (const [before, after] of replaced) {
+			copy[rows.indexOf(before)] = after;
+		}
+
+		return copy;
+	};
+
 	return replaced.entries().some(([before, after]) => affectsSortOrder(before, after, state.sort, clock))
 		? sortAndSetRows(state, replaceRows(state.sorted), context)
 		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows)};

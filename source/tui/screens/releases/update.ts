@@ -14,6 +14,7 @@ import {clampListPosition, moveCursor} from '../../state/scroll.ts';
 import {
 	getListingClock,
 	getSelectedRow,
+	getVisibleRows,
 	mergeDecodedRows,
 	mergeListedRows,
 	setSortedRows,
@@ -32,7 +33,7 @@ const requestVisibleRecords = (
 	state: ReleasesState,
 	height: number,
 ): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
-	const visible = state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
+	const visible = getVisibleRows(state, height);
 	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
 	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
 		? {state, effects: []}
