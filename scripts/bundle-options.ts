@@ -1,4 +1,5 @@
 import type {BuildOptions} from 'esbuild';
+import {inkFastPaths} from './ink-fast-paths.ts';
 import {lazyImports} from './lazy-imports.ts';
 import {slimKubernetesClient} from './slim-kubernetes-client.ts';
 
@@ -19,5 +20,5 @@ export const bundleOptions = {
 	banner: {
 		js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);',
 	},
-	plugins: [slimKubernetesClient, lazyImports],
+	plugins: [inkFastPaths, slimKubernetesClient, lazyImports],
 } satisfies BuildOptions;

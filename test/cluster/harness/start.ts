@@ -88,8 +88,11 @@ const logLines = ['starting', 'connecting to db.example.test:5432', 'fatal: cann
 	.map((text, index) => `2026-01-01T10:00:0${index}.000000000Z stderr F ${text}\n`)
 	.join('');
 
-/** Starts a cluster and waits until it is ready. Throws if a component exits or startup takes more than 60 s. */
-export const startCluster = async (programs: Programs): Promise<RunningCluster> => {
+/**
+ * Starts a cluster and waits until it is ready. Throws if a component exits or startup takes more than 60 s. Without
+ * `controllers`, only etcd and the API server run.
+ */
+export const startCluster = async (programs: Programs, {controllers = true} = {}): Promise<RunningCluster> => {
 	const folder = await mkdtemp(path.join(os.tmpdir(), 'helm-triage-cluster-'));
 	const file = (...names: string[]): string => path.join(folder, ...names);
 	await mkdir(file('log'), {mode: 0o700});
@@ -215,6 +218,18 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		});
 	}
 
+	const cluster = {
+		programs,
+		kubeconfigs: {admin, reader: file('reader.kubeconfig'), nobody: file('nobody.kubeconfig')},
+		server,
+		auditLog: file('log', 'audit.log'),
+		folder,
+		stop,
+	};
+	if (!controllers) {
+		return cluster;
+	}
+
 	startComponent('kube-controller-manager', programs['kube-controller-manager'], [
 		`--kubeconfig=${admin}`,
 		`--authentication-kubeconfig=${admin}`,
@@ -259,12 +274,5 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		});
 	}
 
-	return {
-		programs,
-		kubeconfigs: {admin, reader: file('reader.kubeconfig'), nobody: file('nobody.kubeconfig')},
-		server,
-		auditLog: file('log', 'audit.log'),
-		folder,
-		stop,
-	};
+	return cluster;
 };

@@ -27,7 +27,11 @@ describe('release list status', () => {
 		],
 		[
 			{status: 'failed', lastGood: 12},
-			{kind: 'needs', what: 'last OK rev 12'},
+			{kind: 'needs', what: 'operation failed'},
+		],
+		[
+			{status: 'failed', description: 'Upgrade "api" failed: pre-upgrade hooks failed: timed out'},
+			{what: 'hook failed'},
 		],
 		[
 			{status: 'pending-upgrade', lastGood: 12},
@@ -62,7 +66,7 @@ describe('release list status', () => {
 		['deployed', 'progressing', 'rollout in progress', {kind: 'running', glyph: 'progress'}],
 		['deployed', 'degraded', 'OOMKilled', {kind: 'needs', glyph: 'broken', what: 'OOMKilled'}],
 		['pending-upgrade', 'degraded', 'OOMKilled', {what: 'stuck'}],
-		['pending-upgrade', 'down', 'OOMKilled', {what: 'OOMKilled, stuck'}],
+		['pending-upgrade', 'down', 'OOMKilled', {what: 'OOMKilled'}],
 	] as const)('summarizes a %s release whose health is %s', (status, health, problem, expected) => {
 		const release = row({status, health: {...row({}).health, status: health, problem}});
 		expect(evaluateReleaseRow(release, clock)).toMatchObject(expected);
