@@ -24,6 +24,16 @@ describe('plan options', () => {
 		await ui.see('--timeout=1m30s', '--wait=legacy', '--no-hooks');
 	});
 
+	it('edits the options of a group', async () => {
+		const {session} = await openCluster([{revision: 1, status: 'deployed'}], []);
+		const ui = openInTest(session);
+		await ui.see('shop/web');
+		ui.type(' D');
+		await ui.see('Helm runs with: timeout 5m');
+		ui.type('O30s\r');
+		await ui.see('timeout 5m 30s (flag --timeout)');
+	});
+
 	it('overrides only what was edited, so that each release of a group keeps its policy', () => {
 		const request = {kind: 'rollback', flags: {historyMax: 3}};
 		const policies = [buildRollbackPolicy({timeout: 60}), buildRollbackPolicy({timeout: 600})];

@@ -2,6 +2,7 @@ import {createInitialGroupOutcome, describeMemberOutcome, describeMemberPlan} fr
 import {formatGroupScope, getRemainingMembers} from '../../../actions/group/plan.ts';
 import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from '../../../actions/group/types.ts';
 import {summarizePlannedResources} from '../../../actions/plan/format.ts';
+import {formatPlanPolicy} from '../../../actions/plan/policy.ts';
 import {getUnacknowledgedBlockers} from '../../../actions/plan/types.ts';
 import {getGroupSupport} from '../../../actions/registry.ts';
 import {capitalizeSentence, formatCount, joinWithAnd} from '../../../shared/format.ts';
@@ -229,6 +230,9 @@ const formatGroupLineDetails = (line: GroupLine | undefined): readonly string[] 
 							? []
 							: [
 									`${release}: ${summarizePlannedResources(plan.objects)}. Press Enter to open its plan.`,
+									...(plan.policy === null
+										? []
+										: [`Helm runs with: ${formatPlanPolicy(plan.policy, plan)}.`]),
 								]),
 					]
 				: [...dependencyNote, `${release} is skipped: ${skip}.`];
