@@ -1,4 +1,4 @@
-/** Reads Chart.yaml at every depth. Helm cannot report these files, because it drops the fields that it does not know. */
+/** Reads Chart.yaml at every depth. Helm cannot report these files, because it drops unknown fields. */
 import {readdir, readFile, stat} from 'node:fs/promises';
 import path from 'node:path';
 import {gunzipSync} from 'node:zlib';

@@ -136,7 +136,8 @@ export const formatMermaid = ({batches}: SequenceReport, redact: (text: string) 
 	return [
 		'flowchart TD',
 		...batches.flatMap(({number, title, state, objects, current}, index) => {
-			const heading = `${number === null ? '' : `(${number}) `}${title}${state === 'planned' ? '' : ` - ${state}`}`;
+			const prefix = number === null ? '' : `(${number}) `;
+			const heading = `${prefix}${title}${state === 'planned' ? '' : ` - ${state}`}`;
 			const rows = [heading, ...objects.map(({label}) => label)];
 			return [
 				`  b${index + 1}["${rows.map(row => escape(row)).join('<br/>')}"]`,

@@ -137,16 +137,14 @@ export const batchCharts = (
 		const order = sortSubcharts(chart, rendered, problem => {
 			problems.push({...problem, source: `${path.join('/charts/')}/Chart.yaml`});
 		});
+		const label = `subchart ${path.slice(1).join('/')}`;
 		const own = bySubchart.get(null)?.filter(({hook}) => hook === undefined) ?? [];
 		return [
 			...order.flatMap(name => visit(bySubchart.get(name) ?? [], findSubchart(chart, name), [...path, name])),
 			...batchResourceGroups(own, path.join('/') || null, problems).map(batch =>
 				path.length === 1
 					? batch
-					: {
-							...batch,
-							title: `subchart ${path.slice(1).join('/')}${batch.type === 'groups' ? `: ${batch.title}` : ''}`,
-						},
+					: {...batch, title: batch.type === 'groups' ? `${label}: ${batch.title}` : label},
 			),
 		];
 	};

@@ -49,7 +49,7 @@ export const detectSequencing = async <T extends SequencingFacts>(
 	};
 };
 
-/** Warns that Helm will ignore the order. A sequencing Helm rolls back as the target was deployed, whatever the flags. */
+/** Warns that Helm will ignore the order. A sequencing Helm always rolls back as the target was deployed. */
 export const checkOrderPreserved = (facts: SequencingFacts, operation: PolicyOperation): readonly Blocker[] => {
 	const isSupported = facts.helm?.orderedWait === true;
 	const wait = facts.policy.wait.value;

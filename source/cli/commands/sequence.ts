@@ -74,7 +74,8 @@ const inspectLocal = async (context: CommandContext): Promise<Result<Report>> =>
 		const [error] = documents.flatMap(({faults}) => faults);
 		return fail(
 			'input-unreadable',
-			`${file} contains no Kubernetes resources.${error === undefined ? '' : ` Line ${error.line}: ${error.message}`}`,
+			`${file} contains no Kubernetes resources.` +
+				(error === undefined ? '' : ` Line ${error.line}: ${error.message}`),
 			'Pass the output of `helm template` or `helm get manifest`, or use --chart for a chart.',
 		);
 	}

@@ -67,7 +67,7 @@ export const sequenceStuckRule: Rule = {
 		impact: 'Later batches were not applied. Their resources do not exist yet or still run the previous revision.',
 		evidence:
 			'helm-triage sequence shows the batch, its readiness conditions with live values, and what waits on it.',
-		safe: 'Fix the resource or its readiness condition, then upgrade with the Helm build that supports --wait=ordered.',
+		safe: 'Fix the resource or its readiness condition, then upgrade with a Helm that supports --wait=ordered.',
 		dangerous:
 			'Creating the waiting resources manually. Upgrading or rolling back with a released Helm, which ignores ' +
 			'the order and sends an annotation that the API server rejects.',

@@ -13,7 +13,7 @@ import {
 import {getTextViewport} from '../../state/text-rows.ts';
 import {getSelectedRevision, type ReleaseState} from './state.ts';
 
-/** Reads the order again whenever the release was reloaded. The old text stays until then, unless its subject changed. */
+/** Reads the order again after each reload. The old text stays until then, unless its subject changed. */
 export const ensureSequence = (
 	state: ReleaseState,
 	reverse = state.sequence.request?.reverse ?? false,
