@@ -11,7 +11,7 @@ import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
 import type {TerminalSize, UiSettings} from './state/environment.ts';
-import {getGlyphs, supportsUnicode} from './theme.ts';
+import {getGlyphs, getPalette, PaletteProvider, supportsUnicode} from './theme.ts';
 
 /** The terminal that the UI runs in. Tests supply their own streams. */
 export type Terminal = {
@@ -154,15 +154,17 @@ export const runTui = async (
 	});
 
 	const renderApp = () => (
-		<App
-			store={store}
-			show={show}
-			glyphs={glyphs}
-			now={clock.now}
-			onControls={appControls => {
-				controls = appControls;
-			}}
-		/>
+		<PaletteProvider value={getPalette(environment)}>
+			<App
+				store={store}
+				show={show}
+				glyphs={glyphs}
+				now={clock.now}
+				onControls={appControls => {
+					controls = appControls;
+				}}
+			/>
+		</PaletteProvider>
 	);
 
 	const onResize = (): void => {

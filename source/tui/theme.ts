@@ -136,11 +136,12 @@ export const useGlyphs = (): Glyphs => useContext(GlyphContext);
 /** Semantic text styles. Components use these names instead of colors. */
 export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
 
+type Palette = Readonly<Record<Tone, Omit<TextProps, 'children'>>>;
+
 /**
- * Uses only the 16 standard terminal colors, which stay readable on light and dark backgrounds. Color never conveys
- * meaning on its own.
+ * Uses only the 16 standard terminal colors and no background. Color never conveys meaning on its own.
  */
-export const toneProps: Readonly<Record<Tone, Omit<TextProps, 'children'>>> = {
+const darkPalette: Palette = {
 	plain: {},
 	strong: {bold: true},
 	quiet: {dimColor: true},
@@ -152,3 +153,21 @@ export const toneProps: Readonly<Record<Tone, Omit<TextProps, 'children'>>> = {
 	gone: {dimColor: true},
 	accent: {color: 'cyan', bold: true},
 };
+
+/** Yellow and cyan are faint on white in most terminal themes. */
+const lightPalette: Palette = {
+	...darkPalette,
+	attention: {color: 'magenta'},
+	progress: {color: 'blue'},
+	accent: {color: 'blue', bold: true},
+};
+
+/** `COLORFGBG` ends with the number of the background color; 7 and 15 are the two whites. */
+export const getPalette = (environment: Readonly<Record<string, string | undefined>>): Palette =>
+	/;(?:7|15)$/v.test(environment['COLORFGBG'] ?? '') ? lightPalette : darkPalette;
+
+const PaletteContext = createContext(darkPalette);
+
+export const PaletteProvider = PaletteContext.Provider;
+
+export const usePalette = (): Palette => useContext(PaletteContext);

@@ -2,7 +2,7 @@ import {Box, Text} from 'ink';
 import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
-import {toneProps, useGlyphs, type Glyphs, type Tone} from '../theme.ts';
+import {useGlyphs, usePalette, type Glyphs, type Tone} from '../theme.ts';
 import {
 	blankLine,
 	gap,
@@ -59,6 +59,7 @@ const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boole
 export const Line = memo(
 	({spec, columns}: LineProperties): ReactElement => {
 		const {draw} = useGlyphs();
+		const palette = usePalette();
 		// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
 		const pieces = truncatePieces(
 			spec.pieces.map(({text, tone}) => ({text: draw(text), tone})),
@@ -80,7 +81,7 @@ export const Line = memo(
 							tone === 'plain' ? (
 								text
 							) : (
-								<Text key={index} {...toneProps[tone]}>
+								<Text key={index} {...palette[tone]}>
 									{text}
 								</Text>
 							),
@@ -215,9 +216,10 @@ export const dividerWidth = 3;
 /** The vertical line between two panes. It is a single `Text` because each element adds layout time. */
 export const PaneDivider = ({height}: {readonly height: number}): ReactElement => {
 	const {wall} = useGlyphs();
+	const palette = usePalette();
 	return (
 		<Box width={dividerWidth} height={height} flexShrink={0}>
-			<Text {...toneProps.quiet}>
+			<Text {...palette.quiet}>
 				{joinSafeText(
 					Array.from({length: height}, () => safeText` ${wall} `),
 					safeLiteral('\n'),
