@@ -3,7 +3,7 @@ import {formatKeyName, keyTable, type KeyCommand} from './table.ts';
 
 const commandsByScope: Readonly<Record<string, readonly KeyCommand[]>> = {
 	'in the release list': ['sort', 'changes'],
-	'on the tabs of a release': ['logs', 'events', 'report', 'next-tab', 'previous-tab'],
+	'in an open release': ['logs', 'events', 'report', 'next-tab', 'previous-tab'],
 	'on the Triage tab': ['evidence', 'runbook', 'client-dead'],
 	'on the History tab': ['diff', 'machine'],
 	'in the release list and on the History tab': ['mark'],
@@ -28,7 +28,7 @@ export function explainUnboundKey(name: string): string {
 
 	const scope =
 		command.startsWith('tab-') || findAction(command) !== null
-			? 'on the tabs of a release'
+			? 'in an open release'
 			: Object.entries(commandsByScope).find(([, commands]) => commands.includes(command))?.[0];
 	return `Unavailable: ${key} (${keyTable[command].hint}) ${scope === undefined ? 'does not apply to this screen' : `works ${scope}`}.`;
 }

@@ -83,7 +83,7 @@ const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {
 };
 
 export const inferReleaseTransitions = ({revisions}: History): ReleaseTransitions => ({
-	present: revisions[0]?.status ?? null,
+	present: revisions[0]?.fault === null ? revisions[0].status : null,
 	paths: revisions.map(revision => inferRevisionTransitions(revision)),
 });
 

@@ -134,7 +134,7 @@ describe('resource YAML diff', () => {
 		release.resize({columns: 80, rows: 24});
 		await release.see('▸ -   mode: blue');
 		expect(await release.frame()).not.toContain('│');
-		await release.see('  +   mode: by-hand', '- revision 1 + live: differs');
+		await release.see('  +   mode: by-hand', 'Drift: - revision 1, + live');
 	});
 
 	it('shows a legend and markers that work without color', async () => {
@@ -143,7 +143,7 @@ describe('resource YAML diff', () => {
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
 		await release.see(
-			'- revision 1 + live: differs · < revision 1 > live: ignored',
+			'Drift: - revision 1, + live',
 			'-   mode: blue',
 			'+   mode: by-hand',
 			'>     app.kubernetes.io/managed-by: Helm',

@@ -41,10 +41,10 @@ describe('finishing an incident', () => {
 	});
 
 	it('applies --client-dead to the diagnosis and the plan', async () => {
-		const {session} = await demoSession({clientDead: 'runner was deleted'});
+		const {session} = await demoSession({clientDead: 'OOM'});
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
-		await ui.see('runner was deleted');
+		await ui.see('stated by you', 'OOM');
 		ui.press('rollback');
 		await ui.see('GO');
 		expect(await ui.frame()).not.toContain('STOP');

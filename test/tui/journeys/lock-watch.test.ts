@@ -99,7 +99,11 @@ describe('watching a pending release', () => {
 		driver.press('client-dead');
 		await driver.see('How do you know?');
 		driver.type('runner 7 was preempted\r');
-		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'Watching for Helm activity');
+		await driver.see(
+			'stated by you: the Helm client is no longer running: runner 7',
+			'preempted',
+			'Watching for Helm activity',
+		);
 		await advanceSeconds(demo, 20);
 		await driver.gone('Watching for Helm activity');
 		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'certain');

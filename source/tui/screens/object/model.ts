@@ -208,7 +208,7 @@ const formatYamlLegend = ({revision}: ResourceScreenState, context: ScreenContex
 		? // Pad the left legend to the width of the left pane.
 			`${` ${stored}: - differs, < ignored`.padEnd(getSplitPaneWidth(getTextViewport(context).columns) + 4)}live, ` +
 				'without managedFields: + differs, > ignored'
-		: `- ${stored} + live: differs · < ${stored} > live: ignored`;
+		: `Drift: - ${stored}, + live. Ignored: < ${stored}, > live.`;
 };
 
 const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): ResourceScreenModel => {

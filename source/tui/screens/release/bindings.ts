@@ -134,9 +134,10 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),
 		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
-		bind('evidence', {unavailable: noFindingReason}),
+
 		bind('runbook', {hint: noFindingReason === null, unavailable: noFindingReason}),
 		bindRollback(state, option?.id !== 'rollback'),
+		bind('evidence', {hint: true, unavailable: noFindingReason}),
 	];
 };
 

@@ -44,12 +44,12 @@ const confidenceLabels = {certain: 'certain', likely: 'likely', 'cannot-tell': '
 const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
 const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
-const toEvidenceItem = ({what, where, seen}: Evidence, current: boolean): ItemModel => ({
-	text: seen ? what : `Not checked: ${what}`,
-	source: where,
-	tone: seen ? 'plain' : 'quiet',
-	current,
-});
+function toEvidenceItem({what, where, seen}: Evidence, current: boolean): ItemModel {
+	// Sources are hidden when space is short, but the user's own statement must not pass for an observation.
+	return where === 'stated by you'
+		? {text: `${where}: ${what}`, source: '', tone: 'plain', current}
+		: {text: seen ? what : `Not checked: ${what}`, source: where, tone: seen ? 'plain' : 'quiet', current};
+}
 
 const describeOption = ({needs, effect, undo}: Option): readonly string[] => [
 	...(needs === null ? [] : [`Requires ${needs}.`]),
