@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {ok} from '../../source/shared/result.ts';
 import {getDisplayWidth} from '../../source/shared/text-layout.ts';
 import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
@@ -6,9 +7,13 @@ import {open} from '../support/ui/drive.ts';
 import {readGoldenFrame} from '../support/ui/golden.ts';
 import {visitAllScreens} from '../support/ui/walk.ts';
 
-const captureFrames = async (size: TerminalSize): Promise<ReadonlyMap<string, string>> => {
+const captureFrames = async (size: TerminalSize, locale: string): Promise<ReadonlyMap<string, string>> => {
 	const {session, clock} = await demoSession();
-	const ui = open(session, {size});
+	const lines = ['loading model', 'FATAL cannot open /models/v9.bin'];
+	const ui = open(
+		{...session, cluster: {...session.cluster!, log: async ({pod}) => ok(pod.startsWith('fraud-') ? lines : null)}},
+		{size, environment: {LANG: locale, TERM: 'xterm-256color'}},
+	);
 	const frames = new Map<string, string>();
 	try {
 		await visitAllScreens(ui, clock, async name => {
@@ -24,26 +29,22 @@ const captureFrames = async (size: TerminalSize): Promise<ReadonlyMap<string, st
 const splitLines = (frame: string): readonly string[] => frame.split('\n');
 
 describe.each([
-	{columns: 80, rows: 24},
-	{columns: 160, rows: 50},
-])('screens at $columns columns and $rows rows', size => {
-	it('match the golden files', async () => {
-		const frames = await captureFrames(size);
+	{columns: 80, rows: 24, locale: 'C.UTF-8', hasGoldenFiles: true},
+	{columns: 160, rows: 50, locale: 'C.UTF-8', hasGoldenFiles: true},
+	{columns: 80, rows: 23, locale: 'C', hasGoldenFiles: false},
+	{columns: 100, rows: 30, locale: 'C', hasGoldenFiles: false},
+])('screens at $columns columns and $rows rows in locale $locale', ({locale, hasGoldenFiles, ...size}) => {
+	it('fit, and keep the header, hints and warnings visible', async () => {
+		const frames = await captureFrames(size, locale);
 		expect(frames.size).toBeGreaterThan(25);
 		for (const [name, frame] of frames) {
-			expect(frame, name).toBe(readGoldenFrame(name, size, frame));
-		}
-	}, 240_000);
-});
+			if (hasGoldenFiles) {
+				expect(frame, name).toBe(readGoldenFrame(name, size, frame));
+			} else {
+				expect(frame, name).toMatch(/^\p{ASCII}*$/v);
+				expect(frame, name).not.toMatch(/~$/v);
+			}
 
-describe.each([
-	{columns: 80, rows: 24},
-	{columns: 80, rows: 23},
-	{columns: 100, rows: 30},
-])('layout at $columns columns and $rows rows', size => {
-	it('fits every screen and keeps the header, hints and warnings visible', async () => {
-		const frames = await captureFrames(size);
-		for (const [name, frame] of frames) {
 			const lines = splitLines(frame);
 			expect(lines, name).toHaveLength(size.rows);
 			expect(
@@ -58,11 +59,14 @@ describe.each([
 				continue;
 			}
 
-			expect(frame, name).toMatch(/^ [▲○◷✖] \S/mv);
-			expect(frame, name).toContain('Do not');
+			expect(frame, name).toMatch(/^ (?:[▲○◷✖]|[!x] |--|\.\.) \S/mv);
+			// The crash loop has no action to warn against.
+			expect(frame, name).toContain(name === 'decision-outage' ? 'Options' : 'Do not');
 		}
 
-		expect(frames.get('decision'), 'the recommended option').toMatch(/▸ Roll back to revision 1 \(recommended\)/v);
+		expect(frames.get('decision'), 'the recommended option').toMatch(
+			/[>▸] Roll back to revision 1 \(recommended\)/v,
+		);
 		expect(frames.get('decision-evidence'), 'the recommended option').toMatch(
 			/Roll back to revision 1 \(recommended\)/v,
 		);

@@ -1,10 +1,12 @@
 /** Drives the real terminal UI as a user would. Waits for rendered output instead of fixed delays. */
 import type {Session} from '../../../source/session/types.ts';
 import type {ExitCode} from '../../../source/shared/result.ts';
+import type {SafeText} from '../../../source/shared/safe-text.ts';
 import type {SessionOptions} from '../../../source/shared/session-options.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
 import {startTui} from '../../../source/tui/start.tsx';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
+import {getGlyphs, supportsUnicode} from '../../../source/tui/theme.ts';
 import {encodeKey, getCommandKey} from './keys.ts';
 import {virtualTerminal, type VirtualTerminal} from './virtual-terminal.ts';
 
@@ -68,6 +70,9 @@ export const open = (
 
 	const screen = (): string => terminal.rows().join('\n');
 
+	const {draw} = getGlyphs(supportsUnicode(environment));
+	const isVisible = (text: string): boolean => screen().includes(draw(text as SafeText));
+
 	const until = async (what: string, condition: () => boolean): Promise<void> =>
 		new Promise((resolve, reject) => {
 			const finish = (): void => {
@@ -117,13 +122,11 @@ export const open = (
 	return {
 		terminal,
 		async see(...texts) {
-			await until(texts.map(word => `"${word}"`).join(' and '), () =>
-				texts.every(word => screen().includes(word)),
-			);
+			await until(texts.map(word => `"${word}"`).join(' and '), () => texts.every(word => isVisible(word)));
 		},
 		async gone(...texts) {
 			await until(`${texts.map(word => `"${word}"`).join(' and ')} to disappear`, () =>
-				texts.every(word => !screen().includes(word)),
+				texts.every(word => !isVisible(word)),
 			);
 		},
 		press(...commands) {

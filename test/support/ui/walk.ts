@@ -91,6 +91,9 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	ui.press('tab-hooks');
 	await ui.see('Hooks of revision 2', '# events:');
 	await capture('hooks');
+	ui.press('tab-sequence');
+	await ui.see('▸9 Order', 'Job/');
+	await capture('order');
 	await backToList(ui);
 	await openRelease(ui, 'shop/web');
 	ui.press('tab-history');
@@ -123,6 +126,11 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'payments/fraud');
 	await ui.see('Impact');
 	await capture('decision-outage');
+	ui.press('logs');
+	await ui.see('following');
+	await capture('logs');
+	ui.press('back');
+	await ui.see('Impact');
 	ui.press('tab-live');
 	await ui.see('CrashLoopBackOff');
 	await capture('live');
@@ -170,6 +178,11 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	ui.press('open');
 	await ui.see('GO');
 	await capture('plan');
+	ui.press('options');
+	await ui.see('esc cancel');
+	await capture('plan-options');
+	ui.press('back');
+	await ui.gone('esc cancel');
 	ui.press('run');
 	await ui.see('Type the release name');
 	ui.type('ap');
@@ -281,10 +294,10 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 	ui.press('back');
 	await ui.see('1 Triage');
 	ui.press('adopt');
-	await ui.see('Which resource should');
+	await ui.see('Adopt existing resources');
 	await capture('adopt-question');
 	ui.key('escape');
-	await ui.gone('Which resource should');
+	await ui.gone('Adopt existing resources');
 	await backToList(ui);
 };
 
@@ -295,6 +308,11 @@ export const visitAllScreens = async (ui: Driver, clock: ManualClock, capture: C
 	// The preview loads only after the cursor has stopped moving.
 	await clock.pass(200);
 	await capture('releases');
+	ui.press('changes');
+	await ui.see('in the last 1h', 'payments/api@2');
+	await capture('changes');
+	ui.press('back');
+	await ui.see('q quit');
 	ui.press('help');
 	await ui.see('Keys: release list');
 	await capture('help');
