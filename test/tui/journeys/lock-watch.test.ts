@@ -106,7 +106,7 @@ describe('watching a pending release', () => {
 		);
 		await advanceSeconds(demo, 20);
 		await driver.gone('Watching for Helm activity');
-		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'certain');
+		await driver.see('the Helm client is no longer running: runner 7', 'preempted', 'certain');
 	});
 });
 

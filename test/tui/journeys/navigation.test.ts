@@ -88,9 +88,9 @@ describe('release screen', () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'payments/api');
 		release.press('tab-history');
-		await release.see('2: Preparing upgrade');
+		await release.see('Revision 2 (web-1.0.0):', 'Preparing');
 		release.press('down');
-		await release.see('1: Install complete');
+		await release.see('Revision 1 (web-1.0.0): Install complete');
 		release.press('open');
 		await release.see('Record of revision 1 (1 before latest)');
 		release.press('next-tab');
