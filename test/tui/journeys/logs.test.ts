@@ -60,6 +60,16 @@ describe('logs', () => {
 		await ui.see('deleted or restarted', 'request 70.');
 	});
 
+	it('quotes the last line as evidence, and the others in the details', async () => {
+		const {ui} = await start('payments/fraud', () => ({
+			log: async () => ok(['2026-11-02T15:13:27Z compiled rules', '2026-11-02T15:13:28Z loading model']),
+		}));
+		await ui.see('log: loading model');
+		expect(await ui.frame()).not.toContain('compiled rules');
+		ui.press('fold');
+		await ui.see('27Z compiled rules');
+	});
+
 	it('opens the pod of a failed hook', async () => {
 		const {session} = await demoSession({}, undefined, 'pre-upgrade-hook-failed-helm4');
 		const ui = openInTest({...session, cluster: {...session.cluster!, log: async () => ok(['relation exists'])}});

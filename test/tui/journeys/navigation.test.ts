@@ -93,7 +93,7 @@ describe('release screen', () => {
 		await release.see('Revision 1 (web-1.0.0): Install complete');
 		release.press('open');
 		await release.see('Record of revision 1 (1 before latest)');
-		release.press('next-tab');
+		release.press('next-tab', 'next-tab');
 		await release.see('1 Triage', 'Options');
 	});
 

@@ -35,6 +35,20 @@ export const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
 /** Evidence that arrives while the tab is open comes first, so that the user sees it without scrolling. */
 const rankEvidence = ({where}: Evidence): number => (where === 'stated by you' || where === 'lock watch' ? 0 : 1);
 
+const isLogLine = ({what}: Evidence): boolean => what.startsWith('log: ');
+
+/** Keeps the last line of each log, without its timestamp. The others are in the finding's details. */
+const condenseLogs = (evidence: readonly Evidence[]): readonly Evidence[] =>
+	evidence
+		.filter((item, index) => {
+			const next = evidence[index + 1];
+			return !(isLogLine(item) && next?.where === item.where && isLogLine(next));
+		})
+		.map(item => ({
+			...item,
+			what: item.what.replace(/^log: \[?\d{4}[\-\/]\d\d[\-\/]\d\d[ T][\d+,\-.:Z]+\]? +/v, 'log: '),
+		}));
+
 /** Lists the selectable lines in display order: evidence, unchecked items, options and other findings. */
 export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const finding = getSelectedFinding(state);
@@ -44,7 +58,9 @@ export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 
 	const findings = state.opened.value?.triage.findings ?? [];
 	const {evidence, options, recommended} = finding;
-	const observed = evidence.filter(item => item.seen).toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
+	const observed = condenseLogs(evidence)
+		.filter(item => item.seen)
+		.toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
@@ -190,7 +206,7 @@ export const handleTriageCommand = (
 
 		case 'fold': {
 			const finding = getSelectedFinding(state);
-			const evidence = lines.flatMap(line => (line.kind === 'evidence' ? [line.evidence] : []));
+			const evidence = [...(finding?.evidence ?? []), ...listMissingEvidence(state)];
 			return finding === null
 				? nextState(state)
 				: withIntents(state, {kind: 'open-page', row: finding.row, finding: {...finding, evidence}});
