@@ -19,15 +19,7 @@ import {listReleaseResources, type ReleaseResource} from '../resources/lookup.ts
 import {listClaimNames} from '../resources/references.ts';
 import type {Facts, Option, Workload} from '../types.ts';
 import {offerValueEdit, findValueKey, offerUpgrade} from '../upgrade-options.ts';
-import {
-	buildChartFix,
-	buildPatchFix,
-	createCause,
-	formatNames,
-	formatResource,
-	observe,
-	usesServerSideApply,
-} from './cause.ts';
+import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from './cause.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */
 function getPlacement(pod: ApiObject): unknown {
@@ -149,9 +141,8 @@ export const detectRejectedStrategy: Detector = facts => {
 	return listReleaseResources(facts, 'Deployment')
 		.filter(({name}) => error.includes(`"${name}" is invalid: spec.strategy.rollingUpdate: Forbidden`))
 		.map(deployment => {
-			// Server-side apply does not remove the defaults that the API server filled in.
-			const keepsDefaults =
-				usesServerSideApply(facts) && textAt(deployment.live, 'spec.strategy.type') !== 'Recreate';
+			// Helm may not remove the defaults that the API server filled in.
+			const keepsDefaults = textAt(deployment.live, 'spec.strategy.type') !== 'Recreate';
 			const patch = buildPatchFix(facts, 'Switch the live Deployment to Recreate, then upgrade', deployment, [
 				['spec', 'strategy'],
 				{type: 'Recreate'},

@@ -21,17 +21,18 @@ const job = (name: string, fate?: string, spec: object = {}): Manifest =>
 		},
 	});
 
-/** A Job cannot be changed, so the corrected one gets a new name. */
+/** A Job cannot be changed, so it is deleted before the corrected one is applied. */
 const failedJob =
 	(code: string, manifest: Manifest, status?: object): Incident =>
-	async ({deploy, expectCause, findPod, setStatus}) => {
+	async ({deploy, expectCause, findPod, setStatus, trial}) => {
 		await deploy([manifest]);
 		if (status !== undefined) {
 			await setStatus(await findPod(), {phase: 'Failed', ...status});
 		}
 
 		await expectCause(code);
-		await deploy([job('corrected')]);
+		await trial.kubectl(['delete', 'job/import']);
+		await deploy([job('import')]);
 	};
 
 /** `fix` provides what the init container waits for, after which the pod starts. */
@@ -171,13 +172,11 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		await deploy(manifests, '--set=order=OrderedReady');
 		await follow('immutable-field', /upgrade shop --set='order=Parallel' /v);
 	},
-	async 'a switch to Recreate'({deployHealthy, deploy, follow, major}) {
+	async 'a switch to Recreate'({deployHealthy, deploy, follow}) {
 		const manifests = [workload({spec: {strategy: '{{ toJson .Values.strategy }}'}})];
 		await deployHealthy(manifests, '--set=strategy.rollingUpdate.maxSurge=1');
 		await deploy(manifests, '--set=strategy.rollingUpdate.maxSurge=1,strategy.type=Recreate');
-		if (major === 4) {
-			await follow('object-invalid', /^kubectl patch/v);
-		}
+		await follow('object-invalid', /^kubectl patch/v);
 
 		await follow('object-invalid', /upgrade shop --set='strategy\.rollingUpdate=null' /v);
 	},
