@@ -83,15 +83,16 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		[web],
 		[web, autoscaler('gone')],
 	),
-	async 'an autoscaler without requests or metrics'({deploy, expectCause, follow, skipGracePeriods}) {
+	async 'an autoscaler without requests or metrics'({deploy, expectCause, follow, skipGracePeriods, trial, major}) {
 		const sized = workload({container: {resources: {requests: {cpu: '10m'}}}});
+		await deploy([sized]);
 		await deploy([web, autoscaler('web')]);
 		skipGracePeriods();
 		await expectCause('autoscaler-request-missing');
 		await deploy([sized, autoscaler('web')]);
 		await follow('autoscaler-metrics-unavailable', /^kubectl get apiservices/v);
-		// The test cluster cannot run metrics-server.
-		await deploy([sized]);
+		// The test cluster cannot run metrics-server, so it goes back to no autoscaler.
+		await trial.helm(major, ['rollback', 'shop', '1']);
 	},
 	async 'a NetworkPolicy that selects no pods'({deployHealthy, deploy, follow}) {
 		const manifests = [web, networkPolicy(8080, '{{ .Values.app }}')];

@@ -1,0 +1,52 @@
+import {expect, it} from 'vitest';
+import {claim, resource, service, workload} from '../../support/builders/manifests.ts';
+import {listCodes, run} from './situation.ts';
+
+const timedOut = {status: 'failed', description: 'Upgrade "web" failed: context deadline exceeded'};
+
+const initializing = (script: string) => [
+	...run(
+		workload({
+			pod: {initContainers: [{name: 'wait', command: ['sh', '-c', script], env: [{name: 'DB', value: 'gone'}]}]},
+		}),
+		{
+			status: {
+				phase: 'Pending',
+				containerStatuses: [],
+				initContainerStatuses: [{name: 'wait', state: {running: {}}}],
+			},
+		},
+	),
+	service({selector: {}}, 'db'),
+];
+
+it.each([
+	['nc -z -w 2 gone 5432', 'awaited-service-missing'],
+	['pg_isready -h $(DB)', 'awaited-service-missing'],
+	['probe gone.shop.svc.cluster.local', 'awaited-service-missing'],
+	['nc -z db 5432', 'init-waiting'],
+	['curl https://example.test/ http://localhost:15021', 'init-waiting'],
+])('diagnoses an init container that runs %s as %s', async (script, code) => {
+	expect(await listCodes({live: initializing(script)})).toEqual([code]);
+});
+
+it.each([
+	['migrate', 'post-upgrade', 'hook-deadlock'],
+	['migrate', 'pre-upgrade', 'init-waiting'],
+	['notify', 'post-upgrade', 'init-waiting'],
+])('diagnoses a wait for migrations with hook %s (%s) as %s', async (name, event, code) => {
+	const revisions = [{status: 'deployed'}, {...timedOut, hooks: [{name, events: [event]}]}];
+	expect(await listCodes({live: initializing('check-migrations'), revisions})).toEqual([code]);
+});
+
+it('reports an unmounted claim only once it has made Helm time out', async () => {
+	const live = [
+		{...claim({storageClassName: 'disk'}), status: {phase: 'Pending'}},
+		resource('storage.k8s.io/v1', 'StorageClass', 'disk', {
+			provisioner: 'example.test',
+			volumeBindingMode: 'WaitForFirstConsumer',
+		}),
+	];
+	expect(await listCodes({live})).toEqual([]);
+	expect(await listCodes({live, revisions: [{status: 'deployed'}, timedOut]})).toEqual(['claim-not-mounted']);
+});
