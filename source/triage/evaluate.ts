@@ -93,16 +93,15 @@ export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Fact
 		...finding,
 		options: finding.options.map(option => {
 			const needs = option.needs ?? '';
-			const flags = policy.flags.filter(flag => !needs.includes(flag.split('=', 1)[0]!));
+			const flags = policy.flags.filter(
+				flag => !`${option.command ?? ''} ${needs}`.includes(flag.split('=', 1)[0]!),
+			);
 			const notes = [
 				...(flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`]),
 				...policy.notes,
 			];
-			// The upgrade action applies the policy itself.
-			return option.id === 'upgrade' &&
-				option.command === null &&
-				!needs.includes('helm-triage upgrade') &&
-				notes.length > 0
+			// A complete command needs no note, because the upgrade action applies the policy itself.
+			return option.id === 'upgrade' && (option.command === null || needs !== '') && notes.length > 0
 				? {...option, needs: [...(needs === '' ? [] : [needs]), ...notes].join('; ')}
 				: option;
 		}),
