@@ -7,7 +7,8 @@ import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
 import {fail} from '../../shared/result.ts';
 import type {EffectHandlers} from './runner.ts';
 
-const largeClusterReleases = 500;
+/** Decoding a few screens of releases is enough to grow the heap. */
+const largeClusterReleases = 50;
 
 /**
  * V8 reacts to a burst of long-lived objects by growing its heap far beyond their size, and an idle UI never gives that
