@@ -130,7 +130,8 @@ const recordRelease = async (cluster: DemoCluster, id: string): Promise<void> =>
 	);
 	const ownName = new RegExp(String.raw`^(?:sh\.helm\.release\.v1\.|data-)?${name}\b`, 'v');
 	const own = lists.flat().filter(({metadata}) => ownName.test(metadata.name));
-	const volumes = (await cluster.list('/api/v1/persistentvolumes')).filter(({spec}) =>
+	const allVolumes = await cluster.list('/api/v1/persistentvolumes');
+	const volumes = allVolumes.filter(({spec}) =>
 		own.some(({metadata}) => metadata.uid === getChildMapping(spec, 'claimRef')['uid']),
 	);
 	const resources = [...own, ...volumes]
@@ -177,8 +178,7 @@ const allIds = Object.keys(stories);
 const ids = process.argv.length > 2 ? process.argv.slice(2) : allIds;
 const unknown = ids.find(id => !allIds.includes(id));
 if (unknown !== undefined) {
-	log(`The demo has no release ${unknown}. Choose from: ${allIds.join(', ')}.`);
-	process.exit(2);
+	throw new Error(`The demo has no release ${unknown}. Choose from: ${allIds.join(', ')}.`);
 }
 
 const cluster = await startDemoCluster(await ensureTools(log), behaviors);
@@ -187,12 +187,13 @@ try {
 		await cluster.request('POST', '/api/v1/namespaces', {metadata: {name}});
 	}
 
-	await pLimit(10).map(ids, async id =>
+	const limit = pLimit(10);
+	const record = async (id: string): Promise<void> =>
 		recordRelease(cluster, id).catch((error: unknown) => {
 			log(`Could not record ${id}: ${String(error)}`);
 			process.exitCode = 1;
-		}),
-	);
+		});
+	await Promise.all(ids.map(async id => limit(record, id)));
 	await recordCluster(cluster);
 } finally {
 	await cluster.stop();

@@ -49,8 +49,14 @@ const setValue = (values: Mapping, [key, ...rest]: readonly string[], value: Jso
 	[key!]: rest.length === 0 ? value : setValue(getChildMapping(values, key!), rest, value),
 });
 
-const setValues = (values: Mapping, changes: Mapping): Mapping =>
-	Object.entries(changes).reduce((result, [key, value]) => setValue(result, key.split('.'), value), values);
+const setValues = (values: Mapping, changes: Mapping): Mapping => {
+	let result = values;
+	for (const [key, value] of Object.entries(changes)) {
+		result = setValue(result, key.split('.'), value);
+	}
+
+	return result;
+};
 
 export class Recorder {
 	readonly namespace: string;
@@ -66,7 +72,8 @@ export class Recorder {
 	#revision = 0;
 
 	constructor(cluster: DemoCluster, id: string, story: Story) {
-		[this.namespace = '', this.name = ''] = id.split('/');
+		this.namespace = path.dirname(id);
+		this.name = path.basename(id);
 		this.#cluster = cluster;
 		this.#story = story;
 		this.#chart = story.chart;

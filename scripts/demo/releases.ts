@@ -203,7 +203,9 @@ export const stories: Readonly<Record<string, Story>> = {
 		chart: 'crm-7.2.0',
 		client: 'helm3',
 		async record(release) {
-			await deployTags(release, {'136d2h24m': '9.4.1', '63d4h50m': '9.5.0'});
+			await deployTags(release, {'136d2h24m': '9.4.1'});
+			await release.render({'image.tag': '9.5.0'});
+			await deployTags(release, {'63d4h50m': '9.5.0'});
 			release.truncateRecord(2);
 		},
 	},

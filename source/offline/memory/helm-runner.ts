@@ -270,7 +270,7 @@ export const createMemoryHelmRunner = (simulation: HelmSimulation, helm: MemoryH
 	running: async () => [],
 	render: async ({release: name, namespace, ...inputs}) =>
 		replayRender({driver: helm.driverOf(namespace, name), namespace, name}, inputs, simulation),
-	async *run(arguments_, signal, inputs = {chart: {}, values: {}}): AsyncGenerator<string, Result<HelmExit>, void> {
+	async *run(arguments_, signal, inputs): AsyncGenerator<string, Result<HelmExit>, void> {
 		const createExitResult = (
 			exitCode: number | null,
 			lines: readonly string[],
@@ -320,7 +320,7 @@ export const createMemoryHelmRunner = (simulation: HelmSimulation, helm: MemoryH
 		}
 
 		const outcome = await (isUpgrade
-			? simulateUpgrade(request, inputs, simulation, signal)
+			? simulateUpgrade(request, inputs ?? {chart: {}, values: {}}, simulation, signal)
 			: simulateRollback(request, simulation, signal));
 		if (outcome !== null) {
 			return 'signal' in outcome
