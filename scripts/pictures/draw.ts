@@ -1,38 +1,75 @@
-/** The bundled entry point that navigates through the demo and saves screenshots. */
+/** The bundled entry point. It resolves one demo incident in the UI, and saves the steps as pictures and a film. */
 import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {demoSession} from '../../test/support/ui/demo-session.ts';
 import {open} from '../../test/support/ui/drive.ts';
-import {backToList, openRelease} from '../../test/support/ui/walk.ts';
-import {drawSvg} from './svg.ts';
+import {drawSvg, type Frame} from './svg.ts';
 
 const folder = process.argv[2]!;
-const size = {columns: 100, rows: 30};
-const {session} = await demoSession();
-const ui = open(session, {size, environment: {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'}});
+const size = {columns: 108, rows: 26};
+const {session, clock} = await demoSession({}, undefined, '../demo/recording');
+const ui = open(session, {size, timeoutMs: 60_000});
+const film: Frame[] = [];
 
-const saveScreenshot = async (name: string, title: string): Promise<void> => {
+const capture = async (seconds: number, ...expected: readonly string[]): Promise<void> => {
+	await ui.see(...expected);
 	await ui.frame();
-	await writeFile(path.join(folder, `${name}.svg`), await drawSvg(ui.terminal.written(), size, title));
+	film.push({output: ui.terminal.written(), seconds});
+};
+
+const save = async (name: string, title: string, frames = film.slice(-1)): Promise<void> =>
+	writeFile(path.join(folder, `${name}.svg`), await drawSvg(frames, size, title));
+
+/** Lets the UI settle after every small step, so that each run produces the same frames. */
+const passSeconds = async (seconds: number): Promise<void> => {
+	for (let step = 0; step < seconds * 10; step++) {
+		await clock.pass(100);
+		await ui.frame();
+	}
 };
 
 await mkdir(folder, {recursive: true});
-// Wait for the record bodies, which load after the labels and reveal corrupt records.
-await ui.see('last OK rev 1', 'unreadable', 'Rollback to 1', 'history kept', 'per release records');
-await saveScreenshot('releases', 'Demo releases, sorted by severity');
-await openRelease(ui, 'payments/api');
-await ui.see('Roll back to revision 1');
-await saveScreenshot('decision', 'Options for a release whose upgrade was interrupted');
-await backToList(ui);
-await openRelease(ui, 'shop/web');
-ui.press('tab-history');
-await ui.see('WHEN', 'Upgrade complete');
-await saveScreenshot('history', 'Release history');
-await backToList(ui);
-await openRelease(ui, 'payments/api');
-await ui.see('Roll back to revision 1');
+await ui.see('● live', 'OOMKilled', 'unreadable');
+ui.press('first');
+await capture(3);
+await save('releases', 'The release list, with an outage at the top');
+
 ui.press('open');
-await ui.see('GO', '--history-max=0');
-await saveScreenshot('plan', 'Rollback plan');
+await capture(5, '1Gi → 64Mi', 'Roll back to revision 3');
+await save('decision', 'Triage names the cause, the change behind it and the fix');
+
+ui.press('logs');
+await capture(2, 'starting fraud', '412 MB');
+ui.press('back');
+await ui.see('Roll back to revision 3');
+ui.press('tab-history');
+await capture(2, 'superseded', '1.7.4');
+await save('history', 'What each revision changed');
+
+ui.press('tab-decision');
+await ui.see('Roll back to revision 3');
+ui.press('open');
+await capture(4, 'GO', 'Restarts');
+await save('plan', 'A rollback plan');
+
+ui.press('run');
+await ui.see('to confirm');
+ui.type('fraud');
+await capture(1.5);
+ui.type('\r');
+await ui.gone('to confirm');
+for (let second = 0; second < 15 && !ui.terminal.written().includes('The problem is gone'); second++) {
+	await passSeconds(1);
+	await capture(0.5);
+}
+
+await capture(2, 'The problem is gone');
+ui.press('back');
+await ui.see('1 Triage');
+ui.press('back');
+await passSeconds(1);
+await ui.gone('OOMKilled');
+await capture(3, 'RELEASE');
+await save('demo', 'Finding an OOMKilled release and rolling it back', film);
 await ui.close();

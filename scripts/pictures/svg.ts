@@ -83,8 +83,11 @@ const splitIntoRuns = (line: IBufferLine, columns: number): readonly TextRun[] =
 		const style = getCellStyle(bufferCell);
 		const text = bufferCell.getChars() === '' ? ' ' : bufferCell.getChars();
 		const last = runs.at(-1);
-		// A non-ASCII character may render wider or narrower than its cell, so it gets its own positioned run.
-		const canMerge = last !== undefined && isSameStyle(last, style) && text <= '~' && last.text <= '~~';
+		// A non-ASCII character may render wider or narrower than its cell, so it shares a run only with itself.
+		const canMerge =
+			last !== undefined &&
+			isSameStyle(last, style) &&
+			(text <= '~' ? last.text <= '~~' : last.text.endsWith(text));
 		if (canMerge) {
 			last.text += text;
 			last.width += bufferCell.getWidth();
@@ -110,7 +113,7 @@ const renderTextRun = (
 		fillColor === background
 			? ''
 			: `<rect x="${formatCoordinate(x)}" y="${formatCoordinate(y)}" width="${formatCoordinate(width * cellSize.width)}" height="${cellSize.height}" fill="${fillColor}"/>`;
-	const attributes = `${bold ? ' font-weight="bold"' : ''}${dim ? ' opacity=".6"' : ''}${underline ? ' text-decoration="underline"' : ''}`;
+	const attributes = `${bold ? ' font-weight="bold"' : ''}${dim ? ' fill-opacity=".6"' : ''}${underline ? ' text-decoration="underline"' : ''}`;
 	const textElement =
 		text.trim() === ''
 			? ''
@@ -123,8 +126,10 @@ const writeToTerminal = async (terminal: Terminal, bytes: string): Promise<void>
 		terminal.write(bytes, resolve);
 	});
 
-/** Replays terminal output and renders the final screen. */
-export const drawSvg = async (bytes: string, {columns, rows}: ScreenshotSize, title: string): Promise<string> => {
+/** Everything that was written to the terminal up to some moment, and how long an animation shows the result. */
+export type Frame = {readonly output: string; readonly seconds: number};
+
+const renderScreens = async (frames: readonly Frame[], {columns, rows}: ScreenshotSize): Promise<string[]> => {
 	const terminal = new headless.Terminal({
 		cols: columns,
 		rows,
@@ -132,22 +137,45 @@ export const drawSvg = async (bytes: string, {columns, rows}: ScreenshotSize, ti
 		scrollback: 0,
 		convertEol: true,
 	});
-	await writeToTerminal(terminal, bytes);
-	const width = Math.ceil(columns * cellSize.width + 24);
-	const height = rows * cellSize.height + 24;
-	const lines = Array.from({length: rows}, (_, row) => {
-		const line = terminal.buffer.active.getLine(terminal.buffer.active.baseY + row);
-		return line === undefined
-			? ''
-			: splitIntoRuns(line, columns)
-					.map(run => renderTextRun(run, row))
-					.join('');
-	});
+	const screens: string[] = [];
+	for (const [index, {output}] of frames.entries()) {
+		await writeToTerminal(terminal, output.slice(frames[index - 1]?.output.length));
+		const lines = Array.from({length: rows}, (_, row) =>
+			splitIntoRuns(terminal.buffer.active.getLine(row)!, columns)
+				.map(run => renderTextRun(run, row))
+				.join(''),
+		);
+		screens.push(lines.filter(line => line !== '').join('\n'));
+	}
+
+	return screens;
+};
+
+/** The screens are stacked like a film strip. A viewer without CSS animations shows the first one. */
+const renderAnimation = (frames: readonly Frame[], height: number): string => {
+	const getStart = (index: number): number => frames.slice(0, index).reduce((sum, {seconds}) => sum + seconds, 0);
+	const total = getStart(frames.length);
+	const steps = frames.map(
+		(_, index) =>
+			`${formatCoordinate((getStart(index) / total) * 100)}%{transform:translateY(${-index * height}px)}`,
+	);
+	return (
+		`<style>@keyframes play{${steps.join('')}}` +
+		`@media (prefers-reduced-motion:no-preference){#screens{animation:play ${total}s step-end infinite}}</style>`
+	);
+};
+
+/** Renders one frame as a picture, or several as a looping animation. */
+export const drawSvg = async (frames: readonly Frame[], size: ScreenshotSize, title: string): Promise<string> => {
+	const width = Math.ceil(size.columns * cellSize.width + 24);
+	const height = size.rows * cellSize.height + 24;
+	const screens = await renderScreens(frames, size);
 	return [
 		`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${escapeXml(title)}">`,
 		`<rect width="${width}" height="${height}" rx="8" fill="${background}"/>`,
-		`<g font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cellSize.font}">`,
-		...lines.filter(line => line !== ''),
+		...(frames.length > 1 ? [renderAnimation(frames, height)] : []),
+		`<g id="screens" font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cellSize.font}">`,
+		...screens.map((screen, index) => `<g transform="translate(0 ${index * height})">\n${screen}\n</g>`),
 		'</g>',
 		'</svg>',
 		'',
