@@ -64,7 +64,7 @@ const sections: Readonly<Record<string, () => string>> = {
 			exitCodes.map(([number, meaning]) => [String(number), meaning]),
 		),
 	list: () => captureConsoleBlock(['list', '--demo']),
-	triage: () => captureConsoleBlock(['triage', 'payments/api', '--demo']),
+	triage: () => captureConsoleBlock(['triage', 'payments/fraud', '--demo']),
 	drift: () => captureConsoleBlock(['drift', 'shop/orders', '--demo']),
 	plan: () => captureConsoleBlock(['rollback', 'payments/api', '--dry-run', '--demo']),
 };

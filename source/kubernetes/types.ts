@@ -137,7 +137,7 @@ export type PermissionQuery = {
  */
 export type Cluster = {
 	/** Whether an in-memory cluster replaces pods, so that a rollout is worth waiting for. */
-	readonly simulatesRollouts?: boolean;
+	readonly simulatesRollouts?: () => Promise<boolean>;
 	/**
 	 * Reads the server address and the UID of the `kube-system` namespace, without caching. Both are null for offline
 	 * input.

@@ -141,6 +141,10 @@ const getPriority = ({row: rule, severity, symptomOf}: Finding, facts: Facts): n
 
 const rankImpact = (finding: Finding): number => impactLevels.indexOf(getImpact(finding).level);
 
+/** Such a finding says more than one that only names the revision to roll back to. */
+const isUndoneByRollback = ({cause, recommended}: Finding): boolean =>
+	cause !== undefined && recommended === 'rollback';
+
 /** What an upgrade changed is only context, unless the change touches something that fails. */
 const qualifyContext = (finding: Finding, all: readonly Finding[], {history}: Facts): Finding => {
 	if (!supportingRuleIds.includes(finding.row)) {
@@ -204,7 +208,11 @@ export function triage(facts: Facts, check?: RollbackCheck): Triage {
 	);
 	const findings = (hasOnlyContext ? causes.filter(({row: rule}) => !supportingRuleIds.includes(rule)) : causes)
 		.toSorted((a, b) =>
-			chainComparisons(getPriority(a, facts) - getPriority(b, facts), rankImpact(a) - rankImpact(b)),
+			chainComparisons(
+				getPriority(a, facts) - getPriority(b, facts),
+				rankImpact(a) - rankImpact(b),
+				Number(isUndoneByRollback(b)) - Number(isUndoneByRollback(a)),
+			),
 		)
 		.map(finding => qualifyContext(attachRejectionCause(facts, finding), causes, facts))
 		.map(finding => (check === undefined ? finding : applyRollbackCheck(finding, facts, check)))

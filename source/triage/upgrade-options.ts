@@ -21,8 +21,12 @@ const causeFixedFirst = 'the cause fixed first; add --set or --chart if the fix 
 const getLatestRelease = ({history}: Facts): Release | null =>
 	getLastRevision(history)?.record.decoded?.release ?? null;
 
-/** Says why the chart cannot be rebuilt from the release record, or returns null if it can. */
+/** Says why the chart in the release record cannot be used, or returns null if it can. */
 function explainMissingChart({json, manifest}: Release): string | null {
+	if (manifest.includes('helm.sh/depends-on/resource-groups')) {
+		return 'the stored one has sequencing annotations that no released Helm can apply';
+	}
+
 	const parsed = parseJson(json);
 	const record = isApiObject(parsed) ? parsed : null;
 	if (listAt(record, 'chart.metadata.dependencies').length > 0 || /^# Source: [^\n\/]+\/charts\//mv.test(manifest)) {
@@ -92,7 +96,7 @@ function listLeaves(value: JsonValue, path: ValuePath): readonly ValueLeaf[] {
 }
 
 /** Returns null for values that `--set` cannot express: fractions and empty collections. */
-function formatSetFlag(key: string, value: JsonValue): string | null {
+export function formatSetFlag(key: string, value: JsonValue): string | null {
 	if (typeof value !== 'string') {
 		return value === null || typeof value === 'boolean' || Number.isSafeInteger(value)
 			? `--set=${key}=${JSON.stringify(value)}`
@@ -103,7 +107,7 @@ function formatSetFlag(key: string, value: JsonValue): string | null {
 	return value.length > maxValueLength ? null : `${flag}=${key}=${value.replaceAll(/[,\\]|^\{/gv, String.raw`\$&`)}`;
 }
 
-const isPrintable = ({redactor}: Facts, flag: string | null): flag is string =>
+export const isPrintable = ({redactor}: Facts, flag: string | null): flag is string =>
 	flag !== null && !hasControlCharacters(flag) && redactor.text(flag) === flag;
 
 const valueAt = (values: JsonValue, path: ValuePath): JsonValue => lookupField(values, path)?.value ?? null;

@@ -9,7 +9,7 @@ const {signal} = new AbortController();
 
 /** The recommended option for each incident, or null if the user must decide. */
 const recommended: Readonly<Record<string, string | null>> = {
-	'stolen-object': 'repair',
+	'stolen-object': 'adopt',
 	'taken-by-release': 'repair',
 	'removed-api': 'mark-failed',
 	'removed-api-unnoticed': 'repair',

@@ -159,7 +159,11 @@ describe('recorded incidents', () => {
 		);
 		expect(triage.findings[0]).toMatchObject({severity: 'critical'});
 		expect(triage.recommended).toMatchObject({
-			id: name.startsWith('removed-api-helm') ? 'mark-failed' : 'repair',
+			id: name.startsWith('removed-api-helm')
+				? 'mark-failed'
+				: name.startsWith('stolen-object')
+					? 'adopt'
+					: 'repair',
 			command: null,
 		});
 		expect(triage.findings[0]?.options.map(({id}) => id)).not.toContain('rollback');

@@ -105,7 +105,7 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 	'rolled-back-over-lock': [null],
 	'scaled-by-hand': ['fix'],
 	'selector-changed': ['upgrade'],
-	'stolen-object': ['repair', null],
+	'stolen-object': ['adopt', null],
 	'taken-by-release': ['repair', null],
 	'terminating-namespace': [null, 'upgrade'],
 	'two-clients': ['repair', null],

@@ -218,7 +218,7 @@ async function* runAndMonitorHelm<P extends Plan>(
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
 	const hasRollouts =
-		(session.backend === 'cluster' || session.cluster?.simulatesRollouts === true) &&
+		(session.backend === 'cluster' || (await session.cluster?.simulatesRollouts?.()) === true) &&
 		(start.plan.rollouts ?? []).length > 0;
 	const events = streamHelmEvents(
 		{

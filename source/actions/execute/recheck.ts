@@ -71,7 +71,7 @@ export async function* executeAndRecheck<T extends ActionOutcome>(
 	const outcome = result.value;
 	const {plan, priorFindings = []} = outcome;
 	const {signal: readSignal} = new AbortController();
-	const hasControllers = session.backend === 'cluster' || session.cluster?.simulatesRollouts === true;
+	const hasControllers = session.backend === 'cluster' || (await session.cluster?.simulatesRollouts?.()) === true;
 	let pods = hasControllers ? await readPodProgress(session, plan, readSignal) : null;
 	const seconds = plan.steps.some(({id}) => id === 'write') ? (session.watchFor ?? defaultRolloutWaitSeconds) : 0;
 	const deadline = session.clock.now() + seconds * 1000;

@@ -126,7 +126,7 @@ export const createMemoryCluster = (
 			return a! < b! ? -1 : 1;
 		});
 	return {
-		simulatesRollouts: controllers !== null,
+		simulatesRollouts: async () => controllers !== null,
 		identity: async signal =>
 			signal.aborted
 				? interrupted

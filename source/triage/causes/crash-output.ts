@@ -11,7 +11,7 @@ const stackFramePattern = /^(?:at |File "|raise |throw |panic\()|^\S+\.go:\d+(?:
 /** Routine messages, usage text and errors that only follow from an earlier one. */
 const noisePattern =
 	/\b(?:INFO|DEBUG)\b|level\W+(?:info|debug)|^-|[cC]aches? to (?:be )?sync|exit (?:status|code) \d+\W*$|[sS]hutting down/v;
-const timestampPattern =
+export const timestampPattern =
 	/^[EFIW]\d{4} [^\]]+\] |^\[?\d{4}[\-\/]\d\d[\-\/]\d\d[ T][\d+,.:Z]+\]? |\b(?:ts|time|caller|level)=\S+ /gv;
 const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/v;
 

@@ -22,7 +22,7 @@ import {createEvidence} from '../evidence/records.ts';
 import {buildKubectlCommand, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Impact, Option, Workload} from '../types.ts';
 import {offerRetry, offerValueEdit} from '../upgrade-options.ts';
-import {explainCrash, getTerminationMessage, isErrorLine} from './crash-output.ts';
+import {explainCrash, getTerminationMessage, isErrorLine, timestampPattern} from './crash-output.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';
 import type {Cause, PodFailure, Suspect} from './types.ts';
@@ -285,10 +285,14 @@ function listSuspects(facts: Facts, workload: Workload, failure: PodFailure, fai
 }
 
 /** Prefers error lines, because a stack trace or shutdown messages usually follow them. */
-function buildLogEvidence({health: {log, logOf}}: Workload): readonly Evidence[] {
-	const lines = [...new Set(log.map(line => line.trim()))].filter(line => line !== '');
+function buildLogEvidence({health: {log, logOf}}: Workload, {code}: PodFailure): readonly Evidence[] {
+	const lines = [...new Set(log.map(line => line.replaceAll(timestampPattern, '').trim()))].filter(
+		line => line !== '',
+	);
 	const errors = lines.filter(line => isErrorLine(line));
-	return (errors.length > 0 ? errors : lines)
+	// A killed process reports no error. Its last line says what it was doing.
+	const fallback = code === 'oom-killed' ? lines.slice(-1) : lines;
+	return (errors.length > 0 ? errors : fallback)
 		.slice(-maxLogLines)
 		.map(line => createEvidence(`log: ${line}`, `container ${logOf?.container ?? ''}`));
 }
@@ -422,7 +426,7 @@ function diagnoseWorkload(
 					controller?.text ?? `pod ${worst?.health.name}: ${worst?.health.reason}`,
 					formatKindAndName(workload),
 				),
-				...buildLogEvidence(workload),
+				...buildLogEvidence(workload, failure),
 			],
 			suspects: listSuspects(facts, workload, failure, worst),
 			fixes: [buildFix(facts, workload, explained)],

@@ -6,6 +6,7 @@ import {getObjectField, isApiObject} from '../../shared/json.ts';
 import {buildUnreadyEvidence, formatKindAndName} from '../evidence/live.ts';
 import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {createEvidence, createRecordEvidence} from '../evidence/records.ts';
+import {offerKeepLiveChanges} from '../keep-live-changes.ts';
 import {findUnsavedResources} from '../not-checked.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
 import {offerUpgrade} from '../upgrade-options.ts';
@@ -122,6 +123,7 @@ const evaluateDrift = (facts: Facts): Finding | null => {
 	const worst =
 		(['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
 	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
+	const keep = buildUnreadyEvidence(facts).length === 0 ? offerKeepLiveChanges(facts, objects) : null;
 	return {
 		row: 'drift',
 		severity: 'warning',
@@ -138,13 +140,14 @@ const evaluateDrift = (facts: Facts): Finding | null => {
 			createRecordEvidence(last, 'deployed according to Helm'),
 		],
 		options: [
-			offerUpgrade(facts, {
-				title: 'Resolve the drift, then upgrade',
-				effect: describeUpgradeEffect(worst),
-				needs: 'a --set flag for each live change that you want to keep',
-			}),
+			keep ??
+				offerUpgrade(facts, {
+					title: 'Resolve the drift, then upgrade',
+					effect: describeUpgradeEffect(worst),
+					needs: 'a --set flag for each live change that you want to keep',
+				}),
 		],
-		recommended: null,
+		recommended: keep?.id ?? null,
 		avoid: [
 			'Do not assume that a successful rollback fixed the drift: it may skip fields that are the same in both revisions.',
 			'Do not force the upgrade: --force-conflicts overwrites every conflicting field, and ' +

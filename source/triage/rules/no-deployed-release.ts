@@ -17,9 +17,10 @@ import {
 	getSameNameReleases,
 	summarizeDescription,
 } from '../evidence/records.ts';
+import {offerKeepLiveChanges} from '../keep-live-changes.ts';
 import {isPartialHistory} from '../not-checked.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
-import type {Facts, Finding, OptionId, Rule} from '../types.ts';
+import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
 import {offerRetry} from '../upgrade-options.ts';
 
 /**
@@ -124,6 +125,12 @@ const checkWrongLocation = (facts: Facts): Finding | null => {
  */
 const canUpgradeFrom = (status: string | null): boolean => status === 'failed' || status === 'superseded';
 
+/** The record of a newer revision is gone, but what it deployed may still be running. */
+const offerLostChanges = (facts: Facts): Option | null =>
+	getLastRevision(facts.history)?.status === 'superseded' && facts.drift.known
+		? offerKeepLiveChanges(facts, facts.drift.value.report.objects)
+		: null;
+
 const evaluateNoDeployedRelease = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const last = getLastRevision(history);
@@ -160,11 +167,12 @@ const evaluateNoDeployedRelease = (facts: Facts): Finding | null => {
 		to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `${capitalize(why)}.`})];
 	const upgrade = canUpgrade
 		? [
-				offerRetry(
-					facts,
-					`Helm upgrades from revision ${last.revision}. ` +
-						'Resources that a failed revision created remain if they are not in the chart.',
-				),
+				offerLostChanges(facts) ??
+					offerRetry(
+						facts,
+						`Helm upgrades from revision ${last.revision}. ` +
+							'Resources that a failed revision created remain if they are not in the chart.',
+					),
 			]
 		: [];
 	// A newer revision whose record is missing may still be running, and a rollback would revert it.

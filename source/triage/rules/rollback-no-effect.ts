@@ -33,6 +33,11 @@ const evaluateRollbackNoEffect = (facts: Facts): Finding | null => {
 		return null;
 	}
 
+	// Repeating a rollback that did not finish completes it.
+	if (before.revision.completed !== true && getRollbackTarget(before.revision) === target) {
+		return null;
+	}
+
 	const {revision: to} = recommendRevision(history, facts.apis);
 	const source = getRevisionByNumber(history, target);
 	return {

@@ -136,6 +136,8 @@ const buildRemoveFromChartOption = (
 		`chart and values without ${objects}. Otherwise an upgrade takes ownership back`,
 });
 
+const isOwnerGone = ({owner}: OwnedObject): boolean => owner.kind === 'other-release' && owner.lists === 'no-release';
+
 /**
  * A resource can be reclaimed directly only if its owning release no longer exists. Otherwise the owner must give it
  * up.
@@ -144,9 +146,9 @@ const buildReclaimOption = (facts: Facts, foreignOwned: readonly OwnedObject[], 
 	buildAdoptOption(facts, {
 		objects: foreignOwned.map(({address}) => address),
 		title: 'Reclaim the resource',
-		risk: 'high',
+		risk: foreignOwned.every(isOwnerGone) ? 'medium' : 'high',
 		effect: 'This release owns the resource again, and the next upgrade overwrites it.',
-		needs: foreignOwned.every(({owner}) => owner.kind === 'other-release' && owner.lists === 'no-release')
+		needs: foreignOwned.every(isOwnerGone)
 			? null
 			: foreignOwned.some(({owner}) => owner.kind === 'controller')
 				? `${objects} removed from the owning controller, which Helm cannot do`
@@ -186,7 +188,7 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 	const confidence = getOwnershipConfidence(foreignOwned);
 	const isKept = foreignOwned.every(({keep}) => keep.live === true);
 	const isSafe = isKept && foreignOwned.every(({keep}) => keep.stored);
-	const recommended: OptionId | null = confidence === 'cannot-tell' || isSafe ? null : 'repair';
+	const protection: OptionId | null = confidence === 'cannot-tell' || isSafe ? null : 'repair';
 	return {
 		row: 'stolen-object',
 		severity: isSafe ? 'warning' : 'critical',
@@ -213,7 +215,7 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 			buildRemoveFromChartOption(facts, foreignOwned, objects, ownerLabel),
 			buildReclaimOption(facts, foreignOwned, objects),
 		],
-		recommended,
+		recommended: foreignOwned.every(isOwnerGone) ? 'adopt' : protection,
 		avoid: [
 			`Do not uninstall this release: Helm before 4.3 deletes ${objects} regardless of ownership.`,
 			`Do not upgrade or roll back while the manifest includes ${objects}: Helm silently takes ownership from ${ownerLabel}.`,

@@ -181,7 +181,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 			[
 				'a resource owned by a release without records',
 				withOwnership([createOwnedResource(otherReleaseOwner('no-release'))]),
-				{confidence: 'likely', recommended: 'repair'},
+				{confidence: 'likely', recommended: 'adopt'},
 			],
 			[
 				'a resource owned by a release with unreadable records',
