@@ -49,6 +49,20 @@ const buildOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
 	};
 };
 
+/** Keyed by the first object. A scan passes the same objects for every release in a namespace. */
+const ownerIndexes = new WeakMap<ApiObject, {readonly objects: readonly ApiObject[]; readonly index: OwnerIndex}>();
+
+const getOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
+	const [key = {}] = objects;
+	const cached = ownerIndexes.get(key);
+	const isSame =
+		cached?.objects.length === objects.length &&
+		cached.objects.every((object, position) => object === objects[position]);
+	const index = isSame ? cached.index : buildOwnerIndex(objects);
+	ownerIndexes.set(key, {objects, index});
+	return index;
+};
+
 /**
  * Matches owner references by UID, because names can be reused. Falls back to kind and name if either UID is missing.
  */
@@ -108,7 +122,7 @@ export const createDependentsFinder = (
 	pods: readonly ApiObject[],
 	intermediateOwners: readonly ApiObject[],
 ): DependentsFinder => {
-	const index = buildOwnerIndex([...pods, ...intermediateOwners]);
+	const index = getOwnerIndex([...pods, ...intermediateOwners]);
 	const podSet = new Set(pods);
 	const listedUids = new Set(intermediateOwners.map(object => getStringField(getMetadata(object), 'uid') ?? ''));
 	return owner => {

@@ -1,5 +1,6 @@
 import pLimit from 'p-limit';
 import type {RuleId} from '../explain/types.ts';
+import type {Redactor} from '../redact/types.ts';
 import type {ReleaseRow} from '../release/history/types.ts';
 import {listReleases} from '../session/list-releases.ts';
 import type {ReadFailure} from '../session/read-errors.ts';
@@ -46,6 +47,32 @@ export type RuleGroup = {
 type ScanOptions = {readonly kubeMinor: number | null};
 
 const maxConcurrentClusters = 4;
+
+/** Searches a release for secrets only once something is to be redacted. A healthy release prints nothing. */
+function deferLearning(redactor: Redactor): Redactor {
+	const pending: Array<() => void> = [];
+	const flush = (): Redactor => {
+		for (const learn of pending.splice(0)) {
+			learn();
+		}
+
+		return redactor;
+	};
+
+	return {
+		...redactor,
+		learnRelease(release) {
+			pending.push(redactor.learnRelease.bind(null, release));
+		},
+		learnJson(value) {
+			pending.push(redactor.learnJson.bind(null, value));
+		},
+		text: text => flush().text(text),
+		yaml: text => flush().yaml(text),
+		json: (value, path) => flush().json(value, path),
+		fingerprint: value => flush().fingerprint(value),
+	};
+}
 
 async function scanRelease(
 	session: Session,
@@ -109,7 +136,7 @@ export async function* scanCluster(
 	const results = yield* visitReleases(
 		session,
 		{releases: rows, listing, label: `scanning ${context ?? 'releases'}`},
-		async (shared, row) => scanRelease(shared, row, options, signal),
+		async (shared, row) => scanRelease({...shared, redactor: deferLearning(shared.redactor)}, row, options, signal),
 		signal,
 	);
 	if (signal.aborted) {

@@ -1,14 +1,23 @@
-import type {Cluster} from '../kubernetes/types.ts';
+import {managedByLabel} from '../drift/desired.ts';
+import type {StoredObject, StoredRecord} from '../kubernetes/object-metadata.ts';
+import type {ObjectName} from '../kubernetes/resource-name.ts';
+import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import {isRecordInScope} from '../release/history/identity.ts';
+import {parseRecordResponse} from '../release/storage/reader.ts';
 import type {ReleaseRecordListing, ReleaseStore} from '../release/storage/types.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import type {Session} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
 import {compareText} from '../shared/format.ts';
+import {isMapping, type JsonValue} from '../shared/json.ts';
 import type {ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
+import {getName} from '../triage/resources/fields.ts';
 
 const maxConcurrentReleases = 8;
+
+/** A record can be 1 MiB, so a whole namespace may not fit in memory. */
+const maxRecordsPerBatch = 64;
 
 /** After one of these errors, every remaining release would wait for the same failure. */
 const isFatal = (result: Result<unknown> | null): boolean =>
@@ -51,23 +60,120 @@ class ResponseCache {
 	}
 }
 
-/** A release takes its own resources from these lists, so few reads by name are left. */
-const shareCluster = (cluster: Cluster, cache: ResponseCache): Cluster => ({
-	...cluster,
-	discover: async signal => cache.get(null, 'discovery', async () => cluster.discover(signal)),
-	list: async (query, signal) =>
-		cache.get(query.namespace, JSON.stringify(query), async () => cluster.list(query, signal)),
-	async read(targets, signal) {
-		const key = JSON.stringify(targets, ['apiVersion', 'kind', 'namespace', 'name']);
-		return targets.length === 1
-			? cache.get(targets[0]!.namespace, key, async () => cluster.read(targets, signal))
-			: cluster.read(targets, signal);
-	},
-	checkAccess: async (queries, signal) =>
-		cache.get(queries[0]?.namespace ?? null, JSON.stringify(queries), async () =>
-			cluster.checkAccess(queries, signal),
-		),
-});
+function shareCluster(cluster: Cluster, cache: ResponseCache): Cluster {
+	const list: Cluster['list'] = async (query, signal) => {
+		const {apiVersion, kind, namespace, labelSelector, fieldSelector, limit} = query;
+		const key = ['list', apiVersion, kind, labelSelector, fieldSelector, limit].join('\n');
+		return cache.get(namespace, key, async () => cluster.list(query, signal));
+	};
+
+	/** Drift detection sends this request anyway. */
+	const indexHelmResources = async (
+		{apiVersion, kind, namespace}: ObjectName,
+		signal: AbortSignal,
+	): Promise<ReadonlyMap<string, JsonValue>> =>
+		cache.get(namespace, `index ${apiVersion} ${kind}`, async () => {
+			const labelSelector = `${managedByLabel}=Helm`;
+			const listed = await list(
+				{apiVersion, kind, namespace, labelSelector, fieldSelector: null, limit: null},
+				signal,
+			);
+			return new Map(
+				(listed.ok ? listed.value : []).filter(item => isMapping(item)).map(item => [getName(item), item]),
+			);
+		});
+
+	/** A resource that is not in the list may exist without Helm's label, so it is fetched by name. */
+	const read = async (target: ObjectName, signal: AbortSignal): Promise<Result<ResourceLookup>> => {
+		const {apiVersion, kind, namespace, name} = target;
+		const index = namespace === null ? null : await indexHelmResources(target, signal);
+		const value = index?.get(name);
+		if (value !== undefined) {
+			return ok({found: 'here', value});
+		}
+
+		const [result] = await cache.get(namespace, `get ${apiVersion} ${kind} ${name}`, async () =>
+			cluster.read([target], signal),
+		);
+		return result!;
+	};
+
+	return {
+		...cluster,
+		list,
+		discover: async signal => cache.get(null, 'discovery', async () => cluster.discover(signal)),
+		read: async (targets, signal) => Promise.all(targets.map(async target => read(target, signal))),
+		checkAccess: async (queries, signal) =>
+			cache.get(queries[0]?.namespace ?? null, JSON.stringify(queries), async () =>
+				cluster.checkAccess(queries, signal),
+			),
+	};
+}
+
+type RecordBatch = {readonly objects: StoredObject[]; records?: Promise<Map<string | null, StoredRecord>>};
+
+async function listRecordBatch(
+	cluster: Cluster,
+	{objects}: RecordBatch,
+	signal: AbortSignal,
+): NonNullable<RecordBatch['records']> {
+	const {driver, namespace} = objects[0]!;
+	const kind = driver === 'secret' ? 'Secret' : 'ConfigMap';
+	const labelSelector = `owner=helm,name in (${[...new Set(objects.map(({labels}) => labels['name']))].join(',')})`;
+	const listed = await cluster.list(
+		{apiVersion: 'v1', kind, namespace, labelSelector, fieldSelector: null, limit: null},
+		signal,
+	);
+	const records = (listed.ok ? listed.value : []).flatMap(
+		item => parseRecordResponse(item, kind, JSON.stringify(item)) ?? [],
+	);
+	return new Map(records.map(record => [record.object.uid, record]));
+}
+
+/** Fetches the records of consecutive releases with one list. Any record that it misses is read by name. */
+function batchRecordReads(
+	{store, cluster, backend, driver}: Session,
+	releases: readonly ReleaseQuery[],
+	listing: ReleaseRecordListing,
+): ReleaseStore {
+	if (backend !== 'cluster' || cluster === null || driver === 'sql') {
+		return store;
+	}
+
+	const byRelease = Map.groupBy(listing.objects, ({namespace, labels}) =>
+		formatReleaseName({namespace, name: labels['name'] ?? ''}),
+	);
+	const batches = new Map<StoredObject, RecordBatch>();
+	let last: RecordBatch = {objects: []};
+	for (const release of releases) {
+		const objects = byRelease.get(formatReleaseName(release)) ?? [];
+		if (
+			last.objects[0]?.namespace !== release.namespace ||
+			last.objects.length + objects.length > maxRecordsPerBatch
+		) {
+			last = {objects: []};
+		}
+
+		for (const object of objects.length > maxRecordsPerBatch ? [] : objects) {
+			last.objects.push(object);
+			batches.set(object, last);
+		}
+	}
+
+	return {
+		...store,
+		async read(object, signal) {
+			const batch = batches.get(object);
+			if (batch !== undefined) {
+				batches.delete(object);
+				batch.records ??= listRecordBatch(cluster, batch, signal);
+			}
+
+			const record = (await batch?.records)?.get(object.uid);
+			return record === undefined ? store.read(object, signal) : ok(record);
+		},
+	};
+}
 
 function shareStore(store: ReleaseStore, listing: ReleaseRecordListing): ReleaseStore {
 	const byNamespace = Map.groupBy(listing.objects, ({namespace}) => namespace);
@@ -109,7 +215,7 @@ export async function* visitReleases<Release extends ReleaseQuery, Out>(
 	const {cluster, helm, files} = session;
 	const shared: Session = {
 		...session,
-		store: shareStore(session.store, listing),
+		store: shareStore(batchRecordReads(session, sorted, listing), listing),
 		cluster: cluster && shareCluster(cluster, cache),
 		helm: helm && {...helm, find: async () => cache.get(null, 'helm', async () => helm.find(signal))},
 		files: {...files, readJournal: async () => cache.get(null, 'journal', files.readJournal)},

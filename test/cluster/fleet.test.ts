@@ -73,7 +73,9 @@ describe('scan and snapshot', () => {
 			const file = path.join(trial.home, 'snapshot.tar.gz');
 			expect(await json('snapshot', '--file', file)).toMatchObject({releases: 3, records: 4, warnings: []});
 			expect(findLeaks(gunzipSync(readFileSync(file)).toString())).toEqual([]);
-			const {rules} = await json<{rules: RuleGroup[]}>('scan');
+			const trace = path.join(trial.home, 'trace');
+			const {rules} = await json<{rules: RuleGroup[]}>('scan', '--trace', trace);
+			expect(readFileSync(trace, 'utf8').match(/\/pods\?|\/secrets\/sh\.helm/gv)).toEqual(['/pods?']);
 			for (const name of ['web', 'edited', 'healthy']) {
 				const expected = await triage(name);
 				expect(expected.length === 0).toBe(name === 'healthy');

@@ -8,7 +8,7 @@ import {fail, notRequested, ok} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import {cli} from '../cli/command-line.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {buildHistory} from '../support/builders/record.ts';
+import {buildHistory, buildStored} from '../support/builders/record.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
 const {signal} = new AbortController();
@@ -86,6 +86,20 @@ describe('scan', () => {
 		['healthy-web-helm4', ['api'], 2],
 	])('%s with %j exits %i', async (name, flags, code) => {
 		expect(await cli(['scan', ...flags], await openRecording(name))).toMatchObject({code});
+	});
+
+	it('lists informational findings on one line per rule', async () => {
+		const {stdout} = await cli(['scan'], await openRecording('uninstalled-kept-helm4'));
+		expect(stdout).toContain('Info\n  Uninstalled, history kept: payments/api\n');
+	});
+
+	it('redacts a secret that only the release identifies', async () => {
+		const records = [buildStored({revision: 1, config: {password: 'hunter2-hunter2'}})];
+		const {session} = await demoSession({}, scenario => ({...scenario, records}));
+		const cluster = {...session.cluster!, list: async () => fail('server-error', 'Bad value hunter2-hunter2.')};
+		const {stdout} = await cli(['scan'], {session: {...session, cluster}});
+		expect(stdout).toContain('Bad value ⟨#');
+		expect(stdout).not.toContain('hunter2');
 	});
 
 	it('prints JSON and Markdown', async () => {

@@ -150,12 +150,23 @@ function formatText(scans: readonly ClusterScan[], output: Output): SafeText {
 	};
 
 	const groups = groupByRule(scans);
+	const notes = groups
+		.filter(({severity}) => severity === 'info')
+		.flatMap(({rule, title, findings}) =>
+			// Triage cannot show the details of a removal that --kube-version found.
+			rule === 'removed-api'
+				? findings.map(item => `${formatSubject(item, scans)}: ${item.title}`)
+				: [`${title}: ${[...new Set(findings.map(item => formatSubject(item, scans)))].join(', ')}`],
+		);
+	const sections = [...(notes.length === 0 ? [] : [{title: 'Info', items: notes}]), ...listGaps(scans)];
 	const blocks = [
-		...groups.map(({rule, title, severity, findings}) => [
-			colorize(output.line(`${title} (${rule})`), output.color ? severityTones[severity] : 'plain'),
-			...findings.flatMap(item => wrap(`${formatSubject(item, scans)} (${item.severity}): ${item.title}`)),
-		]),
-		...listGaps(scans).map(({title, items}) => [output.line(title), ...items.flatMap(item => wrap(item))]),
+		...groups
+			.filter(({severity}) => severity !== 'info')
+			.map(({rule, title, severity, findings}) => [
+				colorize(output.line(`${title} (${rule})`), output.color ? severityTones[severity] : 'plain'),
+				...findings.flatMap(item => wrap(`${formatSubject(item, scans)} (${item.severity}): ${item.title}`)),
+			]),
+		...sections.map(({title, items}) => [output.line(title), ...items.flatMap(item => wrap(item))]),
 		[
 			output.line(formatTotals(scans)),
 			...(groups.length === 0
