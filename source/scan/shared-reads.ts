@@ -169,7 +169,8 @@ function batchRecordReads(
 				batch.records ??= listRecordBatch(cluster, batch, signal);
 			}
 
-			const record = (await batch?.records)?.get(object.uid);
+			const records = await batch?.records;
+			const record = records?.get(object.uid);
 			return record === undefined ? store.read(object, signal) : ok(record);
 		},
 	};

@@ -39,6 +39,10 @@ function replayCluster(snapshot: Snapshot): Cluster {
 
 	const list = (query: ListQuery): Result<readonly JsonValue[]> => {
 		const candidates = lists.get(getCollectionKey(query)) ?? [];
+		if (query.namespace === null && candidates.length === 0) {
+			return listSavedNamespaces(query);
+		}
+
 		const selectors = ['labelSelector', 'fieldSelector'] as const;
 		const exact = candidates.find(saved =>
 			([...selectors, 'limit'] as const).every(key => saved.query[key] === query[key]),
@@ -65,6 +69,18 @@ function replayCluster(snapshot: Snapshot): Cluster {
 						.slice(0, query.limit ?? undefined),
 				)
 			: wider;
+	};
+
+	/** In a snapshot, "all namespaces" means those in which the kind was saved. */
+	const listSavedNamespaces = (query: ListQuery): Result<readonly JsonValue[]> => {
+		const results = [...new Set(snapshot.lists.flatMap(saved => saved.query.namespace ?? []))]
+			.map(namespace => ({...query, namespace}))
+			.filter(scoped => lists.has(getCollectionKey(scoped)))
+			.map(scoped => list(scoped));
+		const items = results.flatMap(result => (result.ok ? result.value : [])).slice(0, query.limit ?? undefined);
+		return results.length === 0
+			? failNotSaved(`${query.kind} resources`)
+			: (results.find(result => !result.ok) ?? ok(items));
 	};
 
 	const read = (target: ObjectName): Result<ResourceLookup> => {

@@ -26,7 +26,7 @@ describe('changes screen', () => {
 		ui.press('tab-live');
 		await ui.see('Deployment', 'Service');
 		ui.press('back');
-		await ui.see('RELEASE');
+		await ui.see('RELEASE', '2/2');
 		ui.press('changes');
 		await ui.see('payments/api@2');
 	});
