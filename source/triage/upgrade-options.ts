@@ -36,6 +36,13 @@ function explainMissingChart({json, manifest}: Release): string | null {
 	return listAt(record, 'chart.templates').length === 0 ? 'the release record has no templates' : null;
 }
 
+const hasUpgradableRevision = (facts: Facts): boolean =>
+	['deployed', 'failed', 'superseded'].includes(getLatestRelease(facts)?.status ?? '') &&
+	findBlockingRecord(facts.history) === null;
+
+export const canUpgradeFromRecord = (facts: Facts): boolean =>
+	hasUpgradableRevision(facts) && explainMissingChart(getLatestRelease(facts)!) === null;
+
 type UpgradeInput = {
 	readonly effect: string;
 	readonly title?: string;
@@ -52,9 +59,7 @@ export function offerUpgrade(
 	{effect, title = 'Upgrade again', flags = [], needs, isIncomplete = false}: UpgradeInput,
 ): Option {
 	const release = getLatestRelease(facts);
-	const isUpgradable =
-		['deployed', 'failed', 'superseded'].includes(release?.status ?? '') &&
-		findBlockingRecord(facts.history) === null;
+	const isUpgradable = hasUpgradableRevision(facts);
 	const missingChart = release === null ? null : explainMissingChart(release);
 	const suggested = buildTriageCommand(facts, 'upgrade', missingChart === null ? flags : [...flags, '--chart=CHART']);
 	const canRun = isUpgradable && missingChart === null && !isIncomplete;

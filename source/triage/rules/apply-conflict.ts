@@ -8,7 +8,7 @@ import {
 } from '../evidence/failure.ts';
 import {buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
-import {offerUpgrade} from '../upgrade-options.ts';
+import {canUpgradeFromRecord, offerUpgrade} from '../upgrade-options.ts';
 
 const overwriteWarning =
 	'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.';
@@ -59,7 +59,7 @@ const evaluateApplyConflict = (facts: Facts): Finding | null => {
 				flags: ['--force-conflicts'],
 			})
 		: null;
-	const forced = upgrade?.command === null ? offerForcedApply(facts, failure) : [];
+	const forced = upgrade !== null && !canUpgradeFromRecord(facts) ? offerForcedApply(facts, failure) : [];
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: field manager conflict on ${object}.`,
 		first: forced,
