@@ -8,9 +8,13 @@ import {findCandidateKeys} from './assignment-syntax.ts';
 import {parseWordSet} from './secret-names.ts';
 
 /** No rule masks a value for being under one of these keys, so only its own text matters. */
-const descriptiveKeys = parseWordSet(
-	'type format description required x-kubernetes-int-or-string x-kubernetes-preserve-unknown-fields',
-);
+const descriptiveKeys = parseWordSet(`
+	type format description required anyOf pattern minLength maxLength minimum maximum x-kubernetes-int-or-string
+	x-kubernetes-preserve-unknown-fields x-kubernetes-list-type x-kubernetes-map-type
+`);
+
+/** Their short lists are kept or omitted whole. */
+const listKeys = parseWordSet('required anyOf');
 
 /** These hold arbitrary data, in which a rule may look at sibling keys. */
 const literalKeys = parseWordSet('default example enum');
@@ -69,7 +73,7 @@ const selectLines = (lines: readonly string[], hasSecret: (text: string) => bool
 
 		const isInSchema = parents.at(-1)?.isInSchema ?? false;
 		const isBareKey = match?.[0].length === content.length;
-		const isParent = isBareKey && key !== 'required' && !literalKeys.has(key);
+		const isParent = isBareKey && !listKeys.has(key) && !literalKeys.has(key);
 		end = isParent ? line + 1 : findValueEnd(line, column, isBareKey);
 		const isOmitted =
 			isInSchema && column === indent && (isParent || (descriptiveKeys.has(key) && isHarmless(line, end)));

@@ -45,6 +45,8 @@ const keys = fc.constantFrom(
 	'type',
 	'description',
 	'required',
+	'anyOf',
+	'pattern',
 	'default',
 	'enum',
 	'properties',
