@@ -17,11 +17,22 @@ const backends: SessionFactories = {
 	},
 };
 
+/**
+ * Parsing a large release makes V8 grow its young generation, which adds 50 MiB and saves triage no time. The flag is
+ * set late because it invalidates cached code for the modules that load after it.
+ */
+const createSessionWithSmallHeap: typeof createSession = async options => {
+	const [session, {setFlagsFromString}] = await Promise.all([createSession(options), import('node:v8')]);
+	setFlagsFromString('--semi-space-growth-factor=1');
+	return session;
+};
+
 /** Runs a command line on the real backends, loading only the commands that it needs. */
 export const start = async (argv: readonly string[], host: Host): Promise<ExitCode> => {
 	const commands = selectInspectionCommands(argv);
 	if (commands !== null) {
-		return runCommandLine(argv, host, backends, commands);
+		const compose = argv.includes('triage') || argv.includes('status') ? createSessionWithSmallHeap : createSession;
+		return runCommandLine(argv, host, {...backends, compose}, commands);
 	}
 
 	const {runWithAllCommands} = await import('./registry.ts');
