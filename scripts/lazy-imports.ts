@@ -1,7 +1,10 @@
 /* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
 import type {Plugin} from 'esbuild';
 
-/** An esbuild plugin that keeps expensive modules from being evaluated at start-up. */
+/**
+ * An esbuild plugin that keeps expensive modules from being evaluated at start-up. It saves about 100 ms of CPU time, a
+ * quarter of a short command. Dependencies import these modules too, so it cannot be done in our source alone.
+ */
 export const lazyImports: Plugin = {
 	name: 'lazy-imports',
 	setup({onResolve, onLoad}) {
