@@ -38,7 +38,7 @@ const buildCrd = (release: string, index: number): object => ({
 				name: 'v1',
 				served: true,
 				storage: true,
-				schema: {openAPIV3Schema: buildSchema(String(index), [3, 4, 4, 10, 10])},
+				schema: {openAPIV3Schema: buildSchema(String(index), [3, 4, 5, 10, 10])},
 			},
 		],
 	},
