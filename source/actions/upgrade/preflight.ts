@@ -229,6 +229,7 @@ const checkOwnership: RollbackCheck = (facts, changes, objects) => {
 const checkLeftoverFields = (
 	facts: RollbackFacts,
 	{changes}: UpgradePreview,
+	{before}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Blocker[] => {
 	const {last} = facts.history.believed;
@@ -245,6 +246,7 @@ const checkLeftoverFields = (
 				({change, path}) =>
 					change === 'removed' &&
 					lookupField(live, path) !== null &&
+					lookupField(before.get(address ?? '')?.document.value ?? null, path) === null &&
 					!fields.some(field => field.outcome !== 'survives' && isOverlappingPath(field.path, path)),
 			);
 			const message =
@@ -285,5 +287,5 @@ export const findUpgradeBlockers = (
 	...preview.blockers,
 	...checkManagedByOtherTool(facts),
 	...(preview.release === null ? [] : upgradeChecks.flatMap(check => check(facts, changes, objects))),
-	...checkLeftoverFields(facts, preview, objects),
+	...checkLeftoverFields(facts, preview, changes, objects),
 ];
