@@ -174,7 +174,7 @@ export const drawSvg = async (frames: readonly Frame[], size: ScreenshotSize, ti
 		`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${escapeXml(title)}">`,
 		`<rect width="${width}" height="${height}" rx="8" fill="${background}"/>`,
 		...(frames.length > 1 ? [renderAnimation(frames, height)] : []),
-		`<g id="screens" font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cellSize.font}">`,
+		`<g id="screens" shape-rendering="crispEdges" font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${cellSize.font}">`,
 		...screens.map((screen, index) => `<g transform="translate(0 ${index * height})">\n${screen}\n</g>`),
 		'</g>',
 		'</svg>',
