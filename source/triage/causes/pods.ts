@@ -286,9 +286,8 @@ function listSuspects(facts: Facts, workload: Workload, failure: PodFailure, fai
 
 /** Prefers error lines, because a stack trace or shutdown messages usually follow them. */
 function buildLogEvidence({health: {log, logOf}}: Workload, {code}: PodFailure): readonly Evidence[] {
-	const lines = [...new Set(log.map(line => line.replaceAll(timestampPattern, '').trim()))].filter(
-		line => line !== '',
-	);
+	const byMessage = new Map(log.map(line => [line.replaceAll(timestampPattern, '').trim(), line.trim()]));
+	const lines = [...byMessage.values()].filter(line => line !== '');
 	const errors = lines.filter(line => isErrorLine(line));
 	// A killed process reports no error. Its last line says what it was doing.
 	const fallback = code === 'oom-killed' ? lines.slice(-1) : lines;
