@@ -337,9 +337,30 @@ const isLive = (facts: Facts, {suspect, path}: FieldChange): boolean =>
 			resource.changes.some(change => formatFieldPath(change.path) === formatFieldPath(path)),
 	);
 
+/** A chart upgrade changes many fields at once. Those whose name or changed words appear in the error come first. */
+function rankByError(fields: readonly FieldChange[], error: string): readonly FieldChange[] {
+	const toWords = (value: unknown): ReadonlySet<string> =>
+		new Set(
+			JSON.stringify(value)
+				.replaceAll(String.raw`\n`, ' ')
+				.toLowerCase()
+				.match(/\w[\w.\-]{2,}\w/gv),
+		);
+	const words = toWords([error, /permission denied|not permitted|read-only/iv.test(error) ? 'securityContext' : '']);
+	const score = ({path, before, after}: FieldChange): number =>
+		toWords(before)
+			.symmetricDifference(toWords(after))
+			.union(toWords(path.slice(-2)))
+			.intersection(words).size;
+	return fields
+		.map(field => ({field, score: score(field)}))
+		.toSorted((a, b) => b.score - a.score)
+		.map(({field}) => field);
+}
+
 const noBlame: Blame = {changes: [], edits: [], baselines: [], values: []};
 
-function blameRevision(facts: Facts, {suspects, since = null, wasHealthy = false}: Cause): Blame {
+function blameRevision(facts: Facts, {suspects, summary, since = null, wasHealthy = false}: Cause): Blame {
 	const revisions = getRevisionsVisibleToHelm(facts.history)
 		.filter(({record}) => (parseTimestamp(record.object.createdAt) ?? 0) <= (since ?? Infinity))
 		.slice(0, maxSearchedRevisions)
@@ -352,7 +373,8 @@ function blameRevision(facts: Facts, {suspects, since = null, wasHealthy = false
 					)
 				: [];
 		if (fields.length > 0) {
-			const described = describeRevisionChanges(facts, fields, baseline, revisions.slice(0, index));
+			const ranked = rankByError(fields, summary.split(': ').slice(1).join(' '));
+			const described = describeRevisionChanges(facts, ranked, baseline, revisions.slice(0, index));
 			const changes = described.changes.filter(
 				({time}) =>
 					!wasHealthy || (since ?? facts.now ?? 0) - (parseTimestamp(time) ?? Infinity) <= maxFailureDelayMs,

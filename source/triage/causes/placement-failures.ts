@@ -135,7 +135,11 @@ export function classifyCreationFailure(text: string): PodFailure {
 				),
 				...allFields,
 			})
-		: {...reject('admission-denied', `denied by ${policy}`, `Make the pods comply with ${policy}`), ...allFields};
+		: {
+				...reject('admission-denied', `denied by ${policy}`, `Make the pods comply with ${policy}`),
+				...allFields,
+				detail: text,
+			};
 }
 
 /** Scheduler filters in reverse order of execution: the last one to reject a node is the most specific. */

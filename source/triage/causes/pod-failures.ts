@@ -8,7 +8,7 @@ import {
 	getSpec,
 } from '../../kubernetes/object-fields.ts';
 import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../../shared/json.ts';
-import {getName} from '../resources/fields.ts';
+import {getName, listAt, textAt} from '../resources/fields.ts';
 import {capture, classifyMissingReference, classifyScheduling} from './placement-failures.ts';
 import type {PodFailure} from './types.ts';
 
@@ -84,6 +84,7 @@ function classifySetup(pod: ApiObject, events: readonly EventRecord[]): PodFailu
 	if (/SandBox|Network/v.test(reason)) {
 		return {
 			code: 'pod-sandbox',
+			detail: message,
 			reason,
 			message: `cannot set up its pod sandbox or network (${reason})`,
 			fix: "Check the node's network plugin and free IP addresses",
@@ -107,6 +108,7 @@ function classifySetup(pod: ApiObject, events: readonly EventRecord[]): PodFailu
 	return (
 		classifyMissingReference(reason, message) ?? {
 			code: key === null ? 'mount-failed' : 'missing-key',
+			...(key === null && {detail: message}),
 			reason,
 			message:
 				`cannot mount ${volume === null ? 'its volumes' : `volume ${volume}`}` +
@@ -121,7 +123,32 @@ function classifySetup(pod: ApiObject, events: readonly EventRecord[]): PodFailu
 	);
 }
 
-function classifyProbe({name, events}: ContainerContext, pattern: RegExp): PodFailure | null {
+function suggestProbeFix(spec: ApiObject, field: string, error: string): string {
+	const port =
+		['httpGet', 'tcpSocket', 'grpc'].map(type => textAt(spec, `${field}.${type}.port`)).find(Boolean) ?? null;
+	const declared = listAt(spec, 'ports').flatMap(item => [textAt(item, 'containerPort'), textAt(item, 'name')]);
+	const isUnanswered = /refused|strconv|port .*not found/v.test(error);
+	if (isUnanswered && port !== null && declared.length > 0 && !declared.includes(port)) {
+		return `Correct the ${field}: it checks port ${port}, but the container declares ${declared[0]}`;
+	}
+
+	const fixes: ReadonlyArray<readonly [RegExp, string]> = [
+		[/statuscode: 40[13]/v, `Point the ${field} at a path that needs no authentication`],
+		[/statuscode: 404/v, `Point the ${field} at a path that the application serves`],
+		[
+			/statuscode: 400|HTTPS client|malformed HTTP/v,
+			`Match the scheme and Host header of the ${field} to the application`,
+		],
+		[/deadline exceeded|timed out/v, `Raise timeoutSeconds of the ${field}, or give the container more CPU`],
+		[
+			/^(?:Liveness|Startup).*refused/v,
+			'Allow more time with a startupProbe, or correct the port and address that the application listens on',
+		],
+	];
+	return fixes.find(([pattern]) => pattern.test(error))?.[1] ?? `Correct the ${field}, or fix what it checks`;
+}
+
+function classifyProbe({name, events, spec}: ContainerContext, pattern: RegExp): PodFailure | null {
 	const event = events.find(
 		({reason, container, message}) =>
 			reason === 'Unhealthy' && (container ?? name) === name && pattern.test(message),
@@ -136,7 +163,8 @@ function classifyProbe({name, events}: ContainerContext, pattern: RegExp): PodFa
 		code: `${probe}-probe`,
 		reason: 'Unhealthy',
 		message: `fails its ${probe} probe${result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`}`,
-		fix: `Correct the ${probe}Probe, or fix what it checks`,
+		...(result === null && {detail: event.message}),
+		fix: suggestProbeFix(spec, `${probe}Probe`, event.message),
 		containerFields: [`${probe}Probe`, 'startupProbe', 'ports'],
 		isApplicationError: true,
 	};
@@ -161,6 +189,7 @@ function classifyStartError(reason: string, text: string): PodFailure {
 			? {
 					...common,
 					message: `cannot start its container (${reason})`,
+					detail: text,
 					fix: "Correct the container's configuration",
 					containerFields: [''],
 					podFields: ['volumes', 'securityContext'],
@@ -204,6 +233,13 @@ function classifyTermination(container: ContainerContext, terminated: ApiObject)
 	const exitCode = getIntegerField(terminated, 'exitCode');
 	// Probes also fail while a container crashes by itself. They are the cause only if the kubelet stopped it.
 	const wasStopped = exitCode === null || [0, 2, 137, 143].includes(exitCode);
+	const hookEvent = container.events.find(
+		event => event.reason === 'FailedPostStartHook' && (event.container ?? container.name) === container.name,
+	);
+	if (wasStopped && hookEvent !== undefined) {
+		return classifyStartError(hookEvent.reason, hookEvent.message);
+	}
+
 	const status = exitCode === null ? '' : ` with exit code ${exitCode}`;
 	return (
 		(wasStopped ? classifyProbe(container, /^(?:Liveness|Startup) probe/v) : null) ?? {
@@ -296,6 +332,7 @@ function classifyPodStatus(pod: ApiObject): PodFailure | null {
 	return status['phase'] === 'Failed' && reason !== null
 		? {
 				code: 'pod-failed',
+				detail: getStringField(status, 'message') ?? '',
 				reason,
 				message: `has failed pods (${reason})`,
 				fix: `Resolve ${reason} on node ${node}`,

@@ -22,7 +22,7 @@ import {createEvidence} from '../evidence/records.ts';
 import {buildKubectlCommand, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Impact, Option, Workload} from '../types.ts';
 import {offerRetry, offerValueEdit} from '../upgrade-options.ts';
-import {explainCrash, getTerminationMessage, isErrorLine, timestampPattern} from './crash-output.ts';
+import {explainCrash, getTerminationMessage, isConnectionError, isErrorLine, timestampPattern} from './crash-output.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';
 import type {Cause, PodFailure, Suspect} from './types.ts';
@@ -411,7 +411,7 @@ function diagnoseWorkload(
 		...pods.filter(pod => pod.failure.message === failure.message).map(pod => estimateFailureStart(pod)),
 	);
 	return {
-		failure,
+		failure: explained,
 		cause: {
 			code: failure.code,
 			rule: isHook ? 'hook-failed' : 'not-ready',
@@ -452,6 +452,10 @@ export const detectPodFailures = (facts: Facts): readonly Cause[] => {
 	return getWorkloads(facts)
 		.filter(workload => !workload.isHook || isCurrentHook(facts, workload))
 		.flatMap(workload => diagnoseWorkload(facts, workload) ?? [])
-		.toSorted((a, b) => rank(a.failure) - rank(b.failure))
+		.toSorted(
+			(a, b) =>
+				rank(a.failure) - rank(b.failure) ||
+				Number(isConnectionError(a.failure)) - Number(isConnectionError(b.failure)),
+		)
 		.map(({cause}) => cause);
 };

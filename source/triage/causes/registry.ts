@@ -2,6 +2,7 @@ import {detectConfigurationChanges} from '../detectors/configuration.ts';
 import {detectOutdatedCrds} from '../detectors/crds.ts';
 import {detectErasedEnv, detectRejectedDuplicateEnv} from '../detectors/duplicate-env.ts';
 import {detectEndlessWaits} from '../detectors/endless-waits.ts';
+import {detectMonitorsWithoutTargets} from '../detectors/monitors.ts';
 import {detectPolicyProblems} from '../detectors/policies.ts';
 import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
 import {detectRolloutDeadlocks, detectRejectedStrategy} from '../detectors/rollout-deadlock.ts';
@@ -26,5 +27,6 @@ export const detectors: readonly Detector[] = [
 	detectPendingLoadBalancers,
 	detectBrokenRoutes,
 	detectPolicyProblems,
+	detectMonitorsWithoutTargets,
 	detectRolledBackUpgrade,
 ];

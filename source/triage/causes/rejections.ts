@@ -1,13 +1,16 @@
 import {findErrorCause} from '../../explain/causes.ts';
 import {extractRejectionReason} from '../../explain/error-text.ts';
 import type {RuleId} from '../../explain/types.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
 import {getReleaseResources} from '../evidence/changes.ts';
 import {classifyClusterRejection} from '../evidence/cluster.ts';
-import {findOperationFailure, type OperationFailure} from '../evidence/failure.ts';
+import {findOperationFailure, parseRevisionError, type OperationFailure} from '../evidence/failure.ts';
 import {getImpact} from '../precedence.ts';
 import type {Facts, Finding, ResourceReference} from '../types.ts';
 import {offerValueRestore} from '../upgrade-options.ts';
 import {blameRejection} from './blame.ts';
+import {shortenError} from './crash-output.ts';
+import {offerRecreation} from './recreate.ts';
 
 const rejectionRuleIds: ReadonlySet<RuleId> = new Set([
 	'object-invalid',
@@ -44,8 +47,12 @@ function matchRejectedField(kind: string, path: string | null): RegExp | null {
 		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gv, '.')).join('.*')}`, 'v');
 }
 
-/** Names the change to a rejected field, and offers to set its value back. */
-function explainRejectedField(facts: Facts, {row, options}: Finding, failure: OperationFailure): Partial<Finding> {
+/** Names the change to a rejected field, and offers to set its value back or to recreate the resource. */
+function explainRejectedField(
+	facts: Facts,
+	{row, options, title}: Finding,
+	failure: OperationFailure,
+): Partial<Finding> {
 	const resource = findRejectedResource(facts, failure);
 	const path = matchRejectedField(resource.kind, failure.parsed.path);
 	if (path === null || failure.revision === null || (row !== 'immutable-field' && row !== 'object-invalid')) {
@@ -60,12 +67,39 @@ function explainRejectedField(facts: Facts, {row, options}: Finding, failure: Op
 	// A Job is meant to change with the application, so setting its values back would abandon the upgrade.
 	const restore =
 		baseline === undefined || resource.kind === 'Job' ? null : offerValueRestore(facts, values, baseline.release);
-	return {changes, options: options.map(option => (option.id === 'upgrade' ? (restore ?? option) : option))};
+	const recreation = offerRecreation(facts, failure.revision);
+	const upgrade = recreation?.id === 'upgrade' ? recreation : restore;
+	const others = options.map(option => (option.id === 'upgrade' ? (upgrade ?? option) : option));
+	const field = /^spec\.\w+/v.exec(changes[0]?.path ?? '')?.[0] ?? 'spec';
+	return {
+		changes,
+		title: title.replace(': spec of ', `: ${field} of `),
+		options: others,
+		...(recreation?.id === 'fix' &&
+			(restore === null
+				? {options: [recreation, ...others], recommended: 'fix'}
+				: {options: [...others, recreation]})),
+	};
+}
+
+/** An error that no rule recognizes is still the best description of the failure. */
+function quoteUnknownError({history, redactor}: Facts, finding: Finding): Finding {
+	const last = getLastRevision(history);
+	const error = /^\w+ "[^"]*" failed: (.+)/sv.exec(redactor.text(last?.description ?? ''))?.[1];
+	return last === null ||
+		error === undefined ||
+		(parseRevisionError(last)?.confidence ?? 'cannot-tell') !== 'cannot-tell'
+		? finding
+		: {...finding, title: `${finding.title} Helm reported: ${shortenError(error)}.`};
 }
 
 /** Adds a structured cause to a finding about a rejected request, unless a detector has already explained it. */
 export function attachRejectionCause(facts: Facts, finding: Finding): Finding {
-	const {row, cause, symptomOf, title} = finding;
+	const {row, cause, symptomOf} = finding;
+	if (cause === undefined && (row === 'failed-but-serving' || row === 'no-deployed-release')) {
+		return quoteUnknownError(facts, finding);
+	}
+
 	const failure = rejectionRuleIds.has(row) ? findOperationFailure(facts, row) : null;
 	if (failure === null || cause !== undefined || symptomOf !== undefined) {
 		return finding;
@@ -74,13 +108,13 @@ export function attachRejectionCause(facts: Facts, finding: Finding): Finding {
 	const {parsed, revision} = failure;
 	const specific =
 		findErrorCause(parsed) ?? (row === 'cluster-blocks' ? classifyClusterRejection(parsed.text) : null);
+	const explained = {...finding, ...explainRejectedField(facts, finding, failure)};
 	return {
-		...finding,
-		...explainRejectedField(facts, finding, failure),
+		...explained,
 		cause: {
 			code: specific?.code ?? row,
 			reason: extractRejectionReason(revision?.description ?? parsed.text),
-			summary: title.replace(/\.$/v, ''),
+			summary: explained.title.replace(/\.$/v, ''),
 			resource: findRejectedResource(facts, failure),
 		},
 		impact: getImpact(finding),

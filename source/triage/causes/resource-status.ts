@@ -1,7 +1,9 @@
 import {isResourceIgnored} from '../../drift/ignore.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
+import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
+import {isApiObject} from '../../shared/json.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {getPendingDeletion} from '../ownership/owner.ts';
@@ -40,10 +42,15 @@ function findManualOutage(resource: ObjectDrift): Cause | null {
 /** Reports a resource's own status, which is all there is for an APIService or a custom resource. */
 function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 	const {health, live} = resource;
-	const hasTimedOut = health?.status === 'progressing' && getLastRevision(facts.history)?.status === 'failed';
+	// Most operators report errors as Ready=False, which also means that they are still working.
+	const reportsError =
+		isApiObject(live) &&
+		/Err|Fail|Invalid|NotFound/v.test(findConditionWithStatus(live, 'Ready', 'False')?.reason ?? '');
+	const isStuck =
+		health?.status === 'progressing' && (reportsError || getLastRevision(facts.history)?.status === 'failed');
 	if (
 		!health?.reason ||
-		!(health.status === 'failed' || hasTimedOut) ||
+		!(health.status === 'failed' || isStuck) ||
 		live === null ||
 		getPendingDeletion(live) !== null ||
 		getWorkloads(facts).some(workload => isSameResource(workload, resource))

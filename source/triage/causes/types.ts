@@ -55,6 +55,8 @@ export type PodFailure = {
 	readonly reason: string | null;
 	/** Follows the workload's name: `cannot pull web:2 (ImagePullBackOff)`. */
 	readonly message: string;
+	/** Kubernetes' own error, which is redacted, shortened and appended to the message. */
+	readonly detail?: string;
 	/** An imperative sentence without a final period. */
 	readonly fix: string;
 	/** The value that carries out the fix, if the chart has it. */

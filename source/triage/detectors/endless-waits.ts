@@ -5,7 +5,15 @@ import {unreadySymptoms} from '../causes/pods.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads, isSameResource} from '../causes/workloads.ts';
 import {findOperationFailure} from '../evidence/failure.ts';
-import {getContainerStatuses, getName, getPodTemplate, isPodReady, objectAt, textAt} from '../resources/fields.ts';
+import {
+	getContainerStatuses,
+	getName,
+	getPodTemplate,
+	isPodReady,
+	listAt,
+	objectAt,
+	textAt,
+} from '../resources/fields.ts';
 import {findRunningInitContainer, getCommandLine, listAwaitedServices} from '../resources/init-containers.ts';
 import {
 	findLive,
@@ -157,10 +165,45 @@ function detectUnmountedClaim(facts: Facts, claim: ReleaseResource): Cause | nul
 	});
 }
 
+function detectLingeringSidecar(facts: Facts, job: Workload): Cause | null {
+	const pod = job.kind === 'Job' ? job.pods?.find(item => textAt(item, 'status.phase') === 'Running') : undefined;
+	const statuses = listAt(pod, 'status.containerStatuses');
+	const running = statuses
+		.filter(status => textAt(status, 'state.terminated.exitCode') !== '0')
+		.map(({name}) => String(name));
+	if (
+		running.length === 0 ||
+		running.length === statuses.length ||
+		!running.every(name => /proxy|sidecar|agent|envoy|daprd/v.test(name)) ||
+		!isPastGracePeriod(facts, job.live)
+	) {
+		return null;
+	}
+
+	const sidecars = formatNames(running);
+	return createCause({
+		code: 'sidecar-blocks-job',
+		rule: job.isHook ? 'hook-failed' : 'not-ready',
+		resource: job,
+		confidence: 'likely',
+		summary: `${formatResource(job)} cannot complete because sidecar ${sidecars} keeps running`,
+		impact: {level: 'blocked', summary: 'Anything that waits for the Job times out.'},
+		evidence: [observe(job, 'its other containers exited with code 0')],
+		fixes: [
+			buildChartFix(`Disable ${sidecars} for the Job, or make it an init container with restartPolicy: Always`),
+		],
+		explains: [job],
+		symptoms: job.isHook ? [] : unreadySymptoms,
+	});
+}
+
 export const detectEndlessWaits: Detector = facts =>
 	[
 		...getWorkloads(facts).map(
-			workload => detectMissingService(facts, workload) ?? detectHookDeadlock(facts, workload),
+			workload =>
+				detectMissingService(facts, workload) ??
+				detectHookDeadlock(facts, workload) ??
+				detectLingeringSidecar(facts, workload),
 		),
 		...listReleaseResources(facts, 'PersistentVolumeClaim').map(claim => detectUnmountedClaim(facts, claim)),
 	].filter(cause => cause !== null);

@@ -84,8 +84,8 @@ export const compareReleaseManifests = (before: Release, after: Release): Manife
 	return changes;
 };
 
-/** Drops the last name segment, often a hash, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
-const stripNameSuffix = (name: string): string => name.replace(/-[0-9a-z]+$/v, '');
+/** Drops the last name segment, a hash or version, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
+const stripNameSuffix = (name: string): string => name.replace(/-(?:v?\d+(?:[\-.]\d+)+|[\da-z]+)$/v, '');
 
 /** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
 const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean =>
@@ -93,9 +93,13 @@ const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[])
 		({kind, name}) =>
 			kind === dropped.kind &&
 			(name === dropped.name ||
-				(name.includes('-') &&
+				kind === 'Job' ||
+				// A claim under another name is empty.
+				(kind !== 'PersistentVolumeClaim' &&
+					name.includes('-') &&
 					dropped.name.includes('-') &&
-					stripNameSuffix(name) === stripNameSuffix(dropped.name))),
+					stripNameSuffix(name) === stripNameSuffix(dropped.name)) ||
+				(['ConfigMap', 'Secret'].includes(kind) && stripNameSuffix(name) === dropped.name)),
 	);
 
 /** Finds resources that the later manifest dropped without a replacement. */

@@ -71,6 +71,49 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await deploy(routed({sectionName: 'https'}));
 		await follow('route-not-accepted', /helm rollback shop 3 /v);
 	},
+	async 'a ServiceMonitor with a wrong port name'({createClusterResources, deployHealthy, deploy, follow, trial}) {
+		const group = `${trial.namespace}.example.test`;
+		const spec = {selector: {}, endpoints: [{port: '{{ .Values.port }}'}]};
+		const manifests = [
+			web,
+			service({ports: [{name: 'http', port: 8080}]}),
+			resource(`${group}/v1`, 'ServiceMonitor', 'web', {spec}),
+		];
+		await createClusterResources(crd(group, 'ServiceMonitor'));
+		await deployHealthy(manifests, '--set=port=http');
+		await deploy(manifests, '--set=port=metrics');
+		await follow('monitor-no-targets', /upgrade shop --set='port=http' /v);
+	},
+	async 'a sidecar that outlives its Job'({deploy, expectCause, findPod, setStatus, skipGracePeriods}) {
+		const [main, proxy] = ['main', 'proxy'].map(name => ({name, image: 'example.test/web:1'}));
+		const job = (name: string, containers: unknown[], annotations = {}) =>
+			resource('batch/v1', 'Job', name, {
+				spec: {template: {metadata: {annotations}, spec: {restartPolicy: 'Never', containers}}},
+			});
+		await deploy([job('setup-1', [main, proxy], {fate: 'manual'})]);
+		await setStatus(await findPod(), {
+			phase: 'Running',
+			containerStatuses: [
+				{...main, state: {terminated: {exitCode: 0}}},
+				{...proxy, state: {running: {}}},
+			],
+		});
+		skipGracePeriods();
+		await expectCause('sidecar-blocks-job');
+		await deploy([job('setup-2', [main])]);
+	},
+	async 'a chart that changes immutable fields'({deployHealthy, deploy, follow}) {
+		const database = (spec = {}) => workload({kind: 'StatefulSet', name: 'db', spec});
+		const labels = {tier: 'front'};
+		await deployHealthy([web, database()]);
+		await deploy([
+			workload({labels, spec: {selector: {matchLabels: labels}}}),
+			database({podManagementPolicy: 'Parallel'}),
+		]);
+		await follow('immutable-field', /^kubectl delete deployment\/web (?!--cascade)/v);
+		await follow('immutable-field', /^kubectl delete statefulset\/db --cascade=orphan/v);
+		await follow('immutable-field', /^helm-triage upgrade/v);
+	},
 	async 'a load balancer without an address'({deploy, follow, setStatus, skipGracePeriods}) {
 		await deploy([web, service({type: 'LoadBalancer'})]);
 		skipGracePeriods();

@@ -11,6 +11,10 @@ describe('the error behind a crash', () => {
 		['panic: no database', 'panic: no database\nmain.failOnError(0x1)\n\t/app/errors.go:12 +0x1d'],
 		["KeyError: 'URL'", "Traceback (most recent call last):\n  raise KeyError(key)\nKeyError: 'URL'"],
 		['unknown flag: --old', 'unknown flag: --old\nOptions\n  --strict  fail on warnings'],
+		['no start: bad port', '{"level":"error","ts":1,"msg":"no start","error":"bad port"}'],
+		['mkdir /run: Read-only file system', 'mkdir /run: Read-only file system\nfatal: startup failed'],
+		['API_URL must be set', 'API_URL must be set\nWARN cannot flush metrics'],
+		['fatal: bad schema', 'error: connection refused\nfatal: bad schema'],
 		['FATAL disk full', '2026-01-02T03:04:05Z FATAL disk full.\nINFO closed the error reporter'],
 		[
 			'RBAC forbids ServiceAccount/web to list pods',
@@ -18,6 +22,21 @@ describe('the error behind a crash', () => {
 		],
 	])('reports %s', (expected, log) => {
 		expect(explainCrash(crash, ['', log], redactor).message).toBe(`crashes: ${expected}`);
+	});
+
+	it.each([
+		['listen tcp :80: bind: permission denied', 'above 1023'],
+		['mkdir /data: permission denied', 'fsGroup'],
+		['ERROR: permission denied for schema public', crash.fix],
+		['invalid port "tcp://10.0.0.1:80"', 'enableServiceLinks'],
+	])('suggests a fix for %s', (log, fix) => {
+		expect(explainCrash(crash, [log], redactor).fix).toContain(fix);
+	});
+
+	it('quotes only well-known errors of a running container', () => {
+		const unready = {...crash, code: 'readiness-probe', isApplicationError: true};
+		expect(explainCrash(unready, ['lookup db: no such host'], redactor).message).toContain('lookup db');
+		expect(explainCrash(unready, ['error: slow query'], redactor)).toEqual(unready);
 	});
 
 	it('adds nothing if the log has no error', () => {

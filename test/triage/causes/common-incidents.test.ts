@@ -1,0 +1,98 @@
+import {describe, expect, it} from 'vitest';
+import {resource, service, workload} from '../../support/builders/manifests.ts';
+import {condition, container, diagnose, listCodes, run, waiting, warning} from './situation.ts';
+
+const web = workload();
+const crashed = (message: string, exitCode = 1) =>
+	container({waiting: {reason: 'CrashLoopBackOff'}}, {lastState: {terminated: {exitCode, message}}});
+const failWith = (error: string) => [
+	{status: 'deployed'},
+	{status: 'failed', description: `Upgrade "web" failed: ${error}`},
+];
+
+describe('headlines', () => {
+	it.each([
+		['FailedMount', 'MountVolume.SetUp failed for volume "a" : ', waiting('ContainerCreating')],
+		['FailedCreatePodSandBox', 'rpc error: code = Unknown desc = ', waiting('ContainerCreating')],
+		['Unhealthy', 'Readiness probe failed: ', container({running: {}})],
+		['FailedPostStartHook', '', crashed('', 137)],
+	])('quote the reason in a %s event', async (reason, prefix, pod) => {
+		const {findings} = await diagnose({live: [...run(web, pod), warning(reason, `${prefix}out of widgets`)]});
+		expect(findings[0]?.title).toMatch(/(?:\)|probe): out of widgets\.$/v);
+	});
+
+	it('quote an unrecognized Helm error', async () => {
+		const {findings} = await diagnose({live: run(web), revisions: failWith('out of widgets')});
+		expect(findings[0]?.title).toContain('out of widgets');
+	});
+
+	it('name a crashing server before its client', async () => {
+		const {findings} = await diagnose({
+			live: [
+				...run(workload({name: 'api'}), crashed('connection refused')),
+				...run(web, crashed('fatal: bad page')),
+			],
+		});
+		expect(findings[0]?.title).toContain('bad page');
+	});
+
+	it('lead to the change that the error mentions', async () => {
+		const after = workload({tag: '2', container: {args: ['--turbo']}});
+		const {findings} = await diagnose({before: [web], live: run(after, crashed('unknown flag: --turbo'))});
+		expect(findings[0]?.changes?.[0]?.after).toContain('--turbo');
+	});
+});
+
+describe('look-alikes', () => {
+	it.each([
+		['ConfigMap', 'web', 'web-9c8d7e', false],
+		['ConfigMap', 'web-1.2.0', 'web-1.3.0', false],
+		['Job', 'setup', 'migrate', false],
+		['ConfigMap', 'rules', 'users', true],
+		['PersistentVolumeClaim', 'web-data', 'web-storage', true],
+	])('%s %s replaced by %s counts as deleted: %s', async (kind, from, to, expected) => {
+		const apiVersion = kind === 'Job' ? 'batch/v1' : 'v1';
+		const {findings} = await diagnose({
+			before: [resource(apiVersion, kind, from)],
+			live: [resource(apiVersion, kind, to)],
+		});
+		expect(findings.some(({row}) => row === 'objects-deleted-by-upgrade')).toBe(expected);
+	});
+
+	it.each([
+		['SecretSyncedError', ['resource-not-ready']],
+		['Reconciling', []],
+	])('a custom resource with reason %s has the causes %j', async (reason, codes) => {
+		const status = condition('Ready', 'False', reason);
+		expect(await listCodes({live: [resource('example.test/v1', 'Widget', 'one', {status})]})).toEqual(codes);
+	});
+
+	it.each([
+		[{selector: {matchLabels: {release: 'web'}}}, ['monitor-no-targets']],
+		[{selector: {matchLabels: {release: 'other'}}}, []],
+		[{namespaceSelector: {matchNames: ['other']}}, ['monitor-no-targets']],
+		[{endpoints: [{targetPort: 8080}]}, []],
+	])('a ServiceMonitor with %j has the causes %j', async (spec, codes) => {
+		const monitor = resource('monitoring.coreos.com/v1', 'ServiceMonitor', 'web', {spec});
+		expect(await listCodes({live: [...run(web), service(), monitor]})).toEqual(codes);
+	});
+});
+
+describe('recreating a StatefulSet', () => {
+	it.each([
+		[{podManagementPolicy: 'Parallel'}, true],
+		[{volumeClaimTemplates: [{metadata: {name: 'data'}}]}, false],
+		[{selector: {matchLabels: {a: 'b'}}, persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}, false],
+	])('that had %j is offered: %s', async (spec, expected) => {
+		const before = workload({kind: 'StatefulSet', spec});
+		const {findings} = await diagnose({
+			before: [before],
+			live: run(before),
+			stored: [workload({kind: 'StatefulSet'})],
+			revisions: failWith(
+				`StatefulSet.apps "web" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas' are forbidden`,
+			),
+		});
+		expect(findings[0]?.options.some(({title}) => title.startsWith('Delete'))).toBe(expected);
+	});
+});
