@@ -136,8 +136,11 @@ export const isChecksum = ({path, live, wanted}: Pick<PlannedField, 'path' | 'li
 	path.includes('annotations') &&
 	(/checksum|hash/iv.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/v.test(JSON.stringify(wanted ?? live)));
 
-const rankField = (field: PlannedField): number =>
-	isChecksum(field) ? 4 : (describeException(field) === null ? 2 : 0) + Number(field.path.includes('metadata'));
+/** Images follow the other spec fields, because the overview already lists them. */
+const rankField = (field: PlannedField): number => {
+	const rank = field.path.includes('metadata') ? 2 : Number(field.path.at(-1) === 'image');
+	return isChecksum(field) ? 6 : rank + (describeException(field) === null ? 3 : 0);
+};
 
 const hasOnlyChecksums = (fields: readonly PlannedField[]): boolean =>
 	fields.length > 0 && fields.every(field => isChecksum(field));

@@ -276,10 +276,11 @@ const planUnreadResource = (
 	return createPlannedResource(object, prediction);
 };
 
-const summarizeFieldOutcomes = ({fields}: Pick<PlannedObject, 'fields'>, isNew: boolean, to: number): string => {
+const summarizeFieldOutcomes = ({fields, refusal}: FieldPredictions, isNew: boolean, to: number): string => {
 	const countFields = (expectedOutcome: string): number =>
 		fields.filter(({outcome}) => outcome === expectedOutcome).length;
 	const parts = [
+		...(refusal !== null && fields.length === 0 ? ['no field changes, but the apply fails'] : []),
 		...(countFields('restored') > 0 ? [`${formatCount(countFields('restored'), 'field')} updated`] : []),
 		...(countFields('fails') > 0 ? [`${formatCount(countFields('fails'), 'field')} rejected`] : []),
 		...(countFields('survives') > 0
