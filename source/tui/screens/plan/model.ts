@@ -203,8 +203,6 @@ const fieldTones: Readonly<Record<LineStyle, Tone>> = {
 	plain: 'plain',
 };
 
-const rankField = (field: string): number => Number(/^\S*\]\.image /v.test(field));
-
 const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 	switch (line.kind) {
 		case 'reason': {
@@ -222,8 +220,7 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
 			const {label, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
-			// The overview already lists the images.
-			const [first = why, ...others] = line.fields?.toSorted((a, b) => rankField(a) - rankField(b)) ?? [];
+			const [first = why, ...others] = line.fields ?? [];
 			// The details pane has the container's name.
 			const summary = `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`;
 			return {
