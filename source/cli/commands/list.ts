@@ -65,7 +65,7 @@ const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: 
  * Summarizes a release for the list: its decode errors, lock age or last good revision.
  * It makes no claims that would require decoding more records or reading live resources.
  */
-const summarizeReleaseRow = ({status, faults, created, lastGood}: ReleaseRow, now: ClusterTime): string => {
+const summarizeReleaseRow = ({status, faults, created, updated, lastGood}: ReleaseRow, now: ClusterTime): string => {
 	if (faults.length > 0) {
 		return faults.map(({message}) => message).join('; ');
 	}
@@ -88,7 +88,8 @@ const summarizeReleaseRow = ({status, faults, created, lastGood}: ReleaseRow, no
 		}
 
 		case 'uninstalling': {
-			return `uninstall pending${age}`;
+			// An uninstall edits the latest record instead of creating one.
+			return `uninstall pending${formatAgeSuffix(updated, now)}`;
 		}
 
 		case 'uninstalled': {
