@@ -32,7 +32,7 @@ export const inkFastPaths: Plugin = {
 		}));
 
 		onResolve({filter: /^string-width$/}, ({path: name, importer}) =>
-			/node_modules[\\/](?:ink|widest-line|wrap-ansi|cli-truncate|slice-ansi)[\\/]/.test(importer)
+			/node_modules[\\/](?:ink|widest-line|cli-truncate|slice-ansi)[\\/]/.test(importer)
 				? {path: name, namespace: 'ink-width'}
 				: undefined,
 		);
