@@ -47,16 +47,25 @@ describe.runIf(isOwnCluster())('the roles in docs/rbac.md', () => {
 			expect(await print('history web')).toContain('superseded');
 			expect(await print('diff web')).toContain('crash');
 			expect(await run('show', 'web', 'values', '--redacted')).toMatchObject({code: 0, stdout: 'fate: crash\n'});
+			expect(await print('list')).toContain('"health":"unknown"');
+			expect(await print('changes')).toContain('crash');
 			expect(await print('triage web')).not.toContain('CrashLoopBackOff');
 
 			await grant('triage', 'list pods');
 			expect(await print('triage web')).toMatch(/CrashLoopBackOff.*cannot reach the database/v);
-			expect(await print('report web')).toContain('CrashLoopBackOff');
+			for (const line of ['list', 'report web', 'scan', 'sequence web']) {
+				expect(await print(line), line).toContain('CrashLoopBackOff');
+			}
+
+			const snapshot = `${trial.home}/web.tar.gz`;
+			expect(await run('snapshot', 'web', `--file=${snapshot}`)).toMatchObject({code: 0});
+			expect(await print(`triage web --from=${snapshot}`)).toContain('CrashLoopBackOff');
 			expect(await run('drift', 'web')).toMatchObject({code: 0});
 			expect(await print('rollback web@1 --dry-run')).toContain('may-not-write');
 
 			await grant('act', 'create secrets');
 			await act('rollback', 'web@1');
+			await act('upgrade', 'web', '--set=mode=green');
 			await act('restart', 'web', 'Deployment/web');
 			await act('uninstall', 'web');
 			expect(await run('history', 'web')).toMatchObject({code: 4});
