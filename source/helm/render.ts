@@ -63,11 +63,15 @@ export const templateChart = async (
 		release,
 		namespace,
 		flags,
+		values,
 		...helm
-	}: LocalHelm & Pick<RenderRequest, 'release' | 'namespace' | 'flags'> & {readonly chart: string},
+	}: LocalHelm & Pick<RenderRequest, 'release' | 'namespace' | 'flags' | 'values'> & {readonly chart: string},
 	signal: AbortSignal,
 ): Promise<Result<string>> =>
-	captureHelm(helm, ['template', `--namespace=${namespace}`, ...flags, '--', release, path.resolve(chart)], signal);
+	withWorkspace({values}, async workspace => {
+		const options = [`--namespace=${namespace}`, `--values=${workspace.values}`, ...flags];
+		return captureHelm(helm, ['template', ...options, '--', release, path.resolve(chart)], signal);
+	});
 
 export const renderRelease = async (
 	helm: LocalHelm,

@@ -137,6 +137,35 @@ describe.each(majors)('upgrade with Helm %i', major => {
 		);
 
 		it(
+			'keeps integers intact and secrets out of template errors',
+			withRelease(async ({trial, copyChart, write, act, get, run}) => {
+				const directory = await copyChart();
+				await write(
+					'fixable/templates/typed.yaml',
+					[
+						'{{ if .Values.reject }}{{ fail (print "bad " .Values.pin " " .Values.password) }}{{ end }}',
+						'{{ with .Values.count }}# {{ gt . 1 }}{{ end }}',
+						'{apiVersion: v1, kind: Secret, metadata: {name: typed},',
+						' data: {login: "{{ print "user:" .Values.pin | b64enc }}"}}',
+					].join('\n'),
+				);
+				const id = '1234567890123456789';
+				await trial.helm(major, ['install', 'web', directory, `--set=count=3,pin=first,settings.id=${id}`]);
+				await act('upgrade', 'web', '--unset=count', noWait);
+				expect(await get('configmap/web', '-o=jsonpath={.data.id}')).toBe(id);
+				expect(await run('upgrade', 'web', '--set=pin=12345678', '--dry-run')).toMatchObject({
+					code: 2,
+					stderr: expect.stringContaining('pin in exponent notation'),
+				});
+				const file = await write('bad.yaml', '{reject: true, pin: second, password: swordfish}');
+				const upgraded = await run('upgrade', 'web', '-f', file, '--dry-run');
+				expect(upgraded.stderr).toMatch(/bad\s+⟨#\w+⟩\s+⟨#/v);
+				const ordered = await run('sequence', '--chart', directory, '-f', file);
+				expect(ordered.stderr).toMatch(/bad\s+second\s+⟨#/v);
+			}),
+		);
+
+		it(
 			'repairs a failed first install',
 			withRelease(async ({deploy, act, statuses}) => {
 				await deploy('--set=memory=64Mi', '--wait', '--timeout=1s');

@@ -4,7 +4,7 @@ import {isJsonEqual, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Session} from '../../session/types.ts';
 import type {UpgradeRequest} from './types.ts';
-import {applyValueChanges, parseValuesFile, restoreMaskedValues} from './values.ts';
+import {applyValueChanges, parseValuesFile, readStoredValues, restoreMaskedValues} from './values.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {failStalePlan} from '../execute/verify.ts';
 import {findStoredRelease} from '../rollback/facts.ts';
@@ -50,16 +50,31 @@ const editValues = async (
 	return parsed.ok ? restoreMaskedValues(parsed.value, masked, values) : parsed;
 };
 
-const readValuesFile = async ({files}: Session, file: string, signal: AbortSignal): Promise<Result<Mapping>> => {
-	const bytes = await files.readInput(file, maxValuesFileBytes, signal);
-	if (!bytes.ok) {
-		return bytes;
+export const readValuesFiles = async (
+	{files}: {readonly files: Pick<Session['files'], 'readInput'>},
+	names: readonly string[],
+	signal: AbortSignal,
+): Promise<Result<readonly Mapping[]>> => {
+	const contents: Mapping[] = [];
+	for (const name of names) {
+		const bytes = await files.readInput(name, maxValuesFileBytes, signal);
+		if (!bytes.ok) {
+			return bytes;
+		}
+
+		const text = decodeTextFile(bytes.value);
+		const values =
+			text === null
+				? fail('usage', `${name} is not a text file.`, 'Pass a YAML or JSON values file.')
+				: parseValuesFile(text, name);
+		if (!values.ok) {
+			return values;
+		}
+
+		contents.push(values.value);
 	}
 
-	const text = decodeTextFile(bytes.value);
-	return text === null
-		? fail('usage', `${file} is not a text file.`, 'Pass a YAML or JSON values file.')
-		: parseValuesFile(text, file);
+	return ok(contents);
 };
 
 export const resolveValues = async (
@@ -81,20 +96,15 @@ export const resolveValues = async (
 		return source;
 	}
 
-	const files: Mapping[] = [];
-	for (const file of valueFiles) {
-		const read = await readValuesFile(session, file, signal);
-		if (!read.ok) {
-			return read;
-		}
-
-		files.push(read.value);
+	const files = await readValuesFiles(session, valueFiles, signal);
+	if (!files.ok) {
+		return files;
 	}
 
-	const values = applyValueChanges(findStoredRelease(history, last)?.config ?? {}, {
+	const values = applyValueChanges(readStoredValues(findStoredRelease(history, last)), {
 		...request,
-		files,
-		restored: source.value?.release.config ?? {},
+		files: files.value,
+		restored: readStoredValues(source.value?.release ?? null),
 	});
 	return values.ok && request.edit === true ? editValues(session, history, values.value) : values;
 };

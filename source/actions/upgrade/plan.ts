@@ -22,7 +22,7 @@ import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
 import {getPolicyValues} from '../../config/policy.ts';
 import {isJsonEqual} from '../../shared/json.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
-import {listValueChanges, replaceValue} from './values.ts';
+import {listValueChanges, readStoredValues, replaceValue} from './values.ts';
 import {planRollbackPods} from '../rollback/pods.ts';
 import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
@@ -127,7 +127,7 @@ const listWarnings = (
 				({hook}) => !hook.events.some(event => event.endsWith('-upgrade')),
 			);
 	return [
-		...(changes.every(({state}) => state === 'equal') && !isJsonEqual(stored.config, inputs.values)
+		...(changes.every(({state}) => state === 'equal') && !isJsonEqual(readStoredValues(stored), inputs.values)
 			? ['The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.']
 			: []),
 		...warn(
@@ -240,7 +240,7 @@ export const assembleUpgradePlan = (
 		resolvedRequest,
 		...(request.edit === true && release !== null && {request: resolvedRequest}),
 		expectedManifest: repeated.every(({state}) => state === 'equal') ? (release?.manifest ?? null) : null,
-		values: listValueChanges(stored?.config ?? {}, inputs.values, redactor),
+		values: listValueChanges(readStoredValues(stored), inputs.values, redactor),
 		hookChanges: stored === null ? [] : listHookChanges(context),
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
 		method: getRollbackApplyMethod(facts),

@@ -14,9 +14,16 @@ import type {JsonValue} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
 import type {UpgradePreview, UpgradeRequest} from './types.ts';
 import {checkCanRender, checkStableRender, checkStoredManifest, checkSubcharts} from './preflight.ts';
-import {createRedactedLookup} from '../../redact/types.ts';
+import {decodeBase64Text} from '../../redact/plain-values.ts';
 import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
-import {formatValuePath, listLeaves} from './values.ts';
+import {
+	createSecretCheck,
+	formatValuePath,
+	listLeaves,
+	maskQuotedSecrets,
+	readStoredValues,
+	type Assignment,
+} from './values.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
@@ -33,7 +40,7 @@ const render = async (
 	inputs: HelmInputs,
 	flags: readonly string[],
 ): Promise<Result<Rendered>> => {
-	const {rendered, cluster, helm} = facts;
+	const {rendered, cluster, helm, history} = facts;
 	// Helm stops at the first ownership conflict. The dry run skips that check, and the preflight lists all of them.
 	const dryRunFlags = isHelmAtLeast(helm, 3, 17) ? ['--take-ownership'] : [];
 	const json = await session.helm!.render!(
@@ -47,7 +54,9 @@ const render = async (
 		signal,
 	);
 	if (!json.ok) {
-		return json;
+		const {code, message, hint} = json.problem;
+		const previous = findStoredRelease(history, history.believed.last)?.config;
+		return fail(code, maskQuotedSecrets(message, session.redactor, inputs.values, previous), hint);
 	}
 
 	const release = parseReleaseJson(json.value);
@@ -66,9 +75,17 @@ const render = async (
 const joinManifests = (release: Release | null): string =>
 	release === null ? '' : [release, ...release.hooks].map(({manifest}) => manifest).join('\n---\n');
 
+const decodeEmbeddedBase64 = (text: string): string =>
+	text.replaceAll(/[\d+\/A-Za-z]{7,}={0,2}/gv, token => `${token} ${decodeBase64Text(token) ?? ''}`);
+
+const isInt64 = (value: JsonValue): value is number => Number.isInteger(value) && Math.abs(value as number) < 2 ** 63;
+
+/** What Go templates report when a comparison, a function or `printf "%d"` gets a float. */
+const floatErrorPattern = /incompatible types for comparison|got float64|%!\w\(float64=/v;
+
 /** Go prints 1000000 as `1e+06` if it is a float. */
 const containsAsFloat = (text: string, value: JsonValue): boolean => {
-	if (typeof value !== 'number' || !Number.isSafeInteger(value) || Math.abs(value) < 1e6) {
+	if (!isInt64(value) || Math.abs(value) < 1e6) {
 		return false;
 	}
 
@@ -86,25 +103,23 @@ const renderKeepingIntegers = async (
 	flags: readonly string[],
 ): Promise<Result<Rendered>> => {
 	const first = await render(context, inputs, flags);
-	if (!first.ok) {
-		return first;
-	}
-
 	const {
 		session: {redactor},
 		facts: {history},
 	} = context;
-	const stored = joinManifests(findStoredRelease(history, history.believed.last));
-	const output = joinManifests(first.value.release);
-	const integers = listLeaves(inputs.values, true).filter(
-		({value}) => containsAsFloat(output, value) && !containsAsFloat(stored, value),
+	const previous = findStoredRelease(history, history.believed.last);
+	const stored = decodeEmbeddedBase64(joinManifests(previous));
+	const manifests = first.ok ? joinManifests(first.value.release) : '';
+	const output = decodeEmbeddedBase64(manifests);
+	const isSecret = createSecretCheck(redactor, inputs.values, previous?.config ?? {});
+	const canBeArgument = ({path}: Assignment): boolean =>
+		!isSecret(path) && !hasControlCharacters(formatValuePath(path));
+	const candidates = listLeaves(inputs.values, true).filter(
+		({value}) => isInt64(value) && !containsAsFloat(stored, value),
 	);
-	const redact = createRedactedLookup(redactor, inputs.values, ['config']);
-	const secret = integers.find(
-		({path, value}) =>
-			redact(path, value) !== value ||
-			!containsAsFloat(redactor.yaml(output), value) ||
-			hasControlCharacters(formatValuePath(path)),
+	const exponents = candidates.filter(({value}) => containsAsFloat(output, value));
+	const secret = exponents.find(
+		leaf => !canBeArgument(leaf) || !containsAsFloat(redactor.yaml(manifests), leaf.value),
 	);
 	if (secret !== undefined) {
 		return fail(
@@ -114,6 +129,9 @@ const renderKeepingIntegers = async (
 		);
 	}
 
+	const rejectsFloats =
+		floatErrorPattern.test(first.ok ? output : first.problem.message) && !floatErrorPattern.test(stored);
+	const integers = rejectsFloats ? candidates.filter(leaf => canBeArgument(leaf)) : exponents;
 	return integers.length === 0
 		? first
 		: render(context, inputs, [
@@ -161,7 +179,10 @@ const verifyStoredChart = async (
 	const {history} = context.facts;
 	const revision = findRenderedRevision(history, history.believed.last!);
 	const isInstall = revision === 1 || findStoredRevision(history, revision)?.description === 'Install complete';
-	const inputs = {chart: pinChartRevision(chart, isInstall ? 1 : revision, isInstall), values: stored.config};
+	const inputs = {
+		chart: pinChartRevision(chart, isInstall ? 1 : revision, isInstall),
+		values: readStoredValues(stored),
+	};
 	const first = await renderKeepingIntegers(context, inputs, ['--reset-values']);
 	if (!first.ok) {
 		return [
@@ -219,7 +240,7 @@ export const previewUpgrade = async (
 	];
 	if (blockers.length > 0) {
 		return ok({
-			inputs: {chart: {}, values: stored?.config ?? {}},
+			inputs: {chart: {}, values: readStoredValues(stored)},
 			release: null,
 			flags,
 			blockers,
@@ -233,7 +254,6 @@ export const previewUpgrade = async (
 		return values;
 	}
 
-	// Helm's errors can quote values.
 	session.redactor.learnJson(values.value);
 	const chart = await resolveChart(session, stored, request, signal);
 	if (!chart.ok) {

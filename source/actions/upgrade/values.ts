@@ -1,4 +1,5 @@
 import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
+import type {Release} from '../../helm/types.ts';
 import type {PlannedValue} from '../plan/types.ts';
 import {createRedactedLookup, type Redactor} from '../../redact/types.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -143,6 +144,63 @@ export const listLeaves = (value: JsonValue, entersLists: boolean, path: ValuePa
 		: children.flatMap(([key, child]) => listLeaves(child, entersLists, [...path, key]));
 };
 
+/** As with `--set`, a stored integer that JavaScript would round becomes a string. */
+export const readStoredValues = (release: Pick<Release, 'config' | 'json'> | null): Mapping => {
+	const isLarge = (value: unknown): boolean => Number.isInteger(value) && !Number.isSafeInteger(value);
+	if (release === null || !listLeaves(release.config, true).some(({value}) => isLarge(value))) {
+		return release?.config ?? {};
+	}
+
+	const quoted = release.json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d+\-.Ee]+/gv, token =>
+		/^-?\d{16,}$/v.test(token) && String(Number(token)) !== token ? `"${token}"` : token,
+	);
+	const {config = release.config} = parseJson(quoted) as {config?: Mapping};
+	return config;
+};
+
+/** Before a render succeeds, a value with an ordinary name is known to be secret only if the one it replaces was. */
+export const createSecretCheck = (
+	redactor: Redactor,
+	...versions: readonly Mapping[]
+): ((path: ValuePath) => boolean) => {
+	const paths = new Set(
+		versions.flatMap(values => {
+			const redact = createRedactedLookup(redactor, values, ['config']);
+			return listLeaves(values, true)
+				.filter(({path, value}) => !isJsonEqual(redact(path, value), value))
+				.map(({path}) => formatValuePath(path));
+		}),
+	);
+	return path => paths.has(formatValuePath(path));
+};
+
+const minQuotedSecretLength = 4;
+
+/** Helm's errors quote rejected values. The redactor alone misses short secrets and plain words in free text. */
+export const maskQuotedSecrets = (
+	message: string,
+	redactor: Redactor,
+	values: Mapping,
+	previous: Mapping = {},
+): string => {
+	redactor.learnJson(values);
+	const isSecret = createSecretCheck(redactor, values, previous);
+	const secrets = listLeaves(values, true)
+		.flatMap(({path, value}) => (typeof value === 'string' && isSecret(path) ? [value] : []))
+		.filter(secret => secret.length >= minQuotedSecretLength)
+		.toSorted((a, b) => b.length - a.length);
+	let masked = message;
+	for (const secret of secrets) {
+		masked = masked.replaceAll(secret, (_match, start: number, text: string) =>
+			/[\w\/]/v.test(text.charAt(start - 1) + text.charAt(start + secret.length))
+				? secret
+				: redactor.fingerprint(secret),
+		);
+	}
+
+	return masked;
+};
+
 type ValueChanges = SetFlags & {
 	readonly restored?: Mapping;
 	readonly unset?: readonly string[];
@@ -153,13 +211,15 @@ export const applyValueChanges = (
 	current: Mapping,
 	{restored = {}, unset = [], files = [], ...flags}: ValueChanges,
 ): Result<Mapping> => {
-	let values = mergeValues(restored, current);
-	for (const key of unset) {
+	const original = mergeValues(restored, current);
+	let values = original;
+	// Later list items and children go first, so that every key refers to the values as the user saw them.
+	for (const key of [...new Set(unset)].toSorted((a, b) => b.localeCompare(a, 'en', {numeric: true}))) {
 		const path = parseValuePath(key);
-		if (path === null || lookupField(values, path) === null) {
+		if (path === null || lookupField(original, path) === null) {
 			const suggestion = suggestClosestMatch(
 				key,
-				listLeaves(values, false).map(leaf => formatValuePath(leaf.path)),
+				listLeaves(original, false).map(leaf => formatValuePath(leaf.path)),
 			);
 			return fail(
 				'usage',

@@ -1,3 +1,5 @@
+import {readValuesFiles} from '../../actions/upgrade/inputs.ts';
+import {applyValueChanges, maskQuotedSecrets} from '../../actions/upgrade/values.ts';
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {templateChart} from '../../helm/render.ts';
 import {splitManifest} from '../../manifest/split.ts';
@@ -26,10 +28,20 @@ type LocalManifest = {readonly text: string; readonly file: string; readonly cha
 
 const valueFlags = ['values', 'set'];
 
-const renderChart = async (path: string, {flags, options, signal}: CommandContext): Promise<Result<LocalManifest>> => {
+const renderChart = async (
+	path: string,
+	session: LocalSession,
+	{flags, options, signal}: CommandContext,
+): Promise<Result<LocalManifest>> => {
 	const chart = await readChartTree(path);
 	if (!chart.ok) {
 		return chart;
+	}
+
+	const files = await readValuesFiles(session, flags.list('values'), signal);
+	const values = files.ok ? applyValueChanges({}, {files: files.value, set: flags.list('set')}) : files;
+	if (!values.ok) {
+		return values;
 	}
 
 	const rendered = await templateChart(
@@ -39,11 +51,18 @@ const renderChart = async (path: string, {flags, options, signal}: CommandContex
 			chart: path,
 			release: 'release-name',
 			namespace: options.namespace ?? 'default',
-			flags: valueFlags.flatMap(name => flags.list(name).map(value => `--${name}=${value}`)),
+			values: values.value,
+			// Only --set gives Helm integers instead of floats.
+			flags: flags.list('set').map(value => `--set=${value}`),
 		},
 		signal,
 	);
-	return rendered.ok ? ok({text: rendered.value, file: path, chart: chart.value}) : rendered;
+	if (!rendered.ok) {
+		const {code, message, hint} = rendered.problem;
+		return fail(code, maskQuotedSecrets(message, session.redactor, values.value), hint);
+	}
+
+	return ok({text: rendered.value, file: path, chart: chart.value});
 };
 
 const readManifest = async (
@@ -61,7 +80,7 @@ const inspectLocal = async (context: CommandContext): Promise<Result<Report>> =>
 	const {flags, options, signal} = context;
 	const session = await context.openLocal();
 	const manifest = await (flags.given('chart')
-		? renderChart(flags.text('chart')!, context)
+		? renderChart(flags.text('chart')!, session, context)
 		: readManifest(flags.text('file')!, session, signal));
 	if (!manifest.ok) {
 		return manifest;

@@ -4,8 +4,10 @@ import {
 	applyValueChanges,
 	formatValuePath,
 	listValueChanges,
+	maskQuotedSecrets,
 	parseAssignments,
 	parseValuesFile,
+	readStoredValues,
 	restoreMaskedValues,
 } from '../../../source/actions/upgrade/values.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
@@ -60,6 +62,21 @@ describe('value changes', () => {
 		).toEqual({ok: true, value: {image: {tag: 'new', registry: 'ours'}, args: ['a', 'c'], x: 1, y: 2, z: '3'}});
 	});
 
+	it.each([
+		[['a[0]', 'a[1]'], {a: [3], b: {c: 1}}],
+		[['a[0]', 'a[0]'], {a: [2, 3], b: {c: 1}}],
+		[['a', 'a[1]', 'b.c', 'b'], {}],
+	])('resolves every key of --unset %j against the original values', (unset, value) => {
+		expect(applyValueChanges({a: [1, 2, 3], b: {c: 1}}, {unset})).toEqual({ok: true, value});
+	});
+
+	it('keeps the digits of stored integers', () => {
+		const json = '{"config":{"ids":[1234567890123456789,1234567890123456800,1e+21,7]}}';
+		expect(readStoredValues({...(JSON.parse(json) as {config: {ids: number[]}}), json})).toEqual({
+			ids: ['1234567890123456789', 1_234_567_890_123_456_800, 1e21, 7],
+		});
+	});
+
 	it('suggests a key when --unset has a typo', () => {
 		expect(applyValueChanges({memory: 1}, {unset: ['memroy']})).toHaveProperty(
 			'problem.hint',
@@ -93,6 +110,13 @@ describe('secrets', () => {
 			ok: true,
 			value: {...original, env: [{name: 'A'}, ...original.env]},
 		});
+	});
+
+	it.each(['hunter2', 'swordfish', 'shop'])('masks %s in an error and keeps the location', password => {
+		const error = (value: string) => `shop/templates/a.yaml:3: '${value}' is too weak for mode strict`;
+		expect(maskQuotedSecrets(error(password), redactor, {password, mode: 'strict'})).toBe(
+			error(redactor.fingerprint(password)),
+		);
 	});
 
 	it('never deploys a mask', () => {
