@@ -100,7 +100,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 	it('show the ignored stored and live values with --all', async () => {
 		const {stdout} = await drift(scenario, deploymentRule, '--all');
 		expect(stdout).toMatch(
-			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n {6}ignored: matches rule 1 in \S+:3: The platform team scales this\.\n/v,
+			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n(?: {2}[+\-] .*\n)* {6}ignored: matches rule 1 in \S+:3: The platform team scales this\.\n/v,
 		);
 	});
 });

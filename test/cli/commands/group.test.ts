@@ -361,7 +361,7 @@ describe('in a script', () => {
 
 	it.each([
 		[[], 'group requires an action and at least one release.'],
-		[['upgrade', 'web'], 'Unknown group action "upgrade".'],
+		[['unlock', 'web'], 'Unknown group action "unlock".'],
 		[['rollback'], 'Specify the releases to be rolled back.'],
 		[['uninstall'], 'Specify the releases to be uninstalled.'],
 		[['rollback', 'web@0'], '"0" is not a valid revision.'],

@@ -74,6 +74,7 @@ describe('release policy in a plan', () => {
 		expect(policy).toEqual({
 			timeout: {value: 1800, source: 'policy', from: 'policy slow, config.yaml:6'},
 			wait: {value: 'legacy', source: 'config', from: 'config.yaml:4 release.wait.strategy'},
+			readinessTimeout: {value: 60, source: 'built-in', from: null},
 			waitForJobs: {value: true, source: 'config', from: 'config.yaml:4 release.wait.jobs'},
 			noHooks: {value: true, source: 'config', from: 'config.yaml:3 release.chart_hooks'},
 			historyMax: {value: 2, source: 'entry', from: 'entry 1, config.yaml:10'},
@@ -107,6 +108,7 @@ describe('release policy in a plan', () => {
 		expect(Object.values(policy).map(({source}) => source)).toEqual([
 			'flag',
 			'flag',
+			'built-in',
 			'flag',
 			'flag',
 			'flag',

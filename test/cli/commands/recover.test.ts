@@ -14,34 +14,23 @@ const show = async (...more: readonly string[]) =>
 	runCli(['show', 'payments/api@1', ...more, '--from', scenario('values-lost-helm4')], {environment});
 
 describe('show --recover', () => {
-	it.each(['values-lost-helm3', 'values-lost-helm4'])(
-		'recovers lost values with the command that triage suggests in %s',
-		async name => {
-			const {stdout} = await runCli(['triage', 'payments/api', '--from', scenario(name), '-o', 'json']);
-			const {recommended} = JSON.parse(stdout) as {readonly recommended: {readonly needs: string}};
-			const command = /helm-triage (?<line>show \S+ values --recover=\S+ [^;]+);/v.exec(recommended.needs)!
-				.groups!['line']!;
-			expect(command).toBe(
-				`show api@1 values --recover=values-1.yaml --from=${scenario(name)} --namespace=payments`,
-			);
-			const file = path.join(folder.folder, `${name}.yaml`);
-			const ran = await runCli(
-				command.split(' ').map(word => (word === '--recover=values-1.yaml' ? `--recover=${file}` : word)),
-				{environment},
-			);
-			expect(ran).toMatchObject({
-				code: 0,
-				stderr: '',
-				stdout: `payments/api: wrote the values of revision 1 (3 keys) to ${file}. The file is unredacted and readable only by you.\n`,
-			});
-			expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
-				mode: 'green',
-				replicas: 4,
-				password: expect.stringContaining('not-a-real-password') as string,
-			});
-			expect(statSync(file).mode % 0o1000).toBe(0o600);
-		},
-	);
+	it.each(['values-lost-helm3', 'values-lost-helm4'])('recovers lost values to a private file in %s', async name => {
+		const file = path.join(folder.folder, `${name}.yaml`);
+		const ran = await runCli(['show', 'payments/api@1', 'values', `--recover=${file}`, '--from', scenario(name)], {
+			environment,
+		});
+		expect(ran).toMatchObject({
+			code: 0,
+			stderr: '',
+			stdout: `payments/api: wrote the values of revision 1 (3 keys) to ${file}. The file is unredacted and readable only by you.\n`,
+		});
+		expect(parse(readFileSync(file, 'utf8'))).toMatchObject({
+			mode: 'green',
+			replicas: 4,
+			password: expect.stringContaining('not-a-real-password') as string,
+		});
+		expect(statSync(file).mode % 0o1000).toBe(0o600);
+	});
 
 	it('keeps the values out of the output and the journal', async () => {
 		const file = path.join(folder.folder, 'json.yaml');

@@ -118,6 +118,7 @@ describe('--dry-run', () => {
 			policy: {
 				timeout: {value: 300, source: 'built-in', from: null},
 				wait: {value: 'watcher', source: 'built-in', from: null},
+				readinessTimeout: {value: 60, source: 'built-in', from: null},
 				waitForJobs: {value: false, source: 'built-in', from: null},
 				noHooks: {value: false, source: 'built-in', from: null},
 				historyMax: {value: 0, source: 'built-in', from: null},

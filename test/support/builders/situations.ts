@@ -50,4 +50,6 @@ export const detectedSituations: readonly string[] = [
 	'stale-config',
 	'resource-misconfigured',
 	'upgrade-rolled-back',
+	// No released Helm can produce it; see test/cluster/sequence.test.ts.
+	'sequence-stuck',
 ];

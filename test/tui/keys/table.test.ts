@@ -16,6 +16,7 @@ describe('key table', () => {
 	it('marks the commands that can lead to a change as dangerous', () => {
 		expect(commands.filter(verb => keyTable[verb].danger)).toEqual([
 			'rollback',
+			'upgrade',
 			'unlock',
 			'adopt',
 			'restart',

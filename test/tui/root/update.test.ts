@@ -215,7 +215,9 @@ describe('modals', () => {
 describe('read-only session', () => {
 	it('disables every dangerous key with a reason', () => {
 		const dangerous = getActiveBindings(createLoadedState({readOnly: true})).filter(({danger}) => danger);
-		expect(dangerous.map(({unavailable}) => unavailable)).toEqual(['this session was started with --read-only']);
+		expect(new Set(dangerous.map(({unavailable}) => unavailable))).toEqual(
+			new Set(['this session was started with --read-only']),
+		);
 		expect(press(createLoadedState({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
 	});
 
