@@ -1,3 +1,4 @@
+import {setMaxListeners} from 'node:events';
 import type {Config} from '../config/types.ts';
 import type {LocalSession} from '../session/decode-file.ts';
 import type {Session} from '../session/types.ts';
@@ -97,6 +98,8 @@ export const invokeCommand = async (
 	const format = requested === 'yaml' && !command.outputs.includes('yaml') ? 'json' : requested;
 	const writer = requested === 'yaml' ? await withYaml(output) : output;
 	const controller = new AbortController();
+	// Concurrent reads share this signal, and Node 20 warns about more than ten listeners.
+	setMaxListeners(0, controller.signal);
 	let stopReason: TerminationReason | null = null;
 	const removeStopHandler = host.onStop(reason => {
 		stopReason ??= reason;
