@@ -374,6 +374,17 @@ export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>
 		return null;
 	}
 
-	const repeated = cause.code === 'duplicate-key' ? findRepeatedName(message) : undefined;
-	return repeated === undefined ? cause : {...cause, title: `${cause.title}: ${repeated}`};
+	const [, parent, key] = /at <\$?\.Values\.([\w.]+?)\.(\w+)[\w.]*>: can't evaluate field \2 /v.exec(message) ?? [];
+	if (cause.code === 'template-error' && parent !== undefined) {
+		return {
+			...cause,
+			title: `${cause.title}: value ${parent} must be a map`,
+			fix: `Rewrite ${parent} as a map with the key ${key}, as in helm show values`,
+		};
+	}
+
+	const unset =
+		cause.code === 'template-value-missing' ? /at <\$?\.Values\.([\w.]+)>/v.exec(message)?.[1] : undefined;
+	const subject = cause.code === 'duplicate-key' ? findRepeatedName(message) : unset;
+	return subject === undefined ? cause : {...cause, title: `${cause.title}: ${subject}`};
 }

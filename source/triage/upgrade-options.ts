@@ -10,15 +10,15 @@ import {listAt} from './resources/fields.ts';
 import type {Facts, Option} from './types.ts';
 
 type ValuePath = ReadonlyArray<string | number>;
-type ValueLeaf = {readonly path: ValuePath; readonly value: JsonValue};
+export type ValueLeaf = {readonly path: ValuePath; readonly value: JsonValue};
 
 /** Beyond these limits, a command is too long to review. */
-const maxValueFlags = 4;
+export const maxValueFlags = 4;
 const maxValueLength = 120;
 
 const causeFixedFirst = 'the cause fixed first; add --set or --chart if the fix is in the values or chart';
 
-const getLatestRelease = ({history}: Facts): Release | null =>
+export const getLatestRelease = ({history}: Facts): Release | null =>
 	getLastRevision(history)?.record.decoded?.release ?? null;
 
 /** Says why the chart in the release record cannot be used, or returns null if it can. */
@@ -84,7 +84,7 @@ export const offerRetry = (facts: Facts, effect: string): Option =>
 		: buildUpgradeOption(effect);
 
 /** Formats a path in the syntax of `--set`. */
-const formatValueKey = (path: ValuePath): string =>
+export const formatValueKey = (path: ValuePath): string =>
 	path
 		.map((key, index) =>
 			typeof key === 'number'
@@ -93,7 +93,7 @@ const formatValueKey = (path: ValuePath): string =>
 		)
 		.join('');
 
-function listLeaves(value: JsonValue, path: ValuePath): readonly ValueLeaf[] {
+export function listLeaves(value: JsonValue, path: ValuePath): readonly ValueLeaf[] {
 	const children = isList(value) ? [...value.entries()] : isMapping(value) ? Object.entries(value) : [];
 	return children.length === 0
 		? [{path, value}]

@@ -130,6 +130,7 @@ export function explainCrash(
 	return {
 		...failure,
 		message: `${failure.message}${hasExited ? ':' : ' and logs:'} ${error}`,
-		fix: findCommonFix(line) ?? failure.fix,
+		// The error of a running application may be unrelated, so the original fix still applies.
+		fix: hasExited ? (findCommonFix(line) ?? failure.fix) : `${findCommonFix(line)}. Otherwise: ${failure.fix}`,
 	};
 }

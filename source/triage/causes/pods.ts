@@ -16,6 +16,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {buildInspection} from '../detectors/cause.ts';
+import {offerMisplacedValues} from '../detectors/ignored-values.ts';
 import {getReleaseResources} from '../evidence/changes.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
@@ -428,7 +429,7 @@ function diagnoseWorkload(
 				...buildLogEvidence(workload, failure),
 			],
 			suspects: listSuspects(facts, workload, failure, worst),
-			fixes: [buildFix(facts, workload, explained)],
+			fixes: [offerMisplacedValues(facts, failure) ?? buildFix(facts, workload, explained)],
 			since: Number.isFinite(since) ? since : null,
 			wasHealthy: !isBatch(workload) && hasRolledOut(workload),
 			symptoms: isHook

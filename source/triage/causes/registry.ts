@@ -2,6 +2,8 @@ import {detectConfigurationChanges} from '../detectors/configuration.ts';
 import {detectOutdatedCrds} from '../detectors/crds.ts';
 import {detectErasedEnv, detectRejectedDuplicateEnv} from '../detectors/duplicate-env.ts';
 import {detectEndlessWaits} from '../detectors/endless-waits.ts';
+import {detectFailedCreates} from '../detectors/failed-creates.ts';
+import {detectMisspelledValues} from '../detectors/ignored-values.ts';
 import {detectMonitorsWithoutTargets} from '../detectors/monitors.ts';
 import {detectPolicyProblems} from '../detectors/policies.ts';
 import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
@@ -14,6 +16,7 @@ import type {Detector} from './types.ts';
 
 /** Causes with the same impact are reported in this order. */
 export const detectors: readonly Detector[] = [
+	detectFailedCreates,
 	detectStorageProblems,
 	detectStalledRollouts,
 	detectRolloutDeadlocks,
@@ -28,5 +31,6 @@ export const detectors: readonly Detector[] = [
 	detectBrokenRoutes,
 	detectPolicyProblems,
 	detectMonitorsWithoutTargets,
+	detectMisspelledValues,
 	detectRolledBackUpgrade,
 ];

@@ -107,7 +107,8 @@ const pages: ReadonlyArray<Omit<Rule, 'evaluate'>> = [
 		severity: 'warning',
 		page: {
 			meaning:
-				'A NetworkPolicy or PodDisruptionBudget selects no pods, a budget allows no evictions, or a CronJob was suspended.',
+				'A NetworkPolicy or PodDisruptionBudget selects no pods, a budget allows no evictions, ' +
+				'a CronJob was suspended, or the chart ignores a misspelled value.',
 			impact: 'Pods are unprotected, node drains hang or Jobs do not run.',
 			evidence: 'Compare the selector with the pod labels, and check the status of the resource.',
 			safe: 'Correct the chart or values, or resume the CronJob.',

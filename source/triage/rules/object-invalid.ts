@@ -15,7 +15,11 @@ const evaluateObjectInvalid = (facts: Facts): Finding | null => {
 
 	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
-	const details = [failure.parsed.path, extractRejectionReason(failure.parsed.text)].filter(part => part !== null);
+	const reason =
+		extractRejectionReason(failure.parsed.text) ??
+		/apply failed for object .*?Kind=\w+: (?!.* is invalid)(.+)/v.exec(failure.parsed.text)?.[1] ??
+		null;
+	const details = [failure.parsed.path, reason].filter(part => part !== null);
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: ${[`${object} is invalid`, ...details].join(': ')}.`,
 		meaning:

@@ -3,9 +3,10 @@ import {
 	findOperationFailure,
 	formatFailedOperation,
 	formatResourceForTitle,
+	type FailureDetails,
 } from '../evidence/failure.ts';
 import {formatResourceOwner} from '../evidence/ownership.ts';
-import {buildAdoptOption} from '../options.ts';
+import {buildAdoptOption, buildUpgradeOption} from '../options.ts';
 import type {ObjectOwner, OwnedObject} from '../ownership/owner.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
 
@@ -21,6 +22,18 @@ const parseReportedOwner = (text: string): ReportedOwner => {
 };
 
 const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+
+const owningNamespacePattern = /release-namespace" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+
+/** Two installations of a chart collide on its cluster-scoped resources. */
+const describeSecondInstallation = (object: string): Partial<FailureDetails> => ({
+	recommended: 'upgrade',
+	upgrade: {
+		...buildUpgradeOption('The other release keeps its resource. If you meant that release, correct --namespace.'),
+		title: `Rename or disable ${object} in this release`,
+		needs: 'another release name, a fullnameOverride or a value that disables it; then run the failed command again',
+	},
+});
 
 const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option =>
 	buildAdoptOption(facts, {
@@ -122,10 +135,10 @@ const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const reportedOwner = parseReportedOwner(failure.parsed.text);
 	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
+	const namespace = owningNamespacePattern.exec(failure.parsed.text)?.groups?.['name'];
+	const owner = namespace === undefined ? name : `${namespace}/${name ?? facts.release.name}`;
 	const finding = buildFailureFinding(facts, failure, {
-		title:
-			`${operation} failed: ${object} ` +
-			`${reportedOwner === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
+		title: `${operation} failed: ${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}.`,
 		meaning: ownershipExplanations[reportedOwner],
 		needs:
 			'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
@@ -139,6 +152,7 @@ const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
 			'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
 			'Do not delete and recreate a resource that stores data or serves traffic.',
 		],
+		...(namespace !== undefined && describeSecondInstallation(object)),
 	});
 	const live = findConflictingResource(facts, failure.parsed.object);
 	return live === null ? finding : refineWithLiveOwner(finding, live);

@@ -1,4 +1,6 @@
 /** Causes that a controller reports. Where the test cluster lacks it, the test writes the status that it would. */
+import {writeFile} from 'node:fs/promises';
+import path from 'node:path';
 import {expect} from 'vitest';
 import {
 	autoscaler,
@@ -113,6 +115,26 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await follow('immutable-field', /^kubectl delete deployment\/web (?!--cascade)/v);
 		await follow('immutable-field', /^kubectl delete statefulset\/db --cascade=orphan/v);
 		await follow('immutable-field', /^helm-triage upgrade/v);
+	},
+	async 'a misspelled value'({deploy, follow, trial}) {
+		await writeFile(path.join(trial.home, 'chart/values.yaml'), 'imageTag: old');
+		await deploy([workload({tag: '{{ .Values.imageTag }}'})], '--set=image-tag=new');
+		await follow('value-ignored', /upgrade shop --set='imageTag=new' /v);
+	},
+	async 'a resource in a missing namespace'({deploy, follow, trial}) {
+		const namespace = `${trial.namespace}-system`;
+		const manifests = [resource('v1', 'ConfigMap', 'settings', {metadata: {namespace}})];
+		trial.atEnd(async () =>
+			trial.kubectl(['delete', 'namespace', namespace, '--wait=false', '--ignore-not-found']),
+		);
+		await deploy(manifests);
+		await follow('namespace-missing', /^kubectl create namespace/v);
+		await deploy(manifests);
+	},
+	async 'a resource that is rendered twice'({deploy, expectCause, clientSide}) {
+		await deploy([web, web], ...clientSide);
+		await expectCause('duplicate-resource');
+		await deploy([web, workload({name: 'api'})]);
 	},
 	async 'a load balancer without an address'({deploy, follow, setStatus, skipGracePeriods}) {
 		await deploy([web, service({type: 'LoadBalancer'})]);

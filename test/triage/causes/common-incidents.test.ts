@@ -21,9 +21,29 @@ describe('headlines', () => {
 		expect(findings[0]?.title).toMatch(/(?:\)|probe): out of widgets\.$/v);
 	});
 
-	it('quote an unrecognized Helm error', async () => {
-		const {findings} = await diagnose({live: run(web), revisions: failWith('out of widgets')});
-		expect(findings[0]?.title).toContain('out of widgets');
+	it.each(['', 'server-side apply failed for object shop/web apps/v1, Kind=Deployment: '])(
+		'quote an unrecognized Helm error after %j',
+		async prefix => {
+			const {findings} = await diagnose({live: run(web), revisions: failWith(`${prefix}out of widgets`)});
+			expect(findings[0]?.title).toContain('out of widgets');
+		},
+	);
+
+	it.each([
+		[
+			'value config.file must be a map',
+			`template: web/templates/a.yaml:6:16: executing "a" at <.Values.config.file.enabled>: can't evaluate field enabled in type interface {}`,
+		],
+		[
+			'belongs to release staging/web',
+			'ClusterRole "web" in namespace "" exists and cannot be imported into the current release: ' +
+				'invalid ownership metadata; annotation validation error: ' +
+				'key "meta.helm.sh/release-namespace" must equal "shop": current value is "staging"',
+		],
+	])('say: %s', async (expected, error) => {
+		const {findings} = await diagnose({live: run(web), revisions: failWith(error)});
+		expect(findings[0]?.title).toContain(expected);
+		expect(findings[0]?.recommended).toBe('upgrade');
 	});
 
 	it('name a crashing server before its client', async () => {
@@ -94,5 +114,31 @@ describe('recreating a StatefulSet', () => {
 			),
 		});
 		expect(findings[0]?.options.some(({title}) => title.startsWith('Delete'))).toBe(expected);
+	});
+});
+
+describe('ignored values', () => {
+	it.each([
+		[3, 'Set engine.startupProbe.failureThreshold instead'],
+		[90, 'Allow more time'],
+	])('a probe that was given threshold 90 and has %i leads to: %s', async (failureThreshold, expected) => {
+		const {recommended} = await diagnose({
+			live: [
+				...run(workload({container: {startupProbe: {failureThreshold}}}), crashed('', 137)),
+				warning('Unhealthy', 'Startup probe failed: connection refused'),
+			],
+			revisions: [
+				{
+					chartValues: {engine: {startupProbe: {failureThreshold: 3}}},
+					config: {engine: {models: [{startupProbe: {failureThreshold: 90}}]}},
+				},
+			],
+		});
+		expect(recommended?.title).toContain(expected);
+	});
+
+	it('are not reported if the stored templates read neither spelling', async () => {
+		const revisions = [{chartValues: {db: {host: 'a'}}, config: {db: {hosts: 'other'}}}];
+		expect(await listCodes({live: run(web), revisions})).toEqual([]);
 	});
 });
