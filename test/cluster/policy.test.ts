@@ -397,129 +397,68 @@ describe.concurrent.each(majors)('uninstall policy with Helm %i', major => {
 });
 
 describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
-	/** Returns the policy flags in the upgrade that triage suggests. */
-	const getSuggestedUpgrade = async (
-		trial: Trial,
-		config: string,
-	): Promise<{readonly needs: string; readonly flags: readonly string[]}> => {
-		const {stdout} = await createProgram(bundle, trial, major, release).run([
-			'triage',
-			release,
-			await writeConfig(trial, config),
-			'-o',
-			'json',
-		]);
-		const {findings} = JSON.parse(stdout) as {
-			findings: ReadonlyArray<{options: ReadonlyArray<{id: string; needs: string | null}>}>;
-		};
-		const needs = findings.flatMap(({options}) => options).find(({id}) => id === 'upgrade')?.needs ?? '';
-		return {needs, flags: /your policy adds (?<flags>[^\(]+) \(/v.exec(needs)?.groups?.['flags']?.split(' ') ?? []};
-	};
-
-	const failedUpgrade = async (trial: Trial): Promise<void> => {
-		await install(trial, major, 'web', '--wait', '--timeout=60s');
-		await trial.helm(major, ['upgrade', release, chart('web'), '--set=fate=unready', '--wait', '--timeout=3s'], {
-			mayFail: true,
-		});
-		expect(await recordStatus(trial, release, 2)).toBe('failed');
+	/** Runs a guided upgrade under a config file and returns its exit code. */
+	const upgradeWith = async (trial: Trial, config: string, ...flags: string[]) => {
+		const program = createProgram(bundle, trial, major, release);
+		const line = ['upgrade', release, await writeConfig(trial, config), ...flags];
+		const {digest, reasons} = await program.plan(line);
+		expect(reasons).toEqual([]);
+		const {code} = await program.act(line, digest);
+		return code;
 	};
 
 	it(
-		'suggests flags that roll back a failed upgrade',
+		'rolls back a failed upgrade',
 		inTrial(async trial => {
-			await failedUpgrade(trial);
-			const {flags} = await getSuggestedUpgrade(
-				trial,
-				'release:\n  timeout: 4s\n  upgrade: {on_failure: rollback}\n',
-			);
-			expect(flags).toEqual(['--timeout=0m4s', major === 3 ? '--atomic' : '--rollback-on-failure']);
-			const result = await trial.helm(
-				major,
-				['upgrade', release, chart('web'), '--set=fate=unready,mode=green', ...flags],
-				{mayFail: true},
-			);
-			expect(result.exitCode).toBe(1);
-			expect(result.stderr).toContain('has been rolled back due to');
-			expect(await recordStatus(trial, release, 4)).toBe('deployed');
-		}),
-	);
-
-	it(
-		'suggests flags that keep a failed revision and clean up its new resources',
-		inTrial(async trial => {
-			await failedUpgrade(trial);
-			const {flags} = await getSuggestedUpgrade(
-				trial,
-				'release:\n  timeout: 4s\n  wait: {strategy: legacy}\n  upgrade: {on_failure: keep, cleanup_on_failure: true, history: {max: 5}}\n',
-			);
-			expect(flags).toEqual([
-				'--timeout=0m4s',
-				major === 3 ? '--wait' : '--wait=legacy',
-				'--history-max=5',
-				'--cleanup-on-fail',
-			]);
-			const result = await trial.helm(
-				major,
-				['upgrade', release, chart('web'), '--set=fate=unready,mode=green,budget=true', ...flags],
-				{mayFail: true},
-			);
-			expect(result.exitCode).toBe(1);
-			expect(await recordStatus(trial, release, 3)).toBe('failed');
-			expect(await recordStatus(trial, release, 4)).toBe('');
-			expect(await listNames(trial, 'poddisruptionbudgets')).toEqual([]);
-		}),
-	);
-
-	it(
-		'suggests --no-hooks when chart hooks are disabled',
-		inTrial(async trial => {
-			await install(trial, major, 'hooks');
-			await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=fates.pre-upgrade=fail'], {
-				mayFail: true,
-			});
-			const {flags} = await getSuggestedUpgrade(trial, 'release: {upgrade: {chart_hooks: false}}');
-			expect(flags).toEqual(['--no-hooks']);
-			await upgrade(trial, major, 'hooks', '--set=fates.pre-upgrade=fail', ...flags);
+			await install(trial, major, 'web', '--wait', '--timeout=60s');
+			const config = 'release: {upgrade: {timeout: 4s, on_failure: rollback}}';
+			expect(await upgradeWith(trial, config, '--set=fate=unready')).toBe(9);
 			expect(await recordStatus(trial, release, 3)).toBe('deployed');
 		}),
 	);
 
 	it(
-		'suggests flags that wait for Jobs',
+		'keeps a failed revision and cleans up its new resources',
 		inTrial(async trial => {
-			await createRawRevisions(trial, major, [job]);
-			const again = [
-				'upgrade',
-				release,
-				chart('raw'),
-				`--values=${path.join(trial.home, 'values.yaml')}`,
-				'--timeout=3s',
-			];
-			await trial.helm(major, [...again, '--wait', '--wait-for-jobs'], {mayFail: true});
-			const {flags} = await getSuggestedUpgrade(trial, 'release: {wait: {jobs: true}}');
-			expect(flags).toEqual([major === 3 ? '--wait' : '--wait=watcher', '--wait-for-jobs']);
-			const result = await trial.helm(major, [...again, ...flags], {mayFail: true});
-			expect(result.exitCode).toBe(1);
-			expect(await recordStatus(trial, release, 3)).toBe('failed');
+			await install(trial, major, 'web', '--wait', '--timeout=60s');
+			const config =
+				'release: {timeout: 4s, wait: {strategy: legacy}, upgrade: {on_failure: keep, cleanup_on_failure: true}}';
+			expect(await upgradeWith(trial, config, '--set=fate=unready,budget=true')).toBe(9);
+			expect(await recordStatus(trial, release, 2)).toBe('failed');
+			expect(await recordStatus(trial, release, 3)).toBe('');
+			expect(await listNames(trial, 'poddisruptionbudgets')).toEqual([]);
 		}),
 	);
 
 	it(
-		'warns that on_failure: rollback makes Helm wait despite hookOnly',
+		'skips a failing hook when chart hooks are disabled',
 		inTrial(async trial => {
-			await failedUpgrade(trial);
-			const {needs, flags} = await getSuggestedUpgrade(
-				trial,
-				'release:\n  timeout: 4s\n  wait: {strategy: hookOnly}\n  upgrade: {on_failure: rollback}\n',
-			);
-			expect(needs).toContain(`makes Helm wait (${major === 3 ? '--wait' : 'watcher'}) even though`);
-			const result = await trial.helm(
-				major,
-				['upgrade', release, chart('web'), '--set=fate=unready,mode=green', ...flags],
-				{mayFail: true},
-			);
-			expect(result.exitCode).toBe(1);
-			expect(await recordStatus(trial, release, 4)).toBe('deployed');
+			await install(trial, major, 'hooks');
+			expect(
+				await upgradeWith(trial, 'release: {upgrade: {chart_hooks: false}}', '--set=fates.pre-upgrade=fail'),
+			).toBe(0);
+			expect(await recordStatus(trial, release, 2)).toBe('deployed');
+		}),
+	);
+
+	it(
+		'waits for Jobs',
+		inTrial(async trial => {
+			await createRawRevisions(trial, major, [job]);
+			expect(await upgradeWith(trial, 'release: {timeout: 3s, wait: {jobs: true}}')).toBe(9);
+			expect(await recordStatus(trial, release, 2)).toBe('failed');
+		}),
+	);
+
+	it(
+		'does not wait with hookOnly, and prunes the history',
+		inTrial(async trial => {
+			await install(trial, major, 'web');
+			await upgrade(trial, major, 'web');
+			const config = 'release: {wait: {strategy: hookOnly}, upgrade: {history: {max: 2}}}';
+			expect(await upgradeWith(trial, config, '--set=fate=unready')).toBe(0);
+			expect(await recordStatus(trial, release, 1)).toBe('');
+			expect(await recordStatus(trial, release, 3)).toBe('deployed');
 		}),
 	);
 });
