@@ -1,5 +1,7 @@
 import {expect, it} from 'vitest';
 import {selectHealth} from '../../../source/tui/screens/plan/progress.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
 
 it.each([
 	[0, 3, '[────────────────────] 0/3'],
@@ -13,4 +15,25 @@ it.each([
 it('draws no bar without a rollout or after the run', () => {
 	expect(selectHealth({pods: null}, {ended: false})).toBeNull();
 	expect(selectHealth({pods: {ready: 1, total: 2}}, {ended: true})).toBeNull();
+});
+
+it('shows the bar while Helm waits, and then the result in its place', async () => {
+	const {session, clock} = await demoSession({}, undefined, '../demo/recording');
+	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
+	await ui.see('RELEASE');
+	ui.type('/payments/fraud\r');
+	await ui.see('payments/fraud: 1 of');
+	ui.press('open');
+	await ui.see('Options');
+	ui.press('rollback');
+	await ui.see('GO');
+	ui.press('run');
+	await ui.see('Type the release name');
+	ui.type('fraud\r');
+	await ui.see('◷ run helm rollback');
+	await clock.pass(3000);
+	await ui.see('─] ', '/3 pods updated and ready');
+	await clock.pass(20_000);
+	await ui.see('The problem is gone');
+	expect(await ui.frame()).not.toContain('pods updated and ready');
 });
