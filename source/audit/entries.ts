@@ -117,6 +117,9 @@ const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEn
 	auditEntry.ended === null && auditEntry.digest === digest && auditEntry.action === action;
 
 /** The backup ID is the last segment of a POSIX or Windows path. */
+/** Introduces an upgrade's value changes in `details`. Reports look for it in the journal. */
+export const commitReminder = 'Commit this to your repository, or the next pipeline run will revert it:';
+
 const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
 const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry =>

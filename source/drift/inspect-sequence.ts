@@ -3,7 +3,7 @@ import {readSequence} from '../sequence/collect.ts';
 import type {SequenceReport} from '../sequence/types.ts';
 import {createCachedSession} from '../session/cache.ts';
 import {selectReadableRevision} from '../session/load-history.ts';
-import type {Session} from '../session/types.ts';
+import type {CachedSession, Session} from '../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok} from '../shared/result.ts';
 import {inspectDriftFromHistory} from './collect.ts';
@@ -14,6 +14,31 @@ export type SequenceRequest = {
 	/** Null selects the latest revision. */
 	readonly revision: number | null;
 	readonly reverse: boolean;
+};
+
+/** A sequenced upgrade or rollback deletes what its manifest dropped in reverse of the old revision's order. */
+const describeDroppedResources = async (
+	session: CachedSession,
+	{history, revision, namespace}: {readonly history: History; readonly revision: number; readonly namespace: string},
+	{sequenced, operation, batches}: SequenceReport,
+	signal: AbortSignal,
+): Promise<readonly string[]> => {
+	const older = history.revisions.filter(other => (other.revision ?? Infinity) < revision);
+	const base = older.find(({completed}) => operation === 'upgrade' && completed === true) ?? older[0];
+	const release = base?.record.decoded?.release;
+	if (!sequenced || !release?.sequenced || operation === 'install' || operation === 'delete') {
+		return [];
+	}
+
+	const old = await readSequence(session, {release, namespace, observations: new Map(), reverse: true}, signal);
+	const kept = new Set(batches.flatMap(({objects}) => objects.map(({address}) => address)));
+	const steps = old.batches
+		.filter(({type}) => type !== 'hook')
+		.map(({objects}) => objects.flatMap(({address, label}) => (kept.has(address) ? [] : [label])).join(', '))
+		.filter(step => step !== '');
+	return steps.length === 0
+		? []
+		: [`Dropped since revision ${release.version}, in deletion order: ${steps.join(' → ')}.`];
 };
 
 /**
@@ -48,6 +73,7 @@ export async function* inspectSequence(
 	const notes = [
 		...(revision === latest ? [] : [`States describe the cluster now, after revision ${latest}.`]),
 		...(report.progress === 'failed' && release.description ? [`Helm recorded: ${release.description}`] : []),
+		...(await describeDroppedResources(session, {history, revision, namespace}, report, signal)),
 		...report.notes,
 		...drift.value.unknown.map(({what}) => `Not checked: ${what}`),
 	];

@@ -3,7 +3,13 @@ import type {Redactor} from '../redact/types.ts';
 import {capitalize, formatCount} from '../shared/format.ts';
 import {createMarkdownWriter, type MarkdownWriter} from '../shared/markdown.ts';
 import type {SafeText} from '../shared/safe-text.ts';
-import type {IncidentReport, IncidentSummary, ReportedAction, ReportedRevision} from './report.ts';
+import {
+	listOutcomeDetails,
+	type IncidentReport,
+	type IncidentSummary,
+	type ReportedAction,
+	type ReportedRevision,
+} from './report.ts';
 
 function writeProblem(page: MarkdownWriter, summary: IncidentSummary): void {
 	const {impact, cause, confidence, evidence, otherFindings, trigger, latestChange} = summary;
@@ -51,7 +57,8 @@ function listReasons({action, about, seen, clientDead}: ReportedAction): readonl
 }
 
 function writeAction(page: MarkdownWriter, entry: ReportedAction): void {
-	const {action, about, person, commands, steps, why, details = [], recheck, backupId} = entry;
+	const {action, about, person, commands, steps, why, recheck, backupId} = entry;
+	const details = listOutcomeDetails(entry);
 	const scope = about === null ? '' : ` ${about.replaceAll(/\b(from|to) (?=\d)/gv, '$1 revision ')}`;
 	page.heading(3, `${capitalize(action)}: ${formatAuditResult(entry)}`);
 	page.list([`Chosen by ${person ?? 'an unknown user'}: ${action}${scope}.`, ...listReasons(entry)]);

@@ -77,6 +77,10 @@ export const listExecutedCommands = ({steps}: AuditEntry): readonly string[] =>
 		.filter(({step, result, reason}) => step === 'run' && result === 'started' && reason !== null)
 		.map(({reason}) => reason!);
 
+/** Joins each list to the line that introduces it. */
+export const listOutcomeDetails = ({details = []}: AuditEntry): readonly string[] =>
+	details.join('\n').replaceAll(':\n- ', ': ').replaceAll('\n- ', '; ').split('\n').filter(Boolean);
+
 const buildUnfinishedActionTasks = ({ended, action, began, backupId}: AuditEntry): readonly FollowUpTask[] =>
 	ended === null
 		? [

@@ -1,5 +1,5 @@
 import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
-import {formatAuditResult} from '../audit/entries.ts';
+import {commitReminder, formatAuditResult} from '../audit/entries.ts';
 import {describeRevisionChanges} from '../diff/revision-changes.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isPending} from '../release/history/status.ts';
@@ -7,7 +7,14 @@ import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
 import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
 import type {TriagedRelease} from '../triage/collect.ts';
-import type {ComparisonRow, FollowUpTask, IncidentSummary, ReportedAction, TimelineEvent} from './report.ts';
+import {
+	listOutcomeDetails,
+	type ComparisonRow,
+	type FollowUpTask,
+	type IncidentSummary,
+	type ReportedAction,
+	type TimelineEvent,
+} from './report.ts';
 
 type IncidentFacts = {
 	/** Null if the release is not installed. */
@@ -202,16 +209,19 @@ export function buildTimeline(facts: IncidentFacts): readonly TimelineEvent[] {
 export const listPreventionTasks = (
 	{trigger, actionCount}: IncidentSummary,
 	actions: readonly ReportedAction[],
-): readonly FollowUpTask[] =>
-	trigger.length > 0 &&
-	actions.slice(actions.length - actionCount).some(({action}) => ['rollback', 'upgrade'].includes(action))
-		? [
-				{
-					what: `Correct the change at its source, so that it is not applied again: ${trigger.join('; ')}`,
-					command: null,
-				},
-			]
-		: [];
+): readonly FollowUpTask[] => {
+	const recent = actions.slice(actions.length - actionCount);
+	const lastRevert = recent.findLastIndex(({action}) => ['rollback', 'uninstall'].includes(action));
+	return [
+		...(trigger.length > 0 && recent.some(({action}) => ['rollback', 'upgrade'].includes(action))
+			? [`Correct the change at its source, so that it is not applied again: ${trigger.join('; ')}`]
+			: []),
+		...recent
+			.slice(lastRevert + 1)
+			.flatMap(entry => listOutcomeDetails(entry))
+			.filter(line => line.startsWith(commitReminder)),
+	].map(what => ({what, command: null}));
+};
 
 function describeState(state: TriagedRelease | null): ReadonlyMap<string, string | null> {
 	if (state === null) {

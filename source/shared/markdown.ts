@@ -16,7 +16,7 @@ export const escapeMarkdownInline = (text: SafeText): SafeText =>
 		.replaceAll(/\s+/gv, ' ')
 		.trim()
 		.replaceAll('&', '&amp;')
-		.replaceAll(/[#*<>\[\\\]_`\{\|\}~]/gv, String.raw`\$&`)
+		.replaceAll(/[#$*<>\[\\\]_`\{\|\}~]/gv, String.raw`\$&`)
 		.replace(/^[+\-]|(?<=^\d+)[\).](?= )/v, String.raw`\$&`) as SafeText;
 
 /** The fence is longer than any run of backticks in the commands, so none of them can close it. */

@@ -99,6 +99,10 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			const output = await act('upgrade', 'web', '--set', 'memory=1Gi');
 			expect(output).toContain('next pipeline run will revert it:\n- set memory to "1Gi"');
 			expect(output).toContain('The problem is gone');
+			expect(await run('report', 'web')).toHaveProperty(
+				'stdout',
+				expect.stringMatching(/- \[ \] Commit this .*: set memory to "1Gi"/v),
+			);
 			expect(output).not.toContain('differs from the preview');
 			expect(await get('deployment/web', '-o=jsonpath={..image} {..memory}')).toBe(
 				'registry.example.test/web:2 1Gi',

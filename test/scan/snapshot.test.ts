@@ -97,6 +97,14 @@ describe('replay', () => {
 		});
 	});
 
+	it.each(['scan', 'changes'])('does not let %s pass a namespace that was not saved', async command => {
+		expect(await run(command, '-n', 'payments', '--from', formatOne)).not.toHaveProperty('code', 4);
+		expect(await run(command, '-n', 'shop', '--from', formatOne)).toMatchObject({
+			code: 4,
+			stderr: expect.stringContaining('no release in namespace shop') as string,
+		});
+	});
+
 	it('keeps a denied read denied', async () => {
 		const {session} = await demoSession();
 		const cluster = session.cluster!;

@@ -97,6 +97,36 @@ describe('a sequenced release', () => {
 		expect(JSON.stringify(await readJson('triage', cluster))).toContain('helm-triage rollback web 1 ');
 	});
 
+	it.each([
+		['Upgrade complete', 'revision 1, in deletion order: ConfigMap/api → ConfigMap/queue → ConfigMap/cache.'],
+		['Rollback to 1', 'revision 2, in deletion order: ConfigMap/queue → ConfigMap/api.'],
+	])('deletes dropped resources in reverse of the old order after "%s"', async (description, order) => {
+		const body = {sequenced: true};
+		const first = renderGroups({db: [], cache: ['db'], queue: ['cache'], api: ['queue']});
+		const cluster = await openCluster(
+			[
+				{revision: 1, status: 'superseded', body, manifest: first},
+				{revision: 2, status: 'failed', body, manifest: renderGroups({db: [], api: ['db'], queue: ['api']})},
+				{revision: 3, status: 'deployed', body, description, manifest: renderGroups({db: []})},
+			],
+			[createLive('db', inGroup('db'))],
+		);
+		expect(await readJson('sequence', cluster)).toHaveProperty('notes.0', `Dropped since ${order}`);
+	});
+
+	it('names the batch of a failed rollback, which leaves no deployed revision', async () => {
+		const old = {status: 'superseded', body: {sequenced: true}, manifest: renderGroups({db: [], api: ['db']})};
+		const cluster = await openCluster(
+			[
+				{...old, revision: 1},
+				{...old, revision: 2, manifest: renderGroups({db: []})},
+				{...old, revision: 3, status: 'failed', description: 'Rollback "web" failed: timed out'},
+			],
+			[createLive('db', inGroup('db'))],
+		);
+		expect(JSON.stringify(await readJson('triage', cluster))).toContain('Rollback stopped at batch 2 of 2 (api)');
+	});
+
 	it('still reports a resource that was deleted after the deploy', async () => {
 		const cluster = await openStuckRelease({status: 'deployed'}, 'Up');
 		expect(await readJson('triage', cluster)).toMatchObject({findings: [{row: 'drift'}]});

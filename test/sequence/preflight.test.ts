@@ -10,7 +10,7 @@ const withTimeout = `${ordered}      --readiness-timeout duration   per batch\n`
 const sequenced = {manifest: renderGroups({db: [], api: ['db']}), body: {sequenced: true}};
 const plain = {manifest: render('db')};
 
-const plan = async (
+const createPlan = async (
 	kind: string,
 	help: string,
 	flags: PolicyFlags = {},
@@ -32,7 +32,11 @@ const plan = async (
 		),
 	);
 	assert(result.ok);
-	const {steps, reasons, verdict} = result.value;
+	return result.value;
+};
+
+const plan = async (...options: Parameters<typeof createPlan>) => {
+	const {steps, reasons, verdict} = await createPlan(...options);
 	return {
 		verdict,
 		codes: reasons.map(({code}) => code),
@@ -83,4 +87,14 @@ it('warns that the order is lost', async () => {
 		...warning,
 		flags: '--wait=watcher',
 	});
+});
+
+it.each([
+	['the latest revision superseded and the new one failed', ordered, sequenced],
+	['the release stuck in pending-rollback', ordered, plain],
+	['the release stuck in pending-rollback', released, sequenced],
+])('predicts that a manifest that cannot be built leaves %s (case %#)', async (effect, help, target) => {
+	const manifest = render('old', {}, {apiVersion: 'extensions/v1beta1', kind: 'Ingress'});
+	const {reasons} = await createPlan('rollback', help, {}, [{...target, manifest}, sequenced]);
+	expect(reasons.map(({message}) => message)).toContainEqual(expect.stringContaining(effect));
 });

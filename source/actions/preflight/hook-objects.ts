@@ -4,7 +4,7 @@ import {resolveManifestObjects, type ManifestObject} from '../../manifest/object
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/evidence/hooks.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
-import {getRollbackApplyMethod, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
+import {getRollbackApplyMethod, isSequencedRollback, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
 
@@ -60,7 +60,9 @@ const getRollbackHookExecution = (facts: RollbackFacts): HookExecution => ({
 	method: getRollbackApplyMethod(facts),
 	leaves: event =>
 		`${event.startsWith('pre-') ? 'nothing is applied' : 'all resources are already applied'}, and the ` +
-		(facts.rendered ? 'new revision is marked failed' : 'release stays pending-rollback'),
+		(facts.rendered || isSequencedRollback(facts)
+			? 'new revision is marked failed'
+			: 'release stays pending-rollback'),
 });
 
 const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';

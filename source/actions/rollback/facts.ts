@@ -186,6 +186,10 @@ export const findStoredRelease = (history: History, number: number | null): Rele
 export const getTargetRelease = ({history, to, rendered}: OperationFacts): Release | null =>
 	rendered ? rendered.release : findStoredRelease(history, to);
 
+/** A plain rollback stays pending if a hook or manifest fails. A sequenced one (HIP-0025) records the failure. */
+export const isSequencedRollback = (facts: OperationFacts & Pick<RollbackFacts, 'helm'>): boolean =>
+	!facts.rendered && facts.helm?.orderedWait === true && getTargetRelease(facts)?.sequenced === true;
+
 /** Returns the revision from which Helm computes patches and deletions. */
 export const getBaseRevision = (facts: OperationFacts): number | null => {
 	const {last, deployed} = facts.history.believed;

@@ -31,32 +31,30 @@ import {
 } from '../preflight/records.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
-import {findStoredRevision, getOperation, type RollbackFacts} from './facts.ts';
+import {findStoredRevision, getOperation, isSequencedRollback, type RollbackFacts} from './facts.ts';
 
-const rollbackLoadFailureEffect =
-	'Helm cannot load that manifest and would leave the release stuck in pending-rollback';
+const describeFailureEffect = (facts: RollbackFacts): string =>
+	isSequencedRollback(facts)
+		? 'leave the latest revision superseded and the new one failed'
+		: 'leave the release stuck in pending-rollback';
 
-const listRollbackManifests = ({current, target, hooks, history, to}: RollbackFacts): readonly ManifestGroup[] => [
-	{
-		where: `the latest revision (${history.believed.last ?? 'unknown'})`,
-		revision: history.believed.last,
-		documents: current,
-		effect: rollbackLoadFailureEffect,
-	},
-	{where: `revision ${to}`, revision: to, documents: target, effect: rollbackLoadFailureEffect},
-	{where: `the hooks of revision ${to}`, revision: to, documents: hooks, effect: rollbackLoadFailureEffect},
-];
+const listRollbackManifests = (facts: RollbackFacts): readonly ManifestGroup[] => {
+	const {current, target, hooks, history, to} = facts;
+	const {last} = history.believed;
+	const effect = `Helm cannot load that manifest and would ${describeFailureEffect(facts)}`;
+	return [
+		{where: `the latest revision (${last ?? 'unknown'})`, revision: last, documents: current, effect},
+		{where: `revision ${to}`, revision: to, documents: target, effect},
+		{where: `the hooks of revision ${to}`, revision: to, documents: hooks, effect},
+	];
+};
 
 /**
  * Helm 3 and 4 write `pending-rollback` first and leave that status if the latest manifest, the target manifest or a
  * hook uses a kind that is not served (verified with a cold discovery cache).
  */
 const checkRollbackKinds: RollbackCheck = facts =>
-	checkKindsServed(
-		facts,
-		listRollbackManifests(facts),
-		'A removed API would leave the release stuck in pending-rollback',
-	);
+	checkKindsServed(facts, listRollbackManifests(facts), `A removed API would ${describeFailureEffect(facts)}`);
 
 /** An invalid document in either manifest or in a hook also leaves the release locked. */
 const checkRollbackManifests: RollbackCheck = facts => checkManifestSyntax(listRollbackManifests(facts));

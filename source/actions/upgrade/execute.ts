@@ -8,6 +8,7 @@ import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from
 import type {Session} from '../../session/types.ts';
 import type {UninstallPlan} from '../uninstall/types.ts';
 import type {UpgradePlan} from './types.ts';
+import {commitReminder} from '../../audit/entries.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {describeRecovery} from './plan.ts';
@@ -59,9 +60,7 @@ const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[
 			change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(to)}`,
 		),
 	];
-	return lines.length === 0
-		? []
-		: ['Commit this to your repository, or the next pipeline run will revert it:', ...lines];
+	return lines.length === 0 ? [] : [commitReminder, ...lines];
 };
 
 const describeSuccess = (outcome: UpgradeOutcome): readonly string[] => {

@@ -219,7 +219,7 @@ const checkValue = ({name, kind, choices}: Flag, value: string, help: string): F
 		return fail(
 			'usage',
 			`Invalid duration "${value}" for --${name}.`,
-			'Include a unit, for example 90s, 15m or 1h30m.',
+			'Use the units s, m or h, for example 90s, 15m or 1h30m.',
 		);
 	}
 

@@ -164,6 +164,14 @@ function replayStore({listings, records, releases, serverTime, warnings}: Snapsh
 				);
 			}
 
+			if (name === null && namespace !== null && !releases.some(release => release.namespace === namespace)) {
+				return fail(
+					'no-records',
+					`The snapshot includes no release in namespace ${namespace}.`,
+					'Leave out --namespace to see what it includes.',
+				);
+			}
+
 			const objects = [...saved.values()].filter(object => isRecordInScope(object, {namespace, name}));
 			return ok({
 				objects,

@@ -12,6 +12,7 @@ const asSafeText = (text: string): SafeText => text as SafeText;
 describe('Markdown', () => {
 	it.each([
 		['a *b* _c_ `d`', String.raw`a \*b\* \_c\_ \`d\``],
+		['$HOST:$PORT', String.raw`\$HOST:\$PORT`],
 		['a | b', String.raw`a \| b`],
 		['<script>', String.raw`\<script\>`],
 		['&lt;', '&amp;lt;'],

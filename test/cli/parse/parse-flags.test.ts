@@ -132,7 +132,7 @@ describe('invalid flags', () => {
 		[['-o', 'xml'], 'Invalid value "xml" for --output. Valid values: table, json, yaml.'],
 		[
 			['--stale-after=15'],
-			'Invalid duration "15" for --stale-after. Include a unit, for example 90s, 15m or 1h30m.',
+			'Invalid duration "15" for --stale-after. Use the units s, m or h, for example 90s, 15m or 1h30m.',
 		],
 		[
 			['--max-decoded=0'],

@@ -215,7 +215,7 @@ export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: 
 const progressBarWidth = 20;
 
 export const selectHealth = (
-	{pods = null, recheck}: ActionOutcome,
+	{pods = null, recheck}: Pick<ActionOutcome, 'pods' | 'recheck'>,
 	{ended}: Pick<RunStatus, 'ended'>,
 ): Required<RunModel>['health'] => {
 	if (recheck !== undefined) {
