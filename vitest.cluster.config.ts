@@ -18,6 +18,7 @@ export default defineConfig(({mode}) => ({
 		globalSetup: ['test/cluster/harness/global-setup.ts'],
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
 		pool: 'forks',
+		isolate: false,
 		// More workers than cores, because these tests often wait for controllers and Helm.
 		maxWorkers: 3,
 		maxConcurrency: 3,

@@ -1,3 +1,6 @@
+import process from 'node:process';
+import {runCli} from '../../cli/host.ts';
+import {goGcEnvironment} from './go-gc.ts';
 import {expect, inject} from 'vitest';
 import {runBundle, type ProcessOptions, type ProcessResult} from '../../cli/bundle.ts';
 import type {BuiltBundle} from './built.ts';
@@ -20,20 +23,29 @@ export type Program = {
 	readonly backups: () => Promise<readonly string[]>;
 };
 
-/** Runs the bundled CLI with a test's cluster, namespace and home directory. */
+/**
+ * Runs the CLI with a test's cluster, namespace and home directory. Actions and calls with process options run the
+ * bundle. Other calls run in this process, because starting the bundle would take half of the suite's CPU time.
+ */
 export const createProgram = (bundle: BuiltBundle, trial: Trial, major: Major, release: string): Program => {
 	const {admin} = inject('cluster').kubeconfigs;
-	const run: Program['run'] = async (arguments_, options = {}) =>
-		runBundle(
-			bundle.cli,
-			[
-				...arguments_,
-				`--kubeconfig=${admin}`,
-				`--namespace=${trial.namespace}`,
-				`--helm=${trial.program(major)}`,
-			],
-			{environment: {HOME: trial.home, XDG_STATE_HOME: trial.home}, ...options},
-		);
+	const environment = {
+		...goGcEnvironment,
+		PATH: process.env['PATH'] ?? '',
+		HOME: trial.home,
+		XDG_STATE_HOME: trial.home,
+	};
+	const run: Program['run'] = async (arguments_, options) => {
+		const line = [
+			...arguments_,
+			`--kubeconfig=${admin}`,
+			`--namespace=${trial.namespace}`,
+			`--helm=${trial.program(major)}`,
+		];
+		return options === undefined
+			? {...(await runCli(line, {environment: {...environment, XDG_CONFIG_HOME: undefined}})), signal: null}
+			: runBundle(bundle.cli, line, {environment, ...options});
+	};
 
 	return {
 		run,
