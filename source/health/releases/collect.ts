@@ -13,6 +13,7 @@ import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {
 	buildHealthIndex,
+	hasGracePeriod,
 	summarizePod,
 	summarizeResource,
 	summarizeWorkload,
@@ -205,10 +206,13 @@ export async function* watchHealth(
 	}
 
 	const feed = createChangeFeed(session, signal);
+	let isInGracePeriod = false;
 	const tick = async (): Promise<void> => {
 		while (!signal.aborted) {
 			await clock.sleep(reevaluateIntervalMs, signal);
-			feed.notify();
+			if (isInGracePeriod) {
+				feed.notify();
+			}
 		}
 	};
 
@@ -235,11 +239,10 @@ export async function* watchHealth(
 		const status = getWorstStatus(
 			[...workloadInformers, ...podInformers.values()].flatMap(({statuses}) => statuses()),
 		);
+		const now = clock.now() + clockOffset;
+		isInGracePeriod = hasGracePeriod({workloads, pods}, now);
 		if (!signal.aborted) {
-			yield {
-				kind: 'partial',
-				value: {index: buildHealthIndex({workloads, pods}, clock.now() + clockOffset), status},
-			};
+			yield {kind: 'partial', value: {index: buildHealthIndex({workloads, pods}, now), status}};
 		}
 	}
 

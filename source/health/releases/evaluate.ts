@@ -208,6 +208,11 @@ export type HealthFacts = {
 	readonly pods: ReadonlyArray<SummaryList<PodSummary>>;
 };
 
+/** Whether the health can still change with time alone. */
+export const hasGracePeriod = ({workloads, pods}: HealthFacts, now: number): boolean =>
+	workloads.some(({items}) => items.some(({changedAt}) => now - changedAt <= startupGracePeriodMs)) ||
+	pods.some(({items}) => items.some(({createdAt}) => now - createdAt <= startupGracePeriodMs));
+
 /** `not-found` only means that offline input has no resources of a kind. */
 const listReadErrors = (lists: ReadonlyArray<SummaryList<unknown>>): readonly AppError[] =>
 	lists.flatMap(({problem}) => (problem === null || problem.code === 'not-found' ? [] : [problem]));
