@@ -222,6 +222,7 @@ export class Recorder {
 		return `${this.name} ./charts/${this.name} --values=charts/${this.name}.json --disable-openapi-validation`;
 	}
 
+	// eslint-disable-next-line typescript/promise-function-async -- callers need the subprocess, to kill it
 	#run(program: 'helm' | 'kubectl', command: string, reject = false) {
 		const {programs, folder, kubeconfigs} = this.#cluster;
 		const {client, driver = 'secret'} = this.#story;

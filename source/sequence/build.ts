@@ -2,7 +2,7 @@ import {listKnownKinds, type KindScope} from '../manifest/address.ts';
 import {sortForInstall, sortForUninstall} from '../manifest/install-order.ts';
 import {getDocumentAddress, getUninstallPolicy, isHook} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
-import {compareText} from '../shared/format.ts';
+import {chainComparisons, compareText} from '../shared/format.ts';
 import {hasSequencingAnnotation} from './annotations.ts';
 import {parseReadiness} from './readiness.ts';
 import {batchCharts, declaresSubchartOrder} from './subcharts.ts';
@@ -75,7 +75,7 @@ const outsideGraph = {chart: null, groups: [], dependsOn: []};
 const batchHooks = (resources: readonly Resource[], event: string): readonly Batch[] =>
 	resources
 		.filter(({hook}) => hook?.events.includes(event))
-		.toSorted((a, b) => a.hook!.weight - b.hook!.weight || compareText(a.hook!.name, b.hook!.name))
+		.toSorted((a, b) => chainComparisons(a.hook!.weight - b.hook!.weight, compareText(a.hook!.name, b.hook!.name)))
 		.map(resource => ({
 			...outsideGraph,
 			type: 'hook',

@@ -91,8 +91,9 @@ const evaluateHook = (
 	progress: Progress,
 ): Verdict => {
 	const {phase = '', startedAt = null} = hook?.lastRun ?? {};
+	const operationTime = [release.deleted, release.lastDeployed].find(Boolean) ?? '';
 	// A rollback copies the hook runs of its target, and an uninstall keeps those of the last deploy.
-	if (phase === '' || Date.parse(startedAt ?? '') < Date.parse(release.deleted || release.lastDeployed || '')) {
+	if (phase === '' || Date.parse(startedAt ?? '') < Date.parse(operationTime)) {
 		return {state: 'skipped', reason: 'no run is recorded'};
 	}
 
@@ -102,9 +103,9 @@ const evaluateHook = (
 		return ready;
 	}
 
-	const {live, health} = observations.get(address) ?? {};
+	const {live = null, health} = observations.get(address) ?? {};
 	if (phase === 'Failed') {
-		return {state: 'failed', reason: (live ? findRootCause(health) : null) ?? release.description};
+		return {state: 'failed', reason: (live === null ? null : findRootCause(health)) ?? release.description};
 	}
 
 	// Helm stores the result of a hook only with its next write, so "Running" may be out of date.

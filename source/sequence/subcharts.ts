@@ -25,8 +25,10 @@ const getEffectiveName = (dependency: ApiObject): string =>
 const listDependencies = (chart: ChartTree | null): readonly ApiObject[] =>
 	getObjectList(chart?.metadata ?? {}, 'dependencies');
 
-const readSubchartAnnotation = ({metadata}: ChartTree): unknown =>
-	getObjectField(metadata, 'annotations')[sequencingKeys.subcharts] || null;
+const readSubchartAnnotation = ({metadata}: ChartTree): unknown => {
+	const value = getObjectField(metadata, 'annotations')[sequencingKeys.subcharts] ?? null;
+	return value === '' ? null : value;
+};
 
 export const declaresSubchartOrder = (chart: ChartTree): boolean =>
 	readSubchartAnnotation(chart) !== null ||
@@ -57,7 +59,8 @@ const sortSubcharts = (
 	const enabled = declared.filter(dependency =>
 		chart.subcharts === null
 			? dependency['enabled'] === true
-			: rendered.includes(getEffectiveName(dependency)) || !(dependency['condition'] || dependency['tags']),
+			: rendered.includes(getEffectiveName(dependency)) ||
+				![dependency['condition'], dependency['tags']].some(Boolean),
 	);
 	const resolve = (owner: string, reference: string): readonly string[] => {
 		const exact = declared.filter(dependency => getEffectiveName(dependency) === reference);

@@ -97,7 +97,7 @@ describe.each(sample(majors))('deploy order with Helm %i', major => {
 						{
 							groups: ['api'],
 							current: true,
-							objects: [{reason: expect.stringContaining('cannot pull image')}],
+							objects: [{reason: expect.stringContaining('cannot pull image') as string}],
 						},
 						{groups: ['front'], state: 'waiting'},
 					]);
@@ -115,12 +115,12 @@ describe.each(sample(majors))('deploy order with Helm %i', major => {
 			const {findings} = await json<Triage>('triage', 'web');
 			expect(findings[0]).toMatchObject({
 				row: 'sequence-stuck',
-				title: expect.stringContaining('batch 2 of 3 (api)'),
+				title: expect.stringContaining('batch 2 of 3 (api)') as string,
 				cause: {code: 'image-pull'},
 			});
 			expect(await run('drift', 'web', '--server')).toMatchObject({
 				code: 0,
-				stdout: expect.stringContaining('2 equal, 1 waiting'),
+				stdout: expect.stringContaining('2 equal, 1 waiting') as string,
 			});
 
 			const {plan} = await json<{plan: Plan}>('rollback', 'web', '1', '--dry-run');

@@ -19,11 +19,11 @@ afterAll(async () => {
 	await postgres.stop();
 });
 
-const useDatabase = (connection: string) => ({HELM_DRIVER: 'sql', HELM_DRIVER_SQL_CONNECTION_STRING: connection});
+const toEnvironment = (connection: string) => ({HELM_DRIVER: 'sql', HELM_DRIVER_SQL_CONNECTION_STRING: connection});
 
 const install = async (trial: Trial, major: Major, database: string) => {
 	await postgres.sql('postgres', `CREATE DATABASE ${database}`);
-	const environment = useDatabase(postgres.url(database));
+	const environment = toEnvironment(postgres.url(database));
 	await trial.helm(major, ['install', 'web', chart('web'), '--labels=team=shop'], {environment});
 	return environment;
 };
@@ -105,7 +105,7 @@ describe('the SQL driver', () => {
 
 	const open = async (database: string) => {
 		const {store, writer} = await openClusterSession(trial.kubeconfig, {
-			environment: {HOME: trial.home, ...useDatabase(postgres.url(database))},
+			environment: {HOME: trial.home, ...toEnvironment(postgres.url(database))},
 		});
 		const list = async (name: string) =>
 			unwrap(await drainSteps(store.list({namespace: null, name}, signal))).objects;
@@ -140,7 +140,7 @@ describe('the SQL driver', () => {
 
 	it('does not restore a record into another database', async () => {
 		await postgres.sql('postgres', 'CREATE DATABASE other');
-		await trial.helm(4, ['list'], {environment: useDatabase(postgres.url('other'))});
+		await trial.helm(4, ['list'], {environment: toEnvironment(postgres.url('other'))});
 		const [main, other] = await Promise.all([open('main'), open('other')]);
 		expect(await other.writer.restore(await main.read())).toMatchObject({problem: {code: 'moved'}});
 		expect(await dump('other')).toBe('');
@@ -159,7 +159,7 @@ describe('the SQL driver', () => {
 		createCommandLine(
 			trial,
 			4,
-			useDatabase(
+			toEnvironment(
 				`host=127.0.0.1 port=${postgres.port} user=helm password='${postgres.password}' dbname=main ${settings}`,
 			),
 		).run('list');

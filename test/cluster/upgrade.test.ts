@@ -159,7 +159,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 				expect(await get('configmap/web', '-o=jsonpath={.data.id}')).toBe(id);
 				expect(await run('upgrade', 'web', '--set=pin=12345678', '--dry-run')).toMatchObject({
 					code: 2,
-					stderr: expect.stringContaining('pin in exponent notation'),
+					stderr: expect.stringContaining('pin in exponent notation') as string,
 				});
 				const file = await write('bad.yaml', '{reject: true, pin: second, password: swordfish}');
 				const upgraded = await run('upgrade', 'web', '-f', file, '--dry-run');

@@ -1,6 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {collectHealthFacts} from '../../source/health/releases/collect.ts';
-import {buildHealthIndex, summarizePod, summarizeWorkload} from '../../source/health/releases/evaluate.ts';
+import {
+	buildHealthIndex,
+	hasGracePeriod,
+	summarizePod,
+	summarizeWorkload,
+} from '../../source/health/releases/evaluate.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
 import {fail, type AppError} from '../../source/shared/result.ts';
 import {runCli} from '../cli/host.ts';
@@ -78,6 +83,12 @@ describe('release health', () => {
 		expect(
 			evaluate([deployment(0, {desiredNumberScheduled: 5, numberReady: 4})], [pod(crash)], {kind: 'DaemonSet'}),
 		).toBe('degraded 4/5 CrashLoopBackOff');
+	});
+
+	it('needs a timer only until the last grace period ends', () => {
+		const facts = {workloads: [], pods: [{items: [summarizePod(pod({}))!], problem: null}]};
+		expect(hasGracePeriod(facts, Date.parse(creationTimestamp) + 120_000)).toBe(true);
+		expect(hasGracePeriod(facts, Date.parse(creationTimestamp) + 120_001)).toBe(false);
 	});
 
 	it('gives a new pod time to start', () => {

@@ -332,7 +332,7 @@ describe('drift', () => {
 		const {objects} = await runDrift('shop/orders');
 		expect(
 			objects.flatMap(({address, changes}) =>
-				changes.map(({path, stored, live}) => [address, path, stored, live]),
+				changes.map(({path: field, stored, live}) => [address, field, stored, live]),
 			),
 		).toEqual([
 			['ConfigMap/shop/orders-config', 'data.mode', 'blue', 'by-hand'],

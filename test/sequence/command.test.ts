@@ -182,7 +182,7 @@ describe('local input', () => {
 	it('exits 3 for a lint error and names the template', async () => {
 		expect(await run(renderGroups({a: ['b'], b: ['a']}))).toMatchObject({
 			code: 3,
-			stdout: expect.stringContaining('error in web/templates/a.yaml (cycle)'),
+			stdout: expect.stringContaining('error in web/templates/a.yaml (cycle)') as string,
 		});
 	});
 
@@ -211,6 +211,6 @@ describe('local input', () => {
 		[['--set=a=b'], 'only to --chart'],
 		[['--revision=1'], 'only to a release'],
 	])('rejects an empty file with %j', async (flags, message) => {
-		expect(await run('', ...flags)).toMatchObject({code: 2, stderr: expect.stringContaining(message)});
+		expect(await run('', ...flags)).toMatchObject({code: 2, stderr: expect.stringContaining(message) as string});
 	});
 });

@@ -55,7 +55,7 @@ it.each([
 
 it.each(['{.phase} > A', '{.done} >= true'])('warns that %s is not numeric', expression => {
 	expect(evaluate(readyWhen([expression]))?.conditions).toMatchObject([
-		{met: false, warning: expect.stringContaining('only numbers')},
+		{met: false, warning: expect.stringContaining('only numbers') as string},
 	]);
 });
 

@@ -76,7 +76,9 @@ it('resumes from the last bookmark without listing again', async () => {
 
 it('resumes from the last complete event after a broken connection', async () => {
 	const log = await reflect(response =>
-		response.write(`${event('ADDED', '101')}{"type":"MOD`, () => response.socket!.end()),
+		response.write(`${event('ADDED', '101')}{"type":"MOD`, () => {
+			response.socket!.end();
+		}),
 	);
 	expect(log.slice(2)).toEqual(['live', 'changed', 'offline since 0', 'wait 500', 'watch from 101']);
 });

@@ -214,7 +214,7 @@ export async function* runPreflight<P extends Plan>(
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
-	const dependents = cluster === null ? {} : readDependents(cluster, predicted, signal);
+	const dependents = cluster === null ? Promise.resolve({}) : readDependents(cluster, predicted, signal);
 	if (cluster === null || backend === 'folder') {
 		return assemble({...facts, ...(await dependents)}, changes, predicted);
 	}

@@ -120,7 +120,9 @@ const readResponseBody = (
 			}
 		});
 		// Text that is still being decompressed must not reach the caller during a retry.
-		response.once('error', () => stream.removeAllListeners('data'));
+		response.once('error', () => {
+			stream.removeAllListeners('data');
+		});
 	} else {
 		stream.on('data', (chunk: Buffer) => {
 			size += chunk.length;

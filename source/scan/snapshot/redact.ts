@@ -280,7 +280,7 @@ function redactOnce(snapshot: Snapshot, redact: SnapshotRedactor): Snapshot {
 		warnings: snapshot.warnings.map(warning => redact.text(warning)),
 		discovery: mapResult(snapshot.discovery),
 		helm: snapshot.helm && mapResult(snapshot.helm),
-		helmProcesses: redact.json(snapshot.helmProcesses as JsonValue) as Snapshot['helmProcesses'],
+		helmProcesses: redact.json(snapshot.helmProcesses) as Snapshot['helmProcesses'],
 		journal: redact.json(snapshot.journal),
 		listings: mapAll(snapshot.listings, listing => ({
 			...listing,
@@ -296,7 +296,9 @@ function redactOnce(snapshot: Snapshot, redact: SnapshotRedactor): Snapshot {
 		objects: snapshot.objects.map(object => redact.json(object)),
 		reads: mapAll(snapshot.reads),
 		lists: mapAll(snapshot.lists),
-		logs: mapAll(snapshot.logs, lines => (lines?.length ? redact.text(lines.join('\n')).split('\n') : lines)),
+		logs: mapAll(snapshot.logs, lines =>
+			lines !== null && lines.length > 0 ? redact.text(lines.join('\n')).split('\n') : lines,
+		),
 		permissions: mapAll(snapshot.permissions),
 	};
 }

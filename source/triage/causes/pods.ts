@@ -13,6 +13,7 @@ import {
 	getTimestampField,
 } from '../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
+import {chainComparisons} from '../../shared/format.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {buildInspection} from '../detectors/cause.ts';
@@ -453,10 +454,11 @@ export const detectPodFailures = (facts: Facts): readonly Cause[] => {
 	return getWorkloads(facts)
 		.filter(workload => !workload.isHook || isCurrentHook(facts, workload))
 		.flatMap(workload => diagnoseWorkload(facts, workload) ?? [])
-		.toSorted(
-			(a, b) =>
-				rank(a.failure) - rank(b.failure) ||
+		.toSorted((a, b) =>
+			chainComparisons(
+				rank(a.failure) - rank(b.failure),
 				Number(isConnectionError(a.failure)) - Number(isConnectionError(b.failure)),
+			),
 		)
 		.map(({cause}) => cause);
 };
