@@ -280,7 +280,7 @@ function redactOnce(snapshot: Snapshot, redact: SnapshotRedactor): Snapshot {
 		warnings: snapshot.warnings.map(warning => redact.text(warning)),
 		discovery: mapResult(snapshot.discovery),
 		helm: snapshot.helm && mapResult(snapshot.helm),
-		helmProcesses: redact.json(snapshot.helmProcesses) as Snapshot['helmProcesses'],
+		helmProcesses: redact.json(snapshot.helmProcesses),
 		journal: redact.json(snapshot.journal),
 		listings: mapAll(snapshot.listings, listing => ({
 			...listing,
