@@ -85,6 +85,11 @@ export async function* diagnoseRelease(
 	signal: AbortSignal,
 ): AsyncTask<TriagedRelease> {
 	const cachedSession = createCachedSession(session);
+	if (query.live === true) {
+		// The preflight would otherwise spend a round trip on this.
+		void cachedSession.cluster?.identity(signal);
+	}
+
 	const read = yield* forwardProgress(collectReleaseFacts(session, query, signal, cachedSession));
 	if (!read.ok) {
 		return read;

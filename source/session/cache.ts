@@ -1,7 +1,7 @@
 import type {HelmRunner} from '../helm/types.ts';
 import {minBatchSizeForList} from '../kubernetes/read-objects.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
-import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
+import type {Cluster, PermissionQuery, ResourceLookup} from '../kubernetes/types.ts';
 import {readManifestDocuments} from '../manifest/objects.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
@@ -19,6 +19,9 @@ const buildResourceCacheKey = ({apiVersion, kind, namespace, name}: ObjectName):
 
 const buildCollectionKey = (collection: Omit<ObjectName, 'name'>): string =>
 	buildResourceCacheKey({...collection, name: ''});
+
+const buildPermissionKey = ({verb, group, resource, namespace}: PermissionQuery): string =>
+	[verb, group, resource, namespace ?? ''].join('\n');
 
 /** Drift detection lists each kind with this selector, which returns the release's own resources too. */
 const helmManagedSelector = 'app.kubernetes.io/managed-by=Helm';
@@ -44,6 +47,7 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 	const logs = createPromiseCache<Awaited<ReturnType<Cluster['log']>>>();
 	const objects = new Map<string, Promise<Result<ResourceLookup>>>();
 	const collections = new Map<string, ReturnType<Cluster['list']>>();
+	const granted = new Set<string>();
 
 	/** Reuses an earlier list for a batch that would be listed again, and requests only what it lacks. */
 	const readCollection: Cluster['read'] = async (targets, signal) => {
@@ -74,6 +78,17 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 				return listed;
 			}),
 		log: async (query, signal) => logs(buildQueryCacheKey(query), async () => cluster.log(query, signal)),
+		async checkAccess(queries, signal) {
+			const keys = queries.map(query => buildPermissionKey(query));
+			const answers = keys.every(key => granted.has(key))
+				? ok(keys.map(() => true))
+				: await cluster.checkAccess(queries, signal);
+			for (const key of keys.filter((_, index) => answers.ok && answers.value[index] === true)) {
+				granted.add(key);
+			}
+
+			return answers;
+		},
 		async read(targets, signal) {
 			const names = targets.map(target => buildResourceCacheKey(target));
 			const uncached = new Map(targets.map((target, index) => [names[index]!, target]))

@@ -5,7 +5,7 @@ import type {Session} from '../../source/session/types.ts';
 import {systemClock} from '../../source/shared/clock.ts';
 import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';
 import {openScenario} from '../../source/startup/session.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
+import {diagnoseRelease} from '../../source/actions/diagnose.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 
@@ -81,10 +81,12 @@ const scenarios = [
 	'lost-final-write',
 	'post-upgrade-hook-failed',
 	'taken-by-release',
+	'upgrade-killed',
+	'upgrade-timed-out',
 ].map(name => `${name}-helm4`);
 
 describe.each<[string, number, Run]>([
-	['triage', 5, (session, release) => triageRelease(session, {...release, live: true}, signal)],
+	['triage', 5, (session, release) => diagnoseRelease(session, {...release, live: true}, signal)],
 	[
 		'a rollback plan',
 		7,
