@@ -65,7 +65,7 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 
 			await waitFor('Password:');
 			await press('sesame', 'Enter');
-			await waitFor(/pending-upgrade.*web/v);
+			await waitFor(/web +pending-upgrade/v);
 			await press('Enter');
 			await waitFor('may still be running');
 			await press('K');
