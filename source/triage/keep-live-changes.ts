@@ -23,7 +23,7 @@ function buildFlag(facts: Facts, {name}: ObjectDrift, change: DriftChange): stri
 	return key === null ? null : formatSetFlag(key, edit!.to);
 }
 
-/** Offers an upgrade that records what is running. Returns null unless values account for every difference. */
+/** Offers an upgrade that copies manual edits into the values. Returns null if any edit has no matching value. */
 export function offerKeepLiveChanges(facts: Facts, objects: readonly ObjectDrift[]): Option | null {
 	const flags = objects
 		.filter(({state}) => state !== 'equal')

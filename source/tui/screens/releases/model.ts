@@ -199,7 +199,7 @@ const toReleaseRowModel = (
 	{current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>,
 ): ReleaseRowModel => {
 	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
-	// A corrupt record has the labels of a good one, so the tick waits until the record is decoded.
+	// Labels do not reveal a corrupt record, so a release is shown as healthy only after its record is decoded.
 	const glyph = verdict.glyph === 'fine' && row.newest.decoded === null ? null : verdict.glyph;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
