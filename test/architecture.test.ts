@@ -9,8 +9,8 @@ const layers = [
 	'tui',
 	'startup',
 	'offline',
-	'scan',
 	'report',
+	'scan',
 	'actions',
 	'triage',
 	'explain',
@@ -35,7 +35,7 @@ const systemAccess =
 
 /** Decisions: synchronous functions of collected facts. */
 const decisions =
-	/^(?:triage\/(?:rules|evidence|repairs)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
+	/^(?:triage\/(?:rules|evidence|repairs|detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
 
 const pureBuiltIns = new Set(['node:buffer', 'node:crypto', 'node:path', 'node:util', 'node:zlib']);
 

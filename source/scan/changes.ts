@@ -12,7 +12,7 @@ import {getObjectField, getStringField} from '../shared/json.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
-import {getWorkloads} from '../triage/causes/workloads.ts';
+import {getWorkloads} from '../triage/detect/pods/workloads.ts';
 import {collectReleaseFacts} from '../triage/collect.ts';
 import type {Facts} from '../triage/types.ts';
 import {formatReleaseName, mapWithProgress} from './shared-reads.ts';

@@ -55,8 +55,8 @@ const createSnapshotBackend = async (
 	}
 
 	const [{unpackSnapshot}, {replaySnapshot}, bytes] = await Promise.all([
-		import('../scan/snapshot/archive.ts'),
-		import('../scan/snapshot/replay.ts'),
+		import('../report/snapshot/archive.ts'),
+		import('../report/snapshot/replay.ts'),
 		services.files.readInput(path, maxFileBytes, new AbortController().signal),
 	]);
 	const snapshot = bytes.ok ? unpackSnapshot(bytes.value, path) : bytes;

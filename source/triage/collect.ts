@@ -25,7 +25,7 @@ import {readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown} from '../shared/result.ts';
-import {readWorkloads} from './causes/read-workloads.ts';
+import {readWorkloads} from './detect/pods/read-workloads.ts';
 import {
 	readOrphanedResources,
 	readRelatedClusterFacts,

@@ -6,7 +6,7 @@ import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
 import {refineRollbackTarget} from './causes/recommend.ts';
 import {attachRejectionCause} from './causes/rejections.ts';
-import {listRunningImages} from './causes/workloads.ts';
+import {listRunningImages} from './detect/pods/workloads.ts';
 import {guardForeignOwnedResources} from './evidence/ownership.ts';
 import {createEvidence, insertEvidence} from './evidence/records.ts';
 import {mergeLogErrors} from './log-findings.ts';

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {createReleaseReport} from '../../source/report/collect.ts';
 import {formatReportMarkdown} from '../../source/report/markdown.ts';
-import {takeSnapshot} from '../../source/scan/snapshot/collect.ts';
-import {replaySnapshot} from '../../source/scan/snapshot/replay.ts';
+import {takeSnapshot} from '../../source/report/snapshot/collect.ts';
+import {replaySnapshot} from '../../source/report/snapshot/replay.ts';
 import type {Session} from '../../source/session/types.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {unwrapResult} from '../actions/writes/setup.ts';

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {detectors} from '../../source/triage/causes/registry.ts';
+import {detectors} from '../../source/triage/detect/registry.ts';
 import {collectReleaseFacts} from '../../source/triage/collect.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {buildKubectlCommand} from '../../source/triage/options.ts';

@@ -1,5 +1,5 @@
-import {packSnapshot} from '../../scan/snapshot/archive.ts';
-import {takeSnapshot} from '../../scan/snapshot/collect.ts';
+import {packSnapshot} from '../../report/snapshot/archive.ts';
+import {takeSnapshot} from '../../report/snapshot/collect.ts';
 import {saveFile} from '../../shared/files.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatBytes, formatCount} from '../../shared/format.ts';

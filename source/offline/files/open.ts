@@ -1,6 +1,6 @@
 import {createReadStream} from 'node:fs';
 import {buffer} from 'node:stream/consumers';
-import {hasSnapshotHeader} from '../../scan/snapshot/archive.ts';
+import {hasSnapshotHeader} from '../../report/snapshot/archive.ts';
 import {readFile, stat} from 'node:fs/promises';
 import path from 'node:path';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';

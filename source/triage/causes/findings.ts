@@ -7,13 +7,13 @@ import {buildUnreadyEvidence, getMatchScore} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {lockRuleIds} from '../precedence.ts';
 import {impactLevels, type Facts, type Finding, type Impact, type Rule, type Severity} from '../types.ts';
-import {blameChanges} from './blame.ts';
-import {detectPodFailures} from './pods.ts';
+import {blameChanges} from '../blame/blame.ts';
+import {detectPodFailures} from '../detect/pods/pods.ts';
 import {recommendFix} from './recommend.ts';
-import {detectors} from './registry.ts';
-import {detectResourceFailures} from './resource-status.ts';
-import type {Cause} from './types.ts';
-import {isSameResource} from './workloads.ts';
+import {detectors} from '../detect/registry.ts';
+import {detectResourceFailures} from '../detect/rollouts/resource-status.ts';
+import type {Cause} from '../detect/types.ts';
+import {isSameResource} from '../detect/pods/workloads.ts';
 
 const severities: Readonly<Record<Impact['level'], Severity>> = {
 	outage: 'critical',

@@ -8,7 +8,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
-import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detectors/cause.ts';
+import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
 import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../evidence/changes.ts';
 import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
 import {formatKindAndName} from '../evidence/live.ts';
@@ -16,9 +16,9 @@ import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from '../options.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {offerValueRestore} from '../upgrade-options.ts';
-import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
-import type {Cause} from './types.ts';
-import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
+import {findStoredDocument, type Blame, type ManualEdit} from '../blame/blame.ts';
+import type {Cause} from '../detect/types.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
 function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevision): boolean {

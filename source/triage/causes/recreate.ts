@@ -1,7 +1,7 @@
 /** Gets an upgrade past an immutable field by deleting the resource, where that loses no data. */
 import {isDeepStrictEqual} from 'node:util';
 import type {Revision} from '../../release/history/types.ts';
-import {buildFix, formatKubectlTarget, formatNames, formatResource} from '../detectors/cause.ts';
+import {buildFix, formatKubectlTarget, formatNames, formatResource} from '../detect/cause.ts';
 import {isRollback} from '../evidence/changes.ts';
 import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {buildKubectlCommand} from '../options.ts';

@@ -8,8 +8,8 @@ import {findOperationFailure, parseRevisionError, type OperationFailure} from '.
 import {getImpact} from '../precedence.ts';
 import type {Facts, Finding, ResourceReference} from '../types.ts';
 import {offerValueRestore} from '../upgrade-options.ts';
-import {blameRejection} from './blame.ts';
-import {shortenError} from './crash-output.ts';
+import {blameRejection} from '../blame/blame.ts';
+import {shortenError} from '../detect/pods/crash-output.ts';
 import {offerRecreation} from './recreate.ts';
 
 const rejectionRuleIds: ReadonlySet<RuleId> = new Set([

@@ -4,13 +4,13 @@ import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../release/histor
 import {parseDescription} from '../../release/history/status.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import type {Detector} from '../causes/types.ts';
+import type {Detector} from '../detect/types.ts';
 import {createRecordEvidence} from '../evidence/records.ts';
 import {buildTriageCommand} from '../options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../resources/fields.ts';
 import {listManifestResources, listStored} from '../resources/lookup.ts';
 import type {Evidence, Facts, ResourceReference} from '../types.ts';
-import {buildInspection, createCause, formatResource, observe, quoteEvent} from './cause.ts';
+import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../detect/cause.ts';
 
 /** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
 const maxRollbackDelayMs = 5000;

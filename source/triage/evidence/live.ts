@@ -6,7 +6,7 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {listRunningImages} from '../causes/workloads.ts';
+import {listRunningImages} from '../detect/pods/workloads.ts';
 import type {Evidence, Facts, LiveHealth, Triage} from '../types.ts';
 import {getPendingOperation, getPostHookStatus} from './hooks.ts';
 import {createEvidence} from './records.ts';

@@ -14,7 +14,7 @@ import type {CachedSession} from '../../session/types.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {getWorkloads} from '../causes/workloads.ts';
+import {getWorkloads} from '../detect/pods/workloads.ts';
 import type {Facts} from '../types.ts';
 import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from './fields.ts';
 import {listAwaitedServices} from './init-containers.ts';

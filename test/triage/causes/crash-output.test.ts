@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {explainCrash} from '../../../source/triage/causes/crash-output.ts';
+import {explainCrash} from '../../../source/triage/detect/pods/crash-output.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
 const redactor = createRedactor(new Uint8Array(32));

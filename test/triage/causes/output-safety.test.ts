@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {detectOutdatedCrds} from '../../../source/triage/detectors/crds.ts';
+import {detectOutdatedCrds} from '../../../source/triage/detect/rollouts/crds.ts';
 import {detectRolledBackUpgrade} from '../../../source/triage/detectors/rolled-back.ts';
 import type {Option} from '../../../source/triage/types.ts';
 import {resource, widgetCrd, workload} from '../../support/builders/manifests.ts';

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {parseWarningEvents} from '../../../source/health/events.ts';
 import {evaluatePod} from '../../../source/health/pods.ts';
-import {classifyCreationFailure} from '../../../source/triage/causes/placement-failures.ts';
-import {classifyPod} from '../../../source/triage/causes/pod-failures.ts';
+import {classifyCreationFailure} from '../../../source/triage/detect/pods/placement-failures.ts';
+import {classifyPod} from '../../../source/triage/detect/pods/pod-failures.ts';
 
 function classify(status: object, event = '', spec: object = {}): string {
 	const [reason = '', ...words] = event.split(' ');

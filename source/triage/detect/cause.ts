@@ -1,0 +1,141 @@
+import type {EventRecord} from '../../health/types.ts';
+import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import type {Cause, Suspect} from './types.ts';
+import {createEvidence} from '../evidence/records.ts';
+import {buildKubectlCommand, buildRollbackOption, buildUpgradeOption, type OptionCommand} from '../options.ts';
+import type {Labels} from '../resources/fields.ts';
+import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
+
+export const formatResource = ({kind, name}: Pick<ResourceReference, 'kind' | 'name'>): string => `${kind}/${name}`;
+
+export const formatLabels = (labels: Labels): string =>
+	Object.entries(labels)
+		.map(([key, value]) => `${key}=${value}`)
+		.join(',');
+
+const maxListedNames = 3;
+
+export function formatNames(names: Iterable<string>): string {
+	const unique = [...new Set(names)];
+	const rest = unique.length > maxListedNames ? [`${unique.length - maxListedNames} more`] : [];
+	return unique.length === 0 ? 'none' : joinWithAnd([...unique.slice(0, maxListedNames), ...rest]);
+}
+
+/** Causes are serialized, so they must not carry the live object that came with a reference. */
+const toReference = ({kind, namespace, name}: ResourceReference): ResourceReference => ({kind, namespace, name});
+
+export const suspect = (resource: ResourceReference, path?: RegExp): Suspect => ({
+	resource: toReference(resource),
+	...(path !== undefined && {path}),
+});
+
+export const observe = (resource: Pick<ResourceReference, 'kind' | 'name'>, what: string): Evidence =>
+	createEvidence(`${formatResource(resource)}: ${what}`);
+
+export const quoteEvent = ({reason, message, about}: EventRecord): Evidence =>
+	createEvidence(`${reason}: ${message}`, `event on ${formatResource(about)}`);
+
+type CauseInput = Pick<Cause, 'code' | 'rule' | 'resource' | 'summary' | 'impact' | 'evidence' | 'fixes'> &
+	Partial<Cause>;
+
+export const createCause = ({resource, explains = [], ...input}: CauseInput): Cause => ({
+	reason: null,
+	confidence: 'certain',
+	suspects: [],
+	...input,
+	resource: toReference(resource),
+	explains: explains.map(workload => toReference(workload)),
+});
+
+export const buildFix = (title: string, command: OptionCommand, effect: string, undo: string): Option => ({
+	id: 'fix',
+	title,
+	risk: 'medium',
+	...command,
+	effect,
+	undo,
+	revision: null,
+});
+
+/** For a fix that depends on something only the user knows. The command shows what they need to decide. */
+export const buildInspection = (title: string, command: OptionCommand, effect: string): Option => ({
+	...buildFix(title, command, effect, 'Nothing to undo: the command only reads.'),
+	risk: 'low',
+});
+
+export const buildChartFix = (title: string, effect = 'Upgrade with the corrected chart or values.'): Option => ({
+	...buildUpgradeOption(effect),
+	title,
+});
+
+export function formatKubectlTarget({apiVersion, kind, name}: ObjectName): string {
+	const group = getApiGroup(apiVersion);
+	return `${kind.toLowerCase()}${group.includes('.') ? `.${group}` : ''}/${name}`;
+}
+
+export const buildDescribeCommand = (facts: Facts, resource: ObjectName): OptionCommand =>
+	buildKubectlCommand(facts, ['describe', formatKubectlTarget(resource)], resource.namespace);
+
+export const usesServerSideApply = ({history}: Facts): boolean =>
+	getLastRevision(history)?.record.decoded?.release?.applyMethod === 'ssa';
+
+/**
+ * A patch as `helm` leaves a client-side release with one field manager. Server-side apply conflicts with a patch under
+ * any name, and that name would only hide who made it.
+ */
+export const getFieldManagerFlags = (facts: Facts): readonly string[] =>
+	usesServerSideApply(facts) ? [] : ['--field-manager=helm'];
+
+export const describeLaterConflict = (facts: Facts): string =>
+	usesServerSideApply(facts) ? ' An upgrade that sets another value will need --force-conflicts.' : '';
+
+export type FieldUpdate = readonly [path: ReadonlyArray<string | number>, value: unknown];
+
+export function buildPatchCommand(facts: Facts, resource: ObjectName, updates: readonly FieldUpdate[]): OptionCommand {
+	const patch = JSON.stringify(
+		updates.map(([path, value]) => ({
+			op: 'add',
+			path: path.map(key => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join(''),
+			value,
+		})),
+	);
+	// A redacted patch would write fingerprints to the cluster.
+	return facts.redactor.text(patch) === patch
+		? buildKubectlCommand(
+				facts,
+				[
+					'patch',
+					formatKubectlTarget(resource),
+					'--type=json',
+					`--patch=${patch}`,
+					...getFieldManagerFlags(facts),
+				],
+				resource.namespace,
+			)
+		: {
+				command: null,
+				needs: `a manual edit of ${formatResource(resource)}, because the patch would contain a secret`,
+			};
+}
+
+export const buildPatchFix = (
+	facts: Facts,
+	title: string,
+	resource: ObjectName,
+	...updates: readonly FieldUpdate[]
+): Option =>
+	buildFix(
+		title,
+		buildPatchCommand(facts, resource, updates),
+		`Changes the live ${resource.kind}. Make sure that the chart and values agree before the next upgrade.` +
+			describeLaterConflict(facts),
+		'Patch the field back to its current value.',
+	);
+
+/** A rollback to the latest revision restores missing fields and resources without needing the chart. */
+export function buildReapplyFix(facts: Facts): Option {
+	const to = getLastRevision(facts.history)?.revision ?? 1;
+	return {...buildRollbackOption(facts, {to, risk: 'medium', warning: null}), title: `Apply revision ${to} again`};
+}

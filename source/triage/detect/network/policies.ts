@@ -1,0 +1,263 @@
+import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import type {Cause, Detector} from '../types.ts';
+import {getWorkloads, isSameResource} from '../pods/workloads.ts';
+import {buildKubectlCommand} from '../../options.ts';
+import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../resources/fields.ts';
+import {
+	findLive,
+	findStored,
+	isPastGracePeriod,
+	listLive,
+	listManifestResources,
+	listReleaseResources,
+	type ReleaseResource,
+} from '../../resources/lookup.ts';
+import type {Facts} from '../../types.ts';
+import {offerValueEdit} from '../../upgrade-options.ts';
+import {
+	buildChartFix,
+	buildInspection,
+	buildPatchFix,
+	createCause,
+	formatNames,
+	formatResource,
+	observe,
+	suspect,
+} from '../cause.ts';
+
+/** Utilization is a percentage of the request, so every measured container needs one. */
+function findMissingRequest(
+	autoscaler: ApiObject,
+	pod: ApiObject,
+): {readonly container: string | null; readonly resource: string} | undefined {
+	const metrics = listAt(autoscaler, 'spec.metrics')
+		.flatMap(metric => [objectAt(metric, 'resource'), objectAt(metric, 'containerResource')])
+		.filter(metric => textAt(metric, 'target.type') === 'Utilization');
+	const legacy: readonly ApiObject[] = autoscaler['apiVersion'] === 'autoscaling/v1' ? [{name: 'cpu'}] : [];
+	return [...metrics, ...legacy].flatMap(metric => {
+		const resource = textAt(metric, 'name') ?? '';
+		return getContainers(pod)
+			.filter(container => (metric['container'] ?? container['name']) === container['name'])
+			.filter(container =>
+				[container, getSpec(pod)].every(owner => textAt(owner, `resources.requests.${resource}`) === null),
+			)
+			.map(container => ({container: textAt(container, 'name'), resource}));
+	})[0];
+}
+
+function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cause | null {
+	const {live, namespace, health} = autoscaler;
+	if (health === null || health.status === 'ready') {
+		return null;
+	}
+
+	const target = {
+		kind: textAt(live, 'spec.scaleTargetRef.kind') ?? '',
+		name: textAt(live, 'spec.scaleTargetRef.name') ?? '',
+		namespace,
+	};
+	const shared = {
+		rule: 'not-ready',
+		resource: autoscaler,
+		impact: {level: 'risk', summary: 'The workload does not scale with load.'},
+		evidence: [observe(autoscaler, health.reason ?? 'unable to scale')],
+		explains: [autoscaler],
+	} as const;
+	if (
+		health.reason?.includes('FailedGetScale') &&
+		!listManifestResources(facts).some(resource => isSameResource(resource, target))
+	) {
+		const candidates = listReleaseResources(facts, 'Deployment', 'StatefulSet').filter(
+			item => item.namespace === namespace,
+		);
+		const patches = (candidates.length === 1 ? candidates : []).map(({apiVersion, kind, name}) =>
+			buildPatchFix(facts, `Scale ${kind}/${name} instead`, autoscaler, [
+				['spec', 'scaleTargetRef'],
+				{apiVersion, kind, name},
+			]),
+		);
+		return createCause({
+			...shared,
+			code: 'autoscaler-target-missing',
+			reason: 'FailedGetScale',
+			summary: `${formatResource(autoscaler)} cannot find its target ${formatResource(target)}`,
+			suspects: [suspect(autoscaler, /^spec\.scaleTargetRef/v), suspect(target)],
+			fixes: [...patches, buildChartFix('Correct scaleTargetRef')],
+		});
+	}
+
+	const workload = getWorkloads(facts).find(item => isSameResource(item, target));
+	const condition = findConditionWithStatus(live, 'ScalingActive', 'False');
+	// New and unready pods have no metrics yet.
+	if (
+		workload?.health.status !== 'ready' ||
+		!(health.reason?.includes('missing request') || isPastGracePeriod(facts, live))
+	) {
+		return null;
+	}
+
+	const missing = findMissingRequest(live, workload.pods?.[0] ?? {});
+	if (missing !== undefined) {
+		return createCause({
+			...shared,
+			code: 'autoscaler-request-missing',
+			reason: condition?.reason ?? null,
+			summary: `${formatResource(autoscaler)} cannot scale: container ${missing.container} has no ${missing.resource} request`,
+			suspects: [suspect(workload, /\.resources\b/v), suspect(autoscaler, /^spec\.metrics/v)],
+			fixes: [buildChartFix(`Set resources.requests.${missing.resource} for container ${missing.container}`)],
+			prefersFix: true,
+		});
+	}
+
+	return condition?.reason.endsWith('Metric')
+		? createCause({
+				...shared,
+				code: 'autoscaler-metrics-unavailable',
+				reason: condition.reason,
+				summary: `${formatResource(autoscaler)} cannot read its metrics (${condition.reason})`,
+				fixes: [
+					buildInspection(
+						'Install or repair metrics-server or the metrics adapter',
+						buildKubectlCommand(facts, ['get', 'apiservices'], null),
+						'The metrics.k8s.io APIService that the autoscaler uses must be listed and available.',
+					),
+				],
+			})
+		: null;
+}
+
+/** A policy for a disabled component is harmless, so it is a risk only if it used to select a workload. */
+function detectUnmatchedSelector(facts: Facts, policy: ReleaseResource): Cause | null {
+	const path = policy.kind === 'NetworkPolicy' ? 'spec.podSelector' : 'spec.selector';
+	const selects = (object: ApiObject | null, pod: ApiObject): boolean =>
+		object !== null && labelSelectorMatches(objectAt(object, path), getLabels(pod));
+	const pods = listLive(facts, 'Pod', policy.namespace);
+	const templates = listManifestResources(facts).map(({document}) => getPodTemplate(document!.value as ApiObject));
+	if (pods === undefined || [...pods, ...templates].some(pod => selects(policy.live, pod))) {
+		return null;
+	}
+
+	const former = getWorkloads(facts).filter(workload =>
+		selects(findStored(facts, policy), getPodTemplate(findStored(facts, workload))),
+	);
+	// Operators ship policies for pods that they create on demand.
+	const isOperator = listManifestResources(facts).some(({kind}) => kind === 'CustomResourceDefinition');
+	return former.length === 0 && (isOperator || !isPastGracePeriod(facts, policy.live))
+		? null
+		: createCause({
+				code: 'policy-selects-no-pods',
+				rule: 'resource-misconfigured',
+				resource: policy,
+				summary: `${formatResource(policy)} selects no pods`,
+				impact:
+					former.length === 0
+						? {level: 'info', summary: 'It has no effect.'}
+						: {
+								level: 'risk',
+								summary: `It no longer applies to ${formatNames(former.map(item => formatResource(item)))}.`,
+							},
+				evidence: [observe(policy, `${path} is ${JSON.stringify(objectAt(policy.live, path))}`)],
+				suspects: [
+					suspect(policy, /^spec\.(?:podSelector|selector)/v),
+					...former.map(item => suspect(item, /^spec\.template\.metadata\.labels/v)),
+				],
+				fixes: [buildChartFix(`Make the selector of ${formatResource(policy)} match the pod labels`)],
+				prefersFix: true,
+			});
+}
+
+/** Charts commonly protect a single replica on purpose. */
+function detectBlockedEvictions(facts: Facts, budget: ReleaseResource): Cause | null {
+	const expected = Number(textAt(budget.live, 'status.expectedPods'));
+	return expected > 1 && Number(textAt(budget.live, 'status.desiredHealthy')) >= expected
+		? createCause({
+				code: 'disruption-budget-blocks-evictions',
+				rule: 'resource-misconfigured',
+				resource: budget,
+				summary: `${formatResource(budget)} never allows an eviction`,
+				impact: {level: 'info', summary: 'Node drains hang. Helm upgrades are not affected.'},
+				evidence: [observe(budget, `requires all ${expected} pods to be available`)],
+				fixes: [
+					offerValueEdit(facts, budget.name, {
+						key: /minAvailable$/iv,
+						from: textAt(budget.live, 'spec.minAvailable') ?? 'unset',
+						to: expected - 1,
+					}) ?? buildChartFix('Lower minAvailable, raise maxUnavailable or add a replica'),
+				],
+			})
+		: null;
+}
+
+function detectSuspendedCronJob(facts: Facts, cronJob: ReleaseResource): Cause | null {
+	// If the manifest sets the field, it is either intended or reported as drift.
+	return getSpec(cronJob.live)['suspend'] === true && textAt(cronJob.desired, 'spec.suspend') === null
+		? createCause({
+				code: 'cronjob-suspended',
+				rule: 'resource-misconfigured',
+				resource: cronJob,
+				summary: `${formatResource(cronJob)} was suspended outside Helm`,
+				impact: {level: 'risk', summary: 'It starts no Jobs, and an upgrade does not resume it.'},
+				evidence: [
+					observe(
+						cronJob,
+						`spec.suspend is true; last scheduled: ${textAt(cronJob.live, 'status.lastScheduleTime') ?? 'never'}`,
+					),
+				],
+				fixes: [
+					buildPatchFix(facts, `Resume ${formatResource(cronJob)}`, cronJob, [['spec', 'suspend'], false]),
+				],
+			})
+		: null;
+}
+
+/** Many StatefulSets never use pod DNS names, so the Service must have been removed or be in use. */
+function detectMissingGoverningService(facts: Facts, statefulSet: ReleaseResource): Cause | null {
+	const {live, namespace, health} = statefulSet;
+	const service = {apiVersion: 'v1', kind: 'Service', namespace, name: textAt(live, 'spec.serviceName') ?? ''};
+	if (
+		findLive(facts, service) !== null ||
+		listManifestResources(facts).some(resource => isSameResource(resource, service))
+	) {
+		return null;
+	}
+
+	const usesPodDns = (text: string): boolean =>
+		text
+			.split(`${statefulSet.name}-`)
+			.slice(1)
+			.some(rest => /^\d+\.[a-z]/v.test(rest));
+	const isFailing = health !== null && health.status !== 'ready' && health.log.some(line => usesPodDns(line));
+	const isUsed = isFailing || listManifestResources(facts).some(({document}) => usesPodDns(document!.text));
+	return isUsed || findStored(facts, service) !== null
+		? createCause({
+				code: 'governing-service-missing',
+				rule: 'traffic-blocked',
+				resource: statefulSet,
+				summary: `${formatResource(statefulSet)} needs headless ${formatResource(service)}, which does not exist`,
+				impact: {level: isUsed ? 'degraded' : 'risk', summary: 'The DNS names of its pods do not resolve.'},
+				evidence: [observe(statefulSet, `spec.serviceName is ${service.name}`)],
+				suspects: [suspect(service)],
+				fixes: [
+					buildChartFix(
+						`Add a headless Service named ${service.name}`,
+						'serviceName is immutable, so the Service has to take that name.',
+					),
+				],
+				symptoms: findStored(facts, service) === null ? [] : ['objects-deleted-by-upgrade'],
+				explains: isFailing ? [statefulSet] : [],
+			})
+		: null;
+}
+
+/** Checks the resources that scale, protect and schedule workloads. */
+export const detectPolicyProblems: Detector = facts =>
+	[
+		...listReleaseResources(facts, 'HorizontalPodAutoscaler').map(item => detectAutoscalerProblem(facts, item)),
+		...listReleaseResources(facts, 'NetworkPolicy', 'PodDisruptionBudget').map(
+			item => detectUnmatchedSelector(facts, item) ?? detectBlockedEvictions(facts, item),
+		),
+		...listReleaseResources(facts, 'CronJob').map(item => detectSuspendedCronJob(facts, item)),
+		...listReleaseResources(facts, 'StatefulSet').map(item => detectMissingGoverningService(facts, item)),
+	].filter(cause => cause !== null);

@@ -1,0 +1,187 @@
+import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import type {Cause} from '../types.ts';
+import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../resources/fields.ts';
+import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
+import {getReferencedPort} from '../../resources/references.ts';
+import {
+	findContainerPort,
+	getProtocol,
+	getTargetPort,
+	isHeadless,
+	isNumeric,
+	listContainerPorts,
+	selects,
+	type Service,
+} from '../../resources/services.ts';
+import type {Facts} from '../../types.ts';
+import {offerValueEdit} from '../../upgrade-options.ts';
+import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+
+/** A container can listen on a port that it does not declare, so any mention of the number clears it. */
+function isPortMentioned(facts: Facts, pod: ApiObject, port: string): boolean {
+	const settings = getContainers(pod).map(({args, command, env, readinessProbe, livenessProbe, startupProbe}) => [
+		args,
+		command,
+		env,
+		readinessProbe,
+		livenessProbe,
+		startupProbe,
+	]);
+	const files = listReleaseResources(facts, 'ConfigMap').map(({live}) => live['data']);
+	return new RegExp(String.raw`(?<![\d.])${port}(?!\d)`, 'v').test(JSON.stringify([settings, files]));
+}
+
+export function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
+	const {pods, workloads, live, desired, routes} = service;
+	const ports = listAt(live, 'spec.ports');
+	const declared = pods.flatMap(pod => listContainerPorts(pod));
+	const templates = workloads.map(workload => getPodTemplate(workload.live));
+	const broken = ports.filter(
+		port =>
+			[...pods, ...templates].every(pod => findContainerPort(pod, port) === undefined) &&
+			(!isNumeric(getTargetPort(port)) ||
+				(declared.length > 0 && !isPortMentioned(facts, pods[0]!, getTargetPort(port)))),
+	);
+	const earlierPods = [...pods, ...workloads.map(workload => getPodTemplate(findStored(facts, workload)))];
+	const workedBefore = (port: ApiObject): boolean =>
+		[desired, findStored(facts, service)]
+			.flatMap(version => listAt(version, 'spec.ports'))
+			.some(
+				old =>
+					old['name'] === port['name'] && earlierPods.some(pod => findContainerPort(pod, old) !== undefined),
+			);
+	const isRouted = (port: ApiObject): boolean =>
+		routes.some(route => [textAt(port, 'name'), textAt(port, 'port')].includes(getReferencedPort(route) ?? '443'));
+	// Charts often list ports of optional features. A declared port that no Service uses suggests a real mismatch.
+	const usedPorts = listReleaseResources(facts, 'Service')
+		.filter(other => !isHeadless(other) && selects(other.live, pods[0]!))
+		.flatMap(other => listAt(other.live, 'spec.ports'));
+	const unused = listContainerPorts(pods[0]!).filter(
+		candidate =>
+			!usedPorts.some(port => findContainerPort(pods[0]!, port) === candidate) &&
+			!/metric|health|probe|prom|admin/v.test(textAt(candidate, 'name') ?? ''),
+	);
+	const port = broken.find(
+		item =>
+			workedBefore(item) ||
+			((isRouted(item) || broken.length === ports.length) &&
+				(unused.length > 0 || !isNumeric(getTargetPort(item)))),
+	);
+	if (port === undefined) {
+		return null;
+	}
+
+	const target = getTargetPort(port);
+	const isProven = !isNumeric(target) || workedBefore(port);
+	const replacement = unused.length === 1 && getProtocol(unused[0]!) === getProtocol(port) ? unused[0] : undefined;
+	const stored = listAt(desired, 'spec.ports').find(
+		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other) !== undefined,
+	);
+	const corrected = textAt(stored, 'targetPort') ?? textAt(replacement, 'containerPort');
+	const value = corrected !== null && isNumeric(corrected) ? Number(corrected) : corrected;
+	return createCause({
+		code: 'service-target-port',
+		rule: 'traffic-blocked',
+		resource: service,
+		confidence: isNumeric(target) ? 'likely' : 'certain',
+		summary: `${formatResource(service)} sends port ${textAt(port, 'port')} to targetPort ${target}, which its pods do not declare`,
+		impact: {
+			level: isProven && (broken.length === ports.length || isRouted(port)) ? 'outage' : 'degraded',
+			summary: isNumeric(target)
+				? 'Connections are refused unless the application listens on that port anyway.'
+				: 'The port has no endpoints, so connections to it fail.',
+		},
+		evidence: [
+			observe(
+				workloads[0] ?? service,
+				'container ports: ' +
+					formatNames(
+						declared.map(
+							item =>
+								`${textAt(item, 'containerPort')}/${getProtocol(item)} (${textAt(item, 'name') ?? 'unnamed'})`,
+						),
+					),
+			),
+		],
+		suspects: [suspect(service, /^spec\.ports/v), ...workloads.map(workload => suspect(workload, /\.ports\b/v))],
+		fixes: [
+			...(corrected === null
+				? []
+				: [
+						buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
+							['spec', 'ports', ports.indexOf(port), 'targetPort'],
+							value,
+						]),
+					]),
+			offerValueEdit(facts, service.name, {key: /targetPort$/iv, from: target, to: value}) ??
+				buildChartFix(`Make the targetPort of ${formatResource(service)} match a container port`),
+		],
+	});
+}
+
+function allowsPort(policy: ApiObject, pod: ApiObject, port: ApiObject): boolean {
+	const declared = findContainerPort(pod, port);
+	const number = Number(declared?.['containerPort'] ?? getTargetPort(port));
+	const matches = (allowed: ApiObject): boolean => {
+		const first = textAt(allowed, 'port');
+		return (
+			getProtocol(allowed) === getProtocol(port) &&
+			(first === null ||
+				first === declared?.['name'] ||
+				(Number(first) <= number && number <= Number(allowed['endPort'] ?? first)))
+		);
+	};
+
+	return listAt(policy, 'spec.ingress').some(
+		rule => listAt(rule, 'ports').length === 0 || listAt(rule, 'ports').some(item => matches(item)),
+	);
+}
+
+/** Clients are unknown, so this reports only a Service that no source at all may reach. */
+export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause | null {
+	const ports = listAt(service.live, 'spec.ports');
+	const isolates = (policy: ApiObject, pod: ApiObject): boolean =>
+		getStringList(objectAt(policy, 'spec'), 'policyTypes').includes('Ingress') &&
+		textAt(pod, 'spec.hostNetwork') !== 'true' &&
+		labelSelectorMatches(objectAt(policy, 'spec.podSelector'), getLabels(pod));
+	const isBlocked = service.pods.every(pod => {
+		const policies = (listLive(facts, 'NetworkPolicy', service.namespace) ?? []).filter(policy =>
+			isolates(policy, pod),
+		);
+		return policies.length > 0 && !policies.some(policy => ports.some(port => allowsPort(policy, pod, port)));
+	});
+	const own = listReleaseResources(facts, 'NetworkPolicy').filter(
+		({live, namespace}) => namespace === service.namespace && isolates(live, service.pods[0]!),
+	);
+	if (!isBlocked || own.length === 0 || service.name.includes('metrics')) {
+		return null;
+	}
+
+	const targets = formatNames(ports.map(port => getTargetPort(port)));
+	return createCause({
+		code: 'network-policy-blocks-service',
+		rule: 'traffic-blocked',
+		resource: own[0]!,
+		confidence: 'likely',
+		summary: `${formatResource(own[0]!)} blocks all traffic to ${formatResource(service)}`,
+		impact: {
+			level: 'degraded',
+			summary:
+				'Connections time out if the network plugin enforces NetworkPolicies and has no policy of its own that allows them.',
+		},
+		evidence: [observe(service, `no NetworkPolicy in the namespace allows ingress to pod port ${targets}`)],
+		suspects: [
+			...own.map(policy => suspect(policy, /^spec/v)),
+			suspect(service, /^spec\.ports/v),
+			...service.workloads.map(workload => suspect(workload, /\.ports\b/v)),
+		],
+		fixes: [
+			buildChartFix(
+				`Allow port ${targets} in ${formatResource(own[0]!)}`,
+				'A NetworkPolicy matches the port of the pod, not that of the Service.',
+			),
+		],
+	});
+}

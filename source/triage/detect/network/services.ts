@@ -1,0 +1,102 @@
+import type {Detector} from '../types.ts';
+import {isSameResource} from '../pods/workloads.ts';
+import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from '../../resources/fields.ts';
+import {isPastGracePeriod, listLive, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
+import {listReferences} from '../../resources/references.ts';
+import {isHeadless, listServingWorkloads, selects} from '../../resources/services.ts';
+import {offerValueEdit} from '../../upgrade-options.ts';
+import {
+	buildChartFix,
+	buildDescribeCommand,
+	buildInspection,
+	createCause,
+	formatResource,
+	observe,
+	quoteEvent,
+	suspect,
+} from '../cause.ts';
+import {detectNetworkPolicyBlock, detectWrongTargetPort} from './service-ports.ts';
+import {detectEmptySelector, detectOverbroadSelector} from './service-selectors.ts';
+
+export const detectBrokenServices: Detector = facts => {
+	const references = listReleaseResources(facts).flatMap(resource => listReferences(resource));
+	return listReleaseResources(facts, 'Service').flatMap(resource => {
+		const {live, namespace} = resource;
+		const pods = listLive(facts, 'Pod', namespace)?.filter(pod => selects(live, pod) && isPodActive(pod));
+		if (
+			pods === undefined ||
+			Object.keys(mapAt(live, 'spec.selector')).length === 0 ||
+			textAt(live, 'spec.type') === 'ExternalName'
+		) {
+			return [];
+		}
+
+		const service = {
+			...resource,
+			pods,
+			workloads: listServingWorkloads(facts, resource).filter(workload =>
+				workload.pods?.some(pod => selects(live, pod)),
+			),
+			routes: references.filter(reference => isSameResource(reference, resource)),
+		};
+		if (pods.length === 0) {
+			return detectEmptySelector(facts, service) ?? [];
+		}
+
+		// Clients of a headless Service connect to pods directly, so its ports are often placeholders.
+		return isHeadless(service)
+			? []
+			: (detectWrongTargetPort(facts, service) ??
+					detectOverbroadSelector(service) ??
+					detectNetworkPolicyBlock(facts, service) ??
+					[]);
+	});
+};
+
+export const detectPendingLoadBalancers: Detector = facts =>
+	listReleaseResources(facts, 'Service').flatMap(service => {
+		const {live, health} = service;
+		if (
+			textAt(live, 'spec.type') !== 'LoadBalancer' ||
+			hasLoadBalancerAddress(live) ||
+			health?.status !== 'progressing' ||
+			isTerminating(live)
+		) {
+			return [];
+		}
+
+		const event = listWarnings(facts, service).find(({reason}) => !reason.includes('Endpoint'));
+		if (event === undefined && !isPastGracePeriod(facts, live)) {
+			return [];
+		}
+
+		return createCause({
+			code: 'load-balancer-pending',
+			rule: 'not-ready',
+			resource: service,
+			reason: event?.reason ?? null,
+			summary: `${formatResource(service)} has no load balancer address${event === undefined ? '' : ` (${event.reason})`}`,
+			impact: {
+				level: 'degraded',
+				summary: 'It is unreachable through a load balancer, and Helm 3 times out waiting for the address.',
+			},
+			evidence: [
+				event === undefined
+					? observe(service, 'EXTERNAL-IP is pending; the cluster may have no load balancer controller')
+					: quoteEvent(event),
+			],
+			suspects: [suspect(service, /^(?:spec\.(?:type|loadBalancer|ports)|metadata\.annotations)/v)],
+			fixes: [
+				buildInspection(
+					event === undefined
+						? 'Check for a load balancer controller'
+						: `Resolve ${event.reason} with the load balancer provider`,
+					buildDescribeCommand(facts, service),
+					'Shows what the controller reports. It retries by itself, so no upgrade is needed.',
+				),
+				offerValueEdit(facts, service.name, {key: /type$/iv, from: 'LoadBalancer', to: 'ClusterIP'}) ??
+					buildChartFix('Use a ClusterIP or NodePort Service'),
+			],
+			explains: [service],
+		});
+	});

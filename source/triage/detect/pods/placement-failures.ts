@@ -1,0 +1,264 @@
+/** Failures that keep a pod from reaching a node: admission, unresolved references and scheduling. */
+import {findConditionWithStatus, getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {joinWithAnd} from '../../../shared/format.ts';
+import {getNonEmptyStringField, getStringField, type ApiObject} from '../../../shared/json.ts';
+import type {PodFailure} from '../types.ts';
+
+export const capture = (pattern: RegExp, text: string): string | null => pattern.exec(text)?.[1] ?? null;
+
+const referenceFields = {
+	containerFields: ['env', 'envFrom'],
+	podFields: ['volumes', 'serviceAccount', 'priorityClassName', 'runtimeClassName'],
+};
+
+/** The wording of the kubelet, the scheduler and admission plugins for a reference that does not resolve. */
+const missingResourcePatterns: ReadonlyArray<readonly [kind: string, pattern: RegExp]> = [
+	['Secret', /secrets? "([^"]+)" not found/iv],
+	['ConfigMap', /configmaps? "([^"]+)" not found/iv],
+	['ServiceAccount', /serviceaccounts? "([^"]+)" not found/iv],
+	['PersistentVolumeClaim', /persistentvolumeclaims? "([^"]+)" not found/iv],
+	['PriorityClass', /no PriorityClass with name (\S+) was found/v],
+	['RuntimeClass', /RuntimeClass "([^"]+)" not found/v],
+];
+
+export function classifyMissingReference(reason: string, text: string): PodFailure | null {
+	const [, key, owner, ownerName] =
+		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s\/]+\/([\w.\-]+)/v.exec(text) ?? [];
+	if (owner !== undefined && ownerName !== undefined) {
+		return {
+			...referenceFields,
+			code: 'missing-key',
+			reason,
+			message: `needs key ${key}, which is missing from ${owner}/${ownerName} (${reason})`,
+			fix: `Add key ${key} to ${owner}/${ownerName}, or correct the reference`,
+			dependency: {kind: owner, name: ownerName},
+		};
+	}
+
+	for (const [kind, pattern] of missingResourcePatterns) {
+		const name = capture(pattern, text);
+		if (name !== null) {
+			return {
+				...referenceFields,
+				code: `missing-${kind.toLowerCase()}`,
+				reason,
+				message: `needs ${kind}/${name}, which does not exist (${reason})`,
+				fix: `Create ${kind}/${name}, or correct the reference`,
+				dependency: {kind, name},
+			};
+		}
+	}
+
+	return null;
+}
+
+const securityFields = {
+	containerFields: ['securityContext', 'ports'],
+	podFields: ['securityContext', 'volumes', 'host', 'serviceAccount'],
+};
+const allFields = {podFields: ['']};
+
+/** Classifies the message of a `FailedCreate` event or a `ReplicaFailure` condition. */
+export function classifyCreationFailure(text: string): PodFailure {
+	const reason = 'FailedCreate';
+	const reject = (code: string, why: string, fix: string): PodFailure => ({
+		code,
+		reason,
+		message: `cannot create pods: ${why}`,
+		fix,
+	});
+	const level = capture(/violates PodSecurity "([^":]+)/v, text);
+	if (level !== null) {
+		return {
+			...reject(
+				'pod-security',
+				`they violate the PodSecurity ${level} level`,
+				`Make the pods meet the ${level} level, or change the namespace's pod-security.kubernetes.io/enforce label`,
+			),
+			...securityFields,
+		};
+	}
+
+	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.\-]+)/v.exec(text) ?? [];
+	if (quota !== undefined) {
+		return {
+			...(outcome === 'exceeded'
+				? reject(
+						'quota-exceeded',
+						`ResourceQuota/${quota} is exceeded`,
+						`Raise ResourceQuota/${quota}, or lower the replicas or resources`,
+					)
+				: reject(
+						'quota-exceeded',
+						`ResourceQuota/${quota} requires resource requests or limits`,
+						`Set the resources that ResourceQuota/${quota} requires on every container`,
+					)),
+			containerFields: ['resources'],
+			podFields: ['replicas'],
+			dependency: {kind: 'ResourceQuota', name: quota},
+		};
+	}
+
+	if (/(?:usage|ratio) per (?:Container|Pod)/v.test(text)) {
+		return {
+			...reject(
+				'limit-range',
+				'their resources violate a LimitRange',
+				"Set resources within the namespace's LimitRange",
+			),
+			containerFields: ['resources'],
+		};
+	}
+
+	const webhook = capture(/failed calling webhook "([^"]+)"/v, text);
+	if (webhook !== null) {
+		return {
+			...reject(
+				'webhook-unavailable',
+				`admission webhook ${webhook} is unavailable`,
+				`Restore the Service behind webhook ${webhook}`,
+			),
+			inspect: ['get', 'validatingwebhookconfigurations,mutatingwebhookconfigurations'],
+		};
+	}
+
+	const policy = capture(
+		/(admission webhook "[^"]+"|ValidatingAdmissionPolicy '[^']+'|security context constraint)/v,
+		text,
+	);
+	return policy === null
+		? (classifyMissingReference(reason, text) ?? {
+				...reject(
+					'pod-rejected',
+					text.replace(/^.*? is (?:forbidden|invalid): /v, ''),
+					'Correct the pod template',
+				),
+				...allFields,
+			})
+		: {
+				...reject('admission-denied', `denied by ${policy}`, `Make the pods comply with ${policy}`),
+				...allFields,
+				detail: text,
+			};
+}
+
+/** Scheduler filters in reverse order of execution: the last one to reject a node is the most specific. */
+const schedulerReasons: ReadonlyArray<
+	Pick<PodFailure, 'fix' | 'podFields' | 'containerFields'> & {readonly pattern: RegExp; readonly label?: string}
+> = [
+	{
+		pattern: /anti-affinity rules/v,
+		label: 'no node satisfies pod anti-affinity',
+		fix: 'Relax the anti-affinity, allow maxUnavailable: 1, or add a node',
+		podFields: ['affinity', 'replicas', 'strategy'],
+	},
+	{
+		pattern: /pod affinity rules/v,
+		label: 'no node satisfies pod affinity',
+		fix: 'Start the pods that it must run beside, or relax the affinity',
+		podFields: ['affinity'],
+	},
+	{
+		pattern: /topology spread/v,
+		label: 'no node satisfies its topology spread constraints',
+		fix: 'Relax topologySpreadConstraints, or add nodes with the topology label',
+		podFields: ['topologySpreadConstraints', 'replicas'],
+	},
+	{
+		pattern: /unbound (?:immediate )?PersistentVolumeClaim|available persistent volumes|enough free storage/v,
+		label: 'a PersistentVolumeClaim is unbound',
+		fix: 'Provide a volume or StorageClass for the PersistentVolumeClaim',
+		podFields: ['volumes'],
+	},
+	{
+		pattern: /volume node affinity|PersistentVolume's node affinity|no available volume zone/v,
+		label: 'volume node affinity conflict',
+		fix: "Make a node available in the volume's zone",
+		podFields: ['volumes', 'affinity', 'nodeSelector'],
+	},
+	{
+		pattern: /max volume count/v,
+		label: 'nodes exceed their max volume count',
+		fix: 'Add a node',
+		podFields: ['volumes', 'replicas'],
+	},
+	{
+		pattern: /ReadWriteOncePod/v,
+		label: 'its ReadWriteOncePod volume is in use',
+		fix: 'Use one replica and the Recreate strategy',
+		podFields: ['volumes', 'replicas', 'strategy'],
+	},
+	{
+		pattern: /Insufficient [\w.\/\-]*\w|Too many pods/gv,
+		fix: 'Lower the resource requests or replicas, or add node capacity',
+		containerFields: ['resources'],
+		podFields: ['replicas', 'resources'],
+	},
+	{
+		pattern: /free ports/v,
+		label: 'its host port is in use on every eligible node',
+		fix: 'Change the hostPort, or stop the pod that uses it',
+		containerFields: ['ports'],
+		podFields: ['hostNetwork', 'replicas', 'strategy'],
+	},
+	{
+		pattern: /node affinity\/selector|node selector/v,
+		label: 'no node matches its node selector or affinity',
+		fix: 'Correct the nodeSelector or affinity, or label a node to match',
+		podFields: ['nodeSelector', 'affinity', 'tolerations'],
+	},
+	{
+		pattern: /(?:untolerated )?taint(?: \{[^\}]*\})?/gv,
+		fix: 'Add a toleration, or remove the taint',
+		podFields: ['tolerations', 'nodeSelector', 'affinity'],
+	},
+	{pattern: /were unschedulable/v, label: 'the nodes are cordoned', fix: 'Uncordon or add a node'},
+];
+
+export function classifyScheduling(pod: ApiObject): PodFailure | null {
+	const gates = getObjectList(getSpec(pod), 'schedulingGates').map(gate => getStringField(gate, 'name') ?? '');
+	if (gates.length > 0) {
+		return {
+			code: 'scheduling-gated',
+			reason: 'SchedulingGated',
+			message: `is waiting for scheduling gate ${joinWithAnd(gates)}`,
+			fix: 'Check the controller that removes the gate',
+			podFields: ['schedulingGates'],
+		};
+	}
+
+	const condition = findConditionWithStatus(pod, 'PodScheduled', 'False');
+	if (condition === null) {
+		const scheduler = getStringField(getSpec(pod), 'schedulerName') ?? 'default-scheduler';
+		return getNonEmptyStringField(getSpec(pod), 'nodeName') === null &&
+			getResourceStatus(pod)['phase'] === 'Pending' &&
+			getObjectList(getResourceStatus(pod), 'containerStatuses').length === 0
+			? {
+					code: 'unschedulable',
+					reason: 'Pending',
+					message: `is waiting for scheduler ${scheduler}`,
+					fix: `Check that scheduler ${scheduler} is running`,
+					podFields: ['schedulerName'],
+				}
+			: null;
+	}
+
+	const text = condition.message.split(/\.? preemption:/v)[0]!;
+	const matches = schedulerReasons.filter(({pattern}) => text.search(pattern) !== -1);
+	const [main] = matches;
+	// Nodes that a later filter rejected passed the earlier ones, so "no node" is only true of the last.
+	const labels = matches
+		.filter(match => match === main || match.label?.startsWith('no node') !== true)
+		.slice(0, 2)
+		.map(({label, pattern}) => label ?? [...new Set(text.match(pattern))].join(', '));
+	return (
+		classifyMissingReference(condition.reason, text) ?? {
+			code: 'unschedulable',
+			reason: condition.reason,
+			message: `cannot be scheduled: ${main === undefined ? text : labels.join('; ')}`,
+			fix: main?.fix ?? 'Make a suitable node available',
+			containerFields: matches.flatMap(({containerFields = []}) => containerFields),
+			podFields: matches.flatMap(({podFields = []}) => podFields),
+		}
+	);
+}

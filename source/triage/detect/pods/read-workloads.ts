@@ -1,0 +1,55 @@
+import type {ObjectDrift} from '../../../drift/types.ts';
+import {inspectHealth, type HealthTarget} from '../../../health/collect.ts';
+import {createDependentsFinder, isBuiltInGroup, mayHavePods} from '../../../health/owned-pods.ts';
+import {getApiGroup} from '../../../kubernetes/resource-name.ts';
+import type {CachedSession} from '../../../session/types.ts';
+import {isApiObject} from '../../../shared/json.ts';
+import {drainSteps} from '../../../shared/progress.ts';
+import type {Workload} from '../../types.ts';
+
+/** Joins resources and hooks with their pods and events. The drift check has already cached most of these reads. */
+export async function readWorkloads(
+	session: CachedSession,
+	resources: readonly ObjectDrift[],
+	hooks: readonly HealthTarget[],
+	signal: AbortSignal,
+): Promise<readonly Workload[]> {
+	const targets = [...resources.filter(({state}) => state !== 'unlisted'), ...hooks].filter(
+		target => target.live !== null && mayHavePods(target),
+	);
+	const inspection = await drainSteps(inspectHealth(session, targets, signal));
+	if (!inspection.ok) {
+		return [];
+	}
+
+	return [...Map.groupBy(targets, ({namespace}) => namespace)].flatMap(([namespace, group]) => {
+		const related = inspection.value.getRelated(namespace);
+		const findDependents = createDependentsFinder(related.pods ?? [], related.between);
+		return group.flatMap((target): Workload[] => {
+			const {apiVersion, kind, name, live, address} = target;
+			const health = inspection.value.health.get(address);
+			if (health === undefined || !isApiObject(live)) {
+				return [];
+			}
+
+			const {pods, between: podOwners} = kind === 'Pod' ? {pods: [live], between: []} : findDependents(live);
+			if (pods.length === 0 && !isBuiltInGroup(getApiGroup(apiVersion))) {
+				return [];
+			}
+
+			return [
+				{
+					kind,
+					namespace,
+					name,
+					isHook: hooks.includes(target),
+					live,
+					health,
+					pods: related.pods === null && kind !== 'Pod' ? null : pods,
+					podOwners,
+					events: related.warnings,
+				},
+			];
+		});
+	});
+}

@@ -1,0 +1,35 @@
+import type {ObjectDrift} from '../../../drift/types.ts';
+import {getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {getStringField} from '../../../shared/json.ts';
+import type {Facts, ResourceReference, Workload} from '../../types.ts';
+
+export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
+	health.known ? (health.value.workloads ?? []) : [];
+
+export const isSameResource = (a: ResourceReference, b: ResourceReference): boolean =>
+	a.kind === b.kind &&
+	a.name === b.name &&
+	(a.namespace === null || b.namespace === null || a.namespace === b.namespace);
+
+/** The resources of the latest revision with their live state. Empty if that was not read. */
+export const listLiveResources = ({drift}: Pick<Facts, 'drift'>): readonly ObjectDrift[] =>
+	drift.known ? drift.value.report.objects.filter(({state}) => state !== 'unlisted') : [];
+
+/** The images that a container runs in a workload's pods, or null if the pods are unknown. */
+export function listRunningImages(
+	facts: Pick<Facts, 'drift' | 'health'>,
+	address: string,
+	container: string,
+): readonly string[] | null {
+	const resource = listLiveResources(facts).find(object => object.address === address);
+	const pods = getWorkloads(facts).find(
+		workload => resource !== undefined && isSameResource(workload, resource),
+	)?.pods;
+	// The image in a container status can be any alias known to the runtime, so the name comes from the pod's spec.
+	const images = pods
+		?.filter(pod => getResourceStatus(pod)['phase'] === 'Running')
+		.flatMap(pod => ['initContainers', 'containers'].flatMap(list => getObjectList(getSpec(pod), list)))
+		.filter(({name}) => name === container)
+		.map(spec => getStringField(spec, 'image') ?? '');
+	return images === undefined ? null : [...new Set(images)].toSorted();
+}

@@ -1,0 +1,209 @@
+/** Resources that wait for something that will not happen, so a longer timeout does not help. */
+import type {Hook} from '../../../helm/types.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import {unreadySymptoms} from '../pods/pods.ts';
+import type {Cause, Detector} from '../types.ts';
+import {getWorkloads, isSameResource} from '../pods/workloads.ts';
+import {findOperationFailure} from '../../evidence/failure.ts';
+import {
+	getContainerStatuses,
+	getName,
+	getPodTemplate,
+	isPodReady,
+	listAt,
+	objectAt,
+	textAt,
+} from '../../resources/fields.ts';
+import {findRunningInitContainer, getCommandLine, listAwaitedServices} from '../../resources/init-containers.ts';
+import {
+	findLive,
+	findStored,
+	isPastGracePeriod,
+	listLive,
+	listManifestResources,
+	listReleaseResources,
+	type ReleaseResource,
+} from '../../resources/lookup.ts';
+import {listClaimNames} from '../../resources/references.ts';
+import type {Facts, Option, Workload} from '../../types.ts';
+import {offerUpgrade} from '../../upgrade-options.ts';
+import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+
+const hasWaitTimedOut = (facts: Facts): boolean =>
+	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
+
+const offerUpgradeWithoutWait = (facts: Facts, effect: string): Option =>
+	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, flags: ['--wait=hookOnly']});
+
+function detectMissingService(facts: Facts, workload: Workload): Cause | null {
+	const service = listAwaitedServices(workload).find(
+		target =>
+			findLive(facts, target) === null &&
+			!listManifestResources(facts).some(item => isSameResource(item, target)),
+	);
+	if (service === undefined || !isPastGracePeriod(facts, workload.live)) {
+		return null;
+	}
+
+	const container = textAt(findRunningInitContainer(workload), 'name');
+	const existing = formatNames(listReleaseResources(facts, 'Service').map(({name}) => name));
+	return createCause({
+		code: 'awaited-service-missing',
+		rule: workload.isHook ? 'hook-failed' : 'not-ready',
+		resource: workload,
+		confidence: 'likely',
+		summary: `${formatResource(workload)} waits in init container ${container} for ${formatResource(service)}, which does not exist`,
+		impact: {level: 'blocked', summary: 'Its new pods never start.'},
+		evidence: [
+			observe(service, `not found in namespace ${service.namespace}; Services of the release: ${existing}`),
+		],
+		suspects: [suspect(service), suspect(workload, /initContainers(?:$|\[[^\]]+\](?:$|\.(?:command|args|env)))/v)],
+		fixes: [buildChartFix(`Correct the host ${service.name}, or create a Service with that name`)],
+		explains: [workload],
+		symptoms: findStored(facts, service) === null ? [] : ['objects-deleted-by-upgrade'],
+	});
+}
+
+const setupTasks = ['migrat', 'schema', 'bootstrap'];
+
+/** An init container names the hook or its task. A new database cluster is instead unready until it is initialized. */
+function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean {
+	const container = findRunningInitContainer(workload);
+	if (container !== undefined) {
+		const text = `${textAt(container, 'name')} ${getCommandLine(container)}`;
+		return [hook.name, ...setupTasks].some(task => hook.name.includes(task) && text.includes(task));
+	}
+
+	const statuses = (workload.pods ?? []).flatMap(pod => getContainerStatuses(pod));
+	return (
+		isInstall &&
+		workload.kind === 'StatefulSet' &&
+		['init', 'bootstrap'].some(task => hook.name.startsWith(`${workload.name}-${task}`)) &&
+		!workload.pods?.some(pod => isPodReady(pod)) &&
+		statuses.length > 0 &&
+		statuses.every(status => !('waiting' in objectAt(status, 'state')))
+	);
+}
+
+function detectHookDeadlock(facts: Facts, workload: Workload): Cause | null {
+	const last = getLastRevision(facts.history);
+	const event = last?.revision === 1 ? 'post-install' : 'post-upgrade';
+	const hook = last?.record.decoded?.release?.hooks.find(
+		item =>
+			['Job', 'Pod'].includes(item.kind) &&
+			item.events.includes(event) &&
+			awaitsHook(workload, item, last.revision === 1),
+	);
+	if (hook === undefined || workload.isHook || !hasWaitTimedOut(facts)) {
+		return null;
+	}
+
+	const name = formatResource(hook);
+	return createCause({
+		code: 'hook-deadlock',
+		rule: 'not-ready',
+		resource: workload,
+		confidence: 'likely',
+		summary: `${formatResource(workload)} waits for ${event} hook ${name}, which --wait runs only after the pods are ready`,
+		impact: {level: 'blocked', summary: 'Every deploy with --wait times out.'},
+		evidence: [observe(hook, `did not run for revision ${last?.revision}`)],
+		fixes: [
+			hook.events.includes('post-upgrade')
+				? offerUpgradeWithoutWait(
+						facts,
+						`Helm runs ${name} at once. Also remove --wait and --atomic from your pipeline.`,
+					)
+				: buildChartFix(
+						`Make ${name} an ordinary resource, or reinstall without --wait`,
+						'An upgrade does not run post-install hooks.',
+					),
+		],
+		explains: [workload],
+		symptoms: unreadySymptoms,
+		avoid: ['Do not raise the timeout: the hook and the pods wait for each other.'],
+	});
+}
+
+function detectUnmountedClaim(facts: Facts, claim: ReleaseResource): Cause | null {
+	const className = textAt(claim.live, 'spec.storageClassName');
+	const storageClass = listLive(facts, 'StorageClass')?.find(item => getName(item) === className);
+	const pods = [
+		...(listLive(facts, 'Pod', claim.namespace) ?? []),
+		...getWorkloads(facts)
+			.filter(({kind}) => kind !== 'CronJob')
+			.map(({live}) => getPodTemplate(live)),
+	];
+	if (
+		textAt(claim.live, 'status.phase') !== 'Pending' ||
+		textAt(storageClass, 'volumeBindingMode') !== 'WaitForFirstConsumer' ||
+		pods.some(pod => listClaimNames(pod).includes(claim.name)) ||
+		!hasWaitTimedOut(facts)
+	) {
+		return null;
+	}
+
+	const hooks = getLastRevision(facts.history)?.record.decoded?.release?.hooks ?? [];
+	const isMountedLater = [
+		...hooks.map(({manifest}) => manifest),
+		...listReleaseResources(facts, 'CronJob').map(({document}) => document?.text ?? ''),
+	].some(text => text.matchAll(/claimName\W+([\w.\-]+)/gv).some(([, name]) => name === claim.name));
+	return createCause({
+		code: 'claim-not-mounted',
+		rule: 'storage-unavailable',
+		resource: claim,
+		reason: 'WaitForFirstConsumer',
+		summary: `${formatResource(claim)} stays Pending because no pod mounts it (WaitForFirstConsumer)`,
+		impact: {level: 'blocked', summary: 'Every deploy with --wait times out, and no data is stored on the claim.'},
+		evidence: [observe(claim, `StorageClass ${className} creates a volume only for a scheduled pod`)],
+		fixes: [
+			isMountedLater
+				? offerUpgradeWithoutWait(facts, 'The claim is bound when its CronJob or hook first runs.')
+				: buildChartFix(`Mount ${formatResource(claim)} in a workload, or remove it`),
+		],
+		explains: [claim],
+		symptoms: unreadySymptoms,
+	});
+}
+
+function detectLingeringSidecar(facts: Facts, job: Workload): Cause | null {
+	const pod = job.kind === 'Job' ? job.pods?.find(item => textAt(item, 'status.phase') === 'Running') : undefined;
+	const statuses = listAt(pod, 'status.containerStatuses');
+	const running = statuses
+		.filter(status => textAt(status, 'state.terminated.exitCode') !== '0')
+		.map(({name}) => String(name));
+	if (
+		running.length === 0 ||
+		running.length === statuses.length ||
+		!running.every(name => /proxy|sidecar|agent|envoy|daprd/v.test(name)) ||
+		!isPastGracePeriod(facts, job.live)
+	) {
+		return null;
+	}
+
+	const sidecars = formatNames(running);
+	return createCause({
+		code: 'sidecar-blocks-job',
+		rule: job.isHook ? 'hook-failed' : 'not-ready',
+		resource: job,
+		confidence: 'likely',
+		summary: `${formatResource(job)} cannot complete because sidecar ${sidecars} keeps running`,
+		impact: {level: 'blocked', summary: 'Anything that waits for the Job times out.'},
+		evidence: [observe(job, 'its other containers exited with code 0')],
+		fixes: [
+			buildChartFix(`Disable ${sidecars} for the Job, or make it an init container with restartPolicy: Always`),
+		],
+		explains: [job],
+		symptoms: job.isHook ? [] : unreadySymptoms,
+	});
+}
+
+export const detectEndlessWaits: Detector = facts =>
+	[
+		...getWorkloads(facts).map(
+			workload =>
+				detectMissingService(facts, workload) ??
+				detectHookDeadlock(facts, workload) ??
+				detectLingeringSidecar(facts, workload),
+		),
+		...listReleaseResources(facts, 'PersistentVolumeClaim').map(claim => detectUnmountedClaim(facts, claim)),
+	].filter(cause => cause !== null);
