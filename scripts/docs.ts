@@ -3,7 +3,7 @@
  * `npm run docs` writes them. `npm run docs -- --check`, which the tests run, fails if they are out of date.
  */
 import {execFileSync} from 'node:child_process';
-import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {globSync, readFileSync, writeFileSync} from 'node:fs';
 import process from 'node:process';
 import {loadCommands} from '../source/cli/command.ts';
 import {allCommands} from '../source/cli/registry.ts';
@@ -72,7 +72,7 @@ const sections: Readonly<Record<string, () => string>> = {
 /** Ages in seconds are not compared, because the demo clock advances while a command runs. */
 const maskSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv, 'N s');
 
-for (const file of ['readme.md', ...readdirSync('docs').map(name => `docs/${name}`)]) {
+for (const file of ['readme.md', ...globSync('docs/*/*.md')]) {
 	const before = readFileSync(file, 'utf8');
 	const after = before.replaceAll(/<!-- (\w+) -->\n.*?<!-- end -->/gsv, (_match, name: string) => {
 		const render = sections[name];

@@ -3,7 +3,7 @@ import path from 'node:path';
 import ts from 'typescript';
 import {describe, expect, it} from 'vitest';
 
-/** A folder may import only the folders after it. See docs/architecture.md. */
+/** A folder may import only the folders after it. See docs/contributing/architecture.md. */
 const layers = [
 	'cli',
 	'tui',

@@ -1,5 +1,5 @@
 import {execFileSync} from 'node:child_process';
-import {existsSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
+import {existsSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -8,7 +8,7 @@ import {buildBundle} from './cli/bundle.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
-const pages = ['readme.md', ...readdirSync(path.join(root, 'docs')).map(name => `docs/${name}`)];
+const pages = ['readme.md', ...globSync('docs/*/*.md', {cwd: root})];
 
 describe('documentation', () => {
 	it('has up-to-date generated tables and examples', () => {

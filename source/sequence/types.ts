@@ -67,7 +67,7 @@ export type Sequence<B = Batch> = {
 	readonly notes: readonly string[];
 };
 
-/** See docs/sequence.md. */
+/** See docs/reference/sequence.md. */
 export type SequenceState =
 	| 'failed'
 	| 'missing'

@@ -1,4 +1,4 @@
-/** The installation methods of docs/installation.md. They download packages, so `npm test` leaves them out. */
+/** The installation methods of docs/guides/installation.md. They download packages, so `npm test` leaves them out. */
 import {mkdtempSync} from 'node:fs';
 import {readFile, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';

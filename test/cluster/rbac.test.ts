@@ -4,9 +4,9 @@ import {createCommandLine} from './harness/in-process.ts';
 import {inTrial, isOwnCluster, sample} from './harness/start-trial.ts';
 import {chart, majors, until} from './harness/trial.ts';
 
-const roles = readFileSync('docs/rbac.md', 'utf8').match(/(?<=```yaml\n).*?(?=```)/gsv)!;
+const roles = readFileSync('docs/reference/rbac.md', 'utf8').match(/(?<=```yaml\n).*?(?=```)/gsv)!;
 
-describe.runIf(isOwnCluster())('the roles in docs/rbac.md', () => {
+describe.runIf(isOwnCluster())('the roles in docs/reference/rbac.md', () => {
 	beforeAll(
 		inTrial(async trial => {
 			await trial.kubectl(['apply', '-f', '-'], {input: roles.join('---\n')});

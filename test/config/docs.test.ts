@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {configKeysBySection} from '../../source/config/read-values.ts';
 import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 
-const page = readFileSync(path.join(import.meta.dirname, '../../docs/configuration.md'), 'utf8');
+const page = readFileSync(path.join(import.meta.dirname, '../../docs/reference/configuration.md'), 'utf8');
 const example = /```yaml\n(?<yaml>.+?)```/sv.exec(page)!.groups!['yaml']!;
 
 describe('example config in the docs', () => {

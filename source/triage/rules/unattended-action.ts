@@ -40,7 +40,7 @@ export const unattendedActionRule: Rule = {
 			'The journal and the saved Helm output on this machine. Shown for 24 hours, or until the next action or deploy.',
 		safe: 'Read the Helm output, fix the cause of any error, and plan the action again.',
 		dangerous: 'Assuming that the action completed because it was confirmed.',
-		sources: ['docs/safety.md'],
+		sources: ['docs/reference/safety.md'],
 	},
 	evaluate: evaluateUnattendedAction,
 };
