@@ -2,7 +2,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {gunzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
-import type {FleetChanges} from '../../source/scan/changes.ts';
+import type {FleetChanges} from '../../source/report/changes.ts';
 import type {RuleGroup} from '../../source/scan/scan.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {findLeaks} from '../support/secrets/leaks.ts';

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../source/redact/redactor.ts';
-import type {FleetChanges} from '../../source/scan/changes.ts';
+import type {FleetChanges} from '../../source/report/changes.ts';
 import {cli} from '../cli/command-line.ts';
 import {at, buildStored, type RecordInput} from '../support/builders/record.ts';
 import {buildSession} from '../support/builders/session.ts';

@@ -1,4 +1,4 @@
-import {listFleetChanges, type FleetChanges} from '../../scan/changes.ts';
+import {listFleetChanges, type FleetChanges} from '../../report/changes.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';

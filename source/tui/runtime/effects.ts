@@ -29,7 +29,7 @@ import {listReleaseContainers, listReleaseEvents} from '../../health/release-pod
 import type {Hook} from '../../helm/types.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
-import {listFleetChanges} from '../../scan/changes.ts';
+import {listFleetChanges} from '../../report/changes.ts';
 import {formatSequence} from '../../sequence/format.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';

@@ -14,7 +14,7 @@ import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
-import type {ChangesQuery, FleetChanges} from '../../scan/changes.ts';
+import type {ChangesQuery, FleetChanges} from '../../report/changes.ts';
 import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';

@@ -1,4 +1,4 @@
-import type {FleetChanges, RevisionChange} from '../../../scan/changes.ts';
+import type {FleetChanges, RevisionChange} from '../../../report/changes.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
 import {bind, navigationBindings, type KeyCommand} from '../../keys/table.ts';

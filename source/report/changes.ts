@@ -4,7 +4,7 @@ import {isPending} from '../release/history/status.ts';
 import {groupRecordsByRelease} from '../release/history/summaries.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {getLastHelmWriteTime} from '../release/history/writers.ts';
-import {describeOutcome, listChanges} from '../report/summary.ts';
+import {describeOutcome, listChanges} from './summary.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {readRecords} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
@@ -15,7 +15,7 @@ import {parseTimestamp} from '../shared/time.ts';
 import {getWorkloads} from '../triage/detect/pods/workloads.ts';
 import {collectReleaseFacts} from '../triage/collect.ts';
 import type {Facts} from '../triage/types.ts';
-import {formatReleaseName, mapWithProgress} from './shared-reads.ts';
+import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
 
 export type ChangesQuery = {
 	/** Null covers all namespaces. */
