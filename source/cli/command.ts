@@ -59,6 +59,9 @@ export type Command = {
 	readonly run: (context: CommandContext) => Promise<ExitCode>;
 };
 
+/** Whether the command changes the cluster, after showing a plan. */
+export const isActionCommand = ({flags}: Command): boolean => flags.some(({name}) => name === 'dry-run');
+
 /** Lazy command loaders, keyed by command name. */
 export type CommandRegistry = Readonly<Record<string, () => Promise<Command>>>;
 

@@ -3,8 +3,11 @@ import {loadStandaloneConfig} from '../startup/config.ts';
 import {createLocalSession} from '../startup/local.ts';
 import {createSession} from '../startup/session.ts';
 import type {SessionFactories} from './call.ts';
-import {selectInspectionCommands} from './inspection-commands.ts';
+import {commandTable} from './command-table.ts';
+import {listCommandNames} from './command.ts';
 import type {Host} from './output/host.ts';
+import {splitCommand} from './parse/flags.ts';
+import {globalFlags} from './parse/global-flags.ts';
 import {runCommandLine} from './run.ts';
 
 const backends: SessionFactories = {
@@ -29,10 +32,11 @@ const createSessionWithSmallHeap: typeof createSession = async options => {
 
 /** Runs a command line on the real backends, loading only the commands that it needs. */
 export const start = async (argv: readonly string[], host: Host): Promise<ExitCode> => {
-	const commands = selectInspectionCommands(argv);
-	if (commands !== null) {
-		const compose = argv.includes('triage') || argv.includes('status') ? createSessionWithSmallHeap : createSession;
-		return runCommandLine(argv, host, {...backends, compose}, commands);
+	// The actions are not known yet, so any word may name one.
+	const {command} = splitCommand(argv, globalFlags, argv);
+	if (command !== null && command !== 'help' && listCommandNames(commandTable).includes(command)) {
+		const compose = command === 'triage' || command === 'status' ? createSessionWithSmallHeap : createSession;
+		return runCommandLine(argv, host, {...backends, compose}, commandTable);
 	}
 
 	const {runWithAllCommands} = await import('./registry.ts');

@@ -1,6 +1,6 @@
 import type {SafeText} from '../shared/safe-text.ts';
 import {wrapText} from '../shared/text-layout.ts';
-import type {Command, Flag} from './command.ts';
+import {isActionCommand, type Command, type Flag} from './command.ts';
 import {createOutputFlag, globalFlags} from './parse/global-flags.ts';
 
 export const exitCodes: ReadonlyArray<readonly [number, string]> = [
@@ -49,13 +49,20 @@ const helpExamples: readonly HelpEntry[] = [
 	['helm-triage decode secret.yaml', 'Decode a release Secret'],
 ];
 
-/** Commands that are not listed here are actions, so a new action needs no entry. */
-const commandGroups: ReadonlyArray<readonly [title: string, names: readonly string[] | 'actions']> = [
-	['Diagnose problems', ['list', 'triage', 'status', 'scan', 'changes', 'explain', 'runbook']],
-	['Inspect a release', ['history', 'diff', 'drift', 'show', 'get', 'decode', 'report', 'snapshot']],
-	['Fix a release (shows a plan and asks first)', 'actions'],
-	['Other commands', ['completion', 'version']],
-];
+const diagnosisCommands = ['list', 'triage', 'status', 'scan', 'changes', 'watch', 'explain', 'runbook'];
+const inspectionCommands = ['history', 'diff', 'drift', 'sequence', 'show', 'get', 'decode', 'report', 'snapshot'];
+
+const groupCommands = (commands: readonly Command[]): Record<string, readonly Command[]> => {
+	const select = (names: readonly string[]): readonly Command[] =>
+		names.flatMap(name => commands.filter(command => command.name === name));
+	const groups = {
+		'Diagnose problems': select(diagnosisCommands),
+		'Inspect a release': select(inspectionCommands),
+		'Fix a release (shows a plan and asks first)': commands.filter(isActionCommand),
+	};
+	const grouped = new Set(Object.values(groups).flat());
+	return {...groups, 'Other commands': commands.filter(command => !grouped.has(command))};
+};
 
 const formatDefinitions = (rows: readonly HelpEntry[], width: number): readonly string[] =>
 	rows.flatMap(([term, description]) => {
@@ -86,8 +93,7 @@ const wrapHelpParagraph = (text: string): string => wrapText(text as SafeText, h
 const joinSections = (sections: readonly string[]): SafeText => sections.filter(Boolean).join('\n\n') as SafeText;
 
 export const formatMainHelp = (commands: readonly Command[]): SafeText => {
-	const rows = commands.map(({name, summary}): HelpEntry => [name, summary]);
-	const grouped = new Set(commandGroups.flatMap(([, names]) => names));
+	const nameWidth = Math.max(...commands.map(({name}) => name.length));
 	return joinSections([
 		'Find out why a Helm release is broken, and fix it safely.',
 		formatHelpSection('Examples', formatDefinitions(helpExamples, getMaxTermWidth(helpExamples))),
@@ -96,13 +102,15 @@ export const formatMainHelp = (commands: readonly Command[]): SafeText => {
 			'helm-triage COMMAND [flags]',
 			'helm-triage help COMMAND',
 		]),
-		...commandGroups.map(([title, names]) => {
-			const members =
-				names === 'actions'
-					? rows.filter(([name]) => !grouped.has(name))
-					: names.flatMap(name => rows.filter(([term]) => term === name));
-			return formatHelpSection(title, formatDefinitions(members, getMaxTermWidth(rows)));
-		}),
+		...Object.entries(groupCommands(commands)).map(([title, members]) =>
+			formatHelpSection(
+				title,
+				formatDefinitions(
+					members.map(({name, summary}) => [name, summary]),
+					nameWidth,
+				),
+			),
+		),
 		formatHelpSection('Global flags', formatFlags(globalFlags)),
 		formatHelpSection(
 			'Exit codes',

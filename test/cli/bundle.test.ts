@@ -73,10 +73,12 @@ describe('lazy loading', () => {
 	it.each([
 		['decode', 'fixtures/records/orders-api.v7.deployed.secret.yaml', 0],
 		['explain', 'fixtures/errors/logs/helm4.txt', 3],
-	])('loads no UI, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {
+	])('loads no UI, action, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {
 		const inputs = await listLoadedSources([command, input], exitCode);
 		expect(
-			inputs.filter(name => /source\/tui\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name)),
+			inputs.filter(name =>
+				/source\/(?:tui|actions\/rollback)\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name),
+			),
 		).toEqual([]);
 	});
 });

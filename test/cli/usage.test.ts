@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {loadCommands} from '../../source/cli/command.ts';
 import {parseFlags} from '../../source/cli/parse/flags.ts';
-import {allCommands} from '../../source/cli/registry.ts';
+import {allCommands, createActionCommands} from '../../source/cli/registry.ts';
 import {exitCodes, getCommandFlags} from '../../source/cli/usage.ts';
 import {exitCodesByError} from '../../source/shared/result.ts';
 import {runCli} from './host.ts';
@@ -57,6 +57,12 @@ describe('help', () => {
 });
 
 describe('command registry', () => {
+	it('lists exactly the actions under "Fix a release"', async () => {
+		const {stdout} = await runCli(['help']);
+		const section = stdout.split('\n\n').find(text => text.startsWith('Fix a release'))!;
+		expect(section.match(/(?<=^ {2})\S+/gmv)).toEqual(Object.keys(createActionCommands()));
+	});
+
 	it("uses the registered name in each command's usage", async () => {
 		const loaded = await loadCommands(allCommands);
 		expect(loaded.map(({name}) => name)).toEqual(names);
