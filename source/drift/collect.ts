@@ -1,6 +1,7 @@
 import {inspectHealth, prefetchHealthInputs} from '../health/collect.ts';
 import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
+import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
 import {readSequence} from '../sequence/collect.ts';
@@ -100,7 +101,7 @@ async function* compareRelease(
 		config: {ignore: ignoreRules},
 	} = session;
 	const release = history.release.name;
-	const namespace = history.release.namespace ?? location.namespace;
+	const namespace = getTargetNamespace(history.release) ?? location.namespace;
 	yield createProgressStep('discovering API resources');
 	const discovery = await discoverApis(session, signal);
 	if (!discovery.ok) {

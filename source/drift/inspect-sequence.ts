@@ -1,3 +1,4 @@
+import {getTargetNamespace} from '../release/history/identity.ts';
 import type {History, ReleaseReference} from '../release/history/types.ts';
 import {readSequence} from '../sequence/collect.ts';
 import type {SequenceReport} from '../sequence/types.ts';
@@ -67,7 +68,7 @@ export async function* inspectSequence(
 	}
 
 	const {release} = chosen.value;
-	const namespace = history.release.namespace ?? session.location.namespace;
+	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
 	const observations = toObservations(drift.value.objects, history, release);
 	const report = await readSequence(session, {release, namespace, observations, reverse}, signal);
 	const notes = [

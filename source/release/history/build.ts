@@ -1,6 +1,7 @@
 import {findMaxOrNull, formatApiTimestamp, parseTimestamp} from '../../shared/time.ts';
 import {findAnomalies} from './anomalies.ts';
 import {getCompletionStates, sortRecordsNewestFirst, summarizeRecord, type RecordSummary} from './draft.ts';
+import {findSeparateTargetNamespace} from './identity.ts';
 import {isPending} from './status.ts';
 import type {History, ReleaseRecord, ReleaseReference, Revision} from './types.ts';
 import {getLastHelmWriteTime} from './writers.ts';
@@ -134,8 +135,13 @@ export const buildHistory = (reference: ReleaseReference, records: readonly Rele
 	const summaries = sortRecordsNewestFirst(records.map(record => summarizeRecord(record, reference.name)));
 	const completed = getCompletionStates(summaries);
 	const visibleToHelm = summaries.filter(summary => summary.read);
+	const targetNamespace = summaries.map(({record}) => findSeparateTargetNamespace(record)).find(Boolean);
 	return {
-		release: {...reference, revision: summaries[0]?.revision ?? null},
+		release: {
+			...reference,
+			...(targetNamespace !== undefined && {targetNamespace}),
+			revision: summaries[0]?.revision ?? null,
+		},
 		revisions: summaries.map((_, index) => buildRevision(summaries, index, completed[index] ?? null)),
 		believed: {
 			last: findMaxOrNull(visibleToHelm.map(({revision}) => revision)),

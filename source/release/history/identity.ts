@@ -1,7 +1,7 @@
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {isHelm2Record, parseRecordName, readHelm2Metadata} from '../record/storage-object.ts';
 import type {RecordMismatch} from '../record/types.ts';
-import type {ReleaseRecord, Revision} from './types.ts';
+import type {ReleaseRecord, ReleaseReference, Revision} from './types.ts';
 
 const parseVersionLabel = (text: string | undefined): number | null =>
 	text !== undefined && /^\d{1,9}$/v.test(text) ? Number(text) : null;
@@ -55,6 +55,19 @@ export const isRecordInScope = (
 	{namespace, name}: {readonly namespace: string | null; readonly name: string | null},
 ): boolean =>
 	(namespace === null || object.namespace === namespace) && (name === null || belongsToRelease(object, name));
+
+/** The default namespace of a release's resources, and the one in their ownership annotations. */
+export const getTargetNamespace = (release: Pick<ReleaseReference, 'namespace' | 'targetNamespace'>): string | null =>
+	release.targetNamespace ?? release.namespace;
+
+/** Returns the namespace in a record's body if Flux stored the record in another one on purpose. */
+export const findSeparateTargetNamespace = ({object, decoded}: ReleaseRecord): string | undefined => {
+	const namespace = decoded?.release?.namespace ?? null;
+	const isMisplaced = decoded?.mismatches.some(({field}) => field === 'namespace') === true;
+	return namespace === null || object.namespace === null || namespace === object.namespace || isMisplaced
+		? undefined
+		: namespace;
+};
 
 /** Returns the mismatches in namespace, release name or revision between a record's object metadata and its body. */
 export const filterLocationMismatches = (mismatches: readonly RecordMismatch[]): readonly RecordMismatch[] =>

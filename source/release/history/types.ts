@@ -22,6 +22,8 @@ export type ReleaseRecord = {
 /** Identifies a release by the namespace of its records and the release name in their labels or object names. */
 export type ReleaseReference = {
 	readonly namespace: string | null;
+	/** Set if Flux deploys the resources to another namespace than the records. Read it with `getTargetNamespace`. */
+	readonly targetNamespace?: string;
 	readonly name: string;
 	readonly revision: number | null;
 	readonly driver: 'secret' | 'configmap' | 'sql';

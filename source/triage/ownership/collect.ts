@@ -4,7 +4,7 @@ import type {Release} from '../../helm/types.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy, isKeptAtUninstall} from '../../manifest/objects.ts';
-import {belongsToRelease, getRevisionFromMetadata} from '../../release/history/identity.ts';
+import {belongsToRelease, getRevisionFromMetadata, getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {readRecords} from '../../session/load-history.ts';
 import {listCandidateRevisions} from '../../session/served-apis.ts';
@@ -305,7 +305,7 @@ export const readOwnership = async (
 ): Promise<MaybeKnown<readonly OwnedObject[]>> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;
-	const namespace = history.release.namespace ?? session.location.namespace;
+	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
 	const lists = await Promise.all(
 		listCandidateRevisions(history, apis).map(async ({revision, release}) => {
 			const {objects} = await readStoredManifest(session, release, {namespace, served}, signal);
