@@ -3,7 +3,7 @@ import {defineConfig} from 'vitest/config';
 export default defineConfig({
 	test: {
 		include: ['test/**/*.test.{ts,tsx}'],
-		exclude: ['test/cluster/**'],
+		exclude: ['test/{cluster,node}/**'],
 		// Tests assert on text and glyphs. The few that test color enable it themselves.
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
 		pool: 'forks',

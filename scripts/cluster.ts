@@ -1,13 +1,16 @@
 /**
  * `npm run cluster` starts the test cluster, prints its environment variables and runs until Ctrl-C. `--build` only
  * builds missing binaries, and exits with code 4 if Go is not installed. `--build k9s` also builds k9s for the
- * benchmarks.
+ * benchmarks. `--node` starts the node with real containers instead.
  */
 import process from 'node:process';
 import {MissingGoError} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
-import {ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
+import {clientTools, ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
+import {openNode} from '../test/node/harness/start.ts';
+
+const hasRealNode = process.argv.includes('--node');
 
 const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
@@ -15,10 +18,10 @@ const log = (line: string): void => {
 
 const runUntilInterrupted = async (programs: Programs): Promise<void> => {
 	const startedAt = performance.now();
-	const cluster = await startCluster(programs);
+	const cluster = await (hasRealNode ? openNode() : startCluster(programs));
 	log(`Cluster started in ${((performance.now() - startedAt) / 1000).toFixed(1)} s. Press Ctrl-C to stop it.`);
 	process.stdout.write(
-		`export KUBECONFIG=${cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`,
+		`export KUBECONFIG=${'kubeconfig' in cluster ? cluster.kubeconfig : cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`,
 	);
 
 	const {promise, resolve} = Promise.withResolvers<void>();
@@ -35,7 +38,7 @@ const runUntilInterrupted = async (programs: Programs): Promise<void> => {
 };
 
 try {
-	const programs = await ensureTools(log);
+	const programs = await ensureTools(log, hasRealNode ? clientTools : undefined);
 	if (process.argv.includes(k9s.id)) {
 		await ensureTool(k9s);
 	}

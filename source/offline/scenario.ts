@@ -1,4 +1,5 @@
 import {existsSync} from 'node:fs';
+import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ServedKind} from '../kubernetes/types.ts';
@@ -132,12 +133,24 @@ const tryParseJson = (json: string): unknown => {
 	}
 };
 
+/** An unreadable file yields one invalid entry, so that it is reported like other invalid kinds. */
+const readSharedKinds = async (relativePath: unknown, scenarioFile: string): Promise<readonly unknown[]> => {
+	if (typeof relativePath !== 'string') {
+		return [];
+	}
+
+	const file = path.join(path.dirname(scenarioFile), relativePath);
+	const kinds = file.endsWith('.json') ? tryParseJson(await readFile(file, 'utf8').catch(() => '')) : null;
+	return Array.isArray(kinds) ? (kinds as unknown[]) : [null];
+};
+
 /**
  * Parses a `scenario.json`.
  * `serverTime` (RFC 3339) is required to compute ages, and `kinds` to plan actions. `logs` and `listed` (the kinds that
- * were recorded in full) are optional. An `input-unreadable` error lists the missing fields.
+ * were recorded in full) are optional, as is `kindsFrom`, a JSON file with kinds that several recordings share.
+ * An `input-unreadable` error lists the missing fields.
  */
-export const parseScenarioFacts = (json: string, file: string): Result<ScenarioMetadata> => {
+export const parseScenarioFacts = async (json: string, file: string): Promise<Result<ScenarioMetadata>> => {
 	const value = tryParseJson(json);
 	if (!isApiObject(value)) {
 		return fail(
@@ -148,12 +161,16 @@ export const parseScenarioFacts = (json: string, file: string): Result<ScenarioM
 	}
 
 	const serverTime = Date.parse(asNonEmptyString(value['serverTime']) ?? '');
-	const kinds = Array.isArray(value['kinds']) ? value['kinds'].map(parseServedKind) : [null];
+	const kinds = Array.isArray(value['kinds'])
+		? [...(await readSharedKinds(value['kindsFrom'], file)), ...value['kinds']].map(kind => parseServedKind(kind))
+		: [null];
 	const logs = Array.isArray(value['logs']) ? value['logs'].map(parseRecordedLog) : [];
 	const listed = Array.isArray(value['listed']) ? value['listed'].map(parseListedKind) : [];
 	const missing = [
 		...(Number.isNaN(serverTime) ? ['serverTime (such as 2026-11-02T03:14:09Z)'] : []),
-		...(kinds.includes(null) ? ['kinds (each with apiVersion, kind, plural and namespaced)'] : []),
+		...(kinds.includes(null)
+			? ['kinds (each with apiVersion, kind, plural and namespaced) or the file in kindsFrom']
+			: []),
 		...(listed.includes(null) ? ['listed (each with apiVersion, kind and namespaces)'] : []),
 		...(logs.includes(null) ? ['logs (each with namespace, pod, container, previous and lines)'] : []),
 	];

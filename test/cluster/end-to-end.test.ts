@@ -1,11 +1,11 @@
 /** The main use case, with an installed package, a real terminal and a login that asks for a password. */
 import {mkdtempSync} from 'node:fs';
-import {readFile, rm, symlink, writeFile} from 'node:fs/promises';
+import {readFile, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {helmHistory} from './harness/helm-history.ts';
-import {copyProject, installTarball} from './harness/package.ts';
+import {installWorkingTree} from './harness/package.ts';
 import {inTrial, isOwnCluster} from './harness/start-trial.ts';
 import {openTerminal} from './harness/terminal.ts';
 import {chart, majors, type Trial} from './harness/trial.ts';
@@ -42,11 +42,7 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 
 	beforeAll(async () => {
 		folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-end-to-end-'));
-		const project = path.join(folder, 'project');
-		await copyProject(project);
-		await symlink(path.resolve('node_modules'), path.join(project, 'node_modules'));
-		command = await installTarball(project, path.join(folder, 'prefix'));
-		await rm(project, {recursive: true});
+		command = await installWorkingTree(folder);
 	});
 
 	afterAll(async () => {

@@ -35,7 +35,7 @@ export type OpenedDump = {
 const loadScenarioFacts = async (folder: string): Promise<Result<ScenarioMetadata | null>> => {
 	const file = path.join(folder, 'scenario.json');
 	try {
-		return parseScenarioFacts(await readFile(file, 'utf8'), file);
+		return await parseScenarioFacts(await readFile(file, 'utf8'), file);
 	} catch (error) {
 		return getFileErrorCode(error) === 'ENOENT'
 			? ok(null)

@@ -1,5 +1,5 @@
 /** Packs and installs the project as a user would, always below a temporary folder. */
-import {cp, readdir} from 'node:fs/promises';
+import {cp, readdir, rm, symlink} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
@@ -26,4 +26,14 @@ export const installTarball = async (project: string, prefix: string): Promise<s
 	const {stdout: tarball} = await runAsUser('npm', ['pack', '--silent'], {cwd: project});
 	await runAsUser('npm', ['install', '--global', '--offline', `--prefix=${prefix}`, path.join(project, tarball)]);
 	return path.join(prefix, 'bin', 'helm-triage');
+};
+
+/** Installs the working tree below a folder, reusing its dependencies, and returns the path of the command. */
+export const installWorkingTree = async (folder: string): Promise<string> => {
+	const project = path.join(folder, 'project');
+	await copyProject(project);
+	await symlink(path.resolve('node_modules'), path.join(project, 'node_modules'));
+	const command = await installTarball(project, path.join(folder, 'prefix'));
+	await rm(project, {recursive: true});
+	return command;
 };

@@ -2,14 +2,15 @@
 import {mkdir, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {stringify} from 'yaml';
+import discovery from '../../../fixtures/discovery.json' with {type: 'json'};
 import type {ServedKind} from '../../../source/kubernetes/types.ts';
 import type {FullyRecordedKind} from '../../../source/offline/scenario.ts';
 import type {Incident} from '../incidents/incident.ts';
 import {getWidgetGroup} from '../incidents/setup.ts';
-import {createStabilizer, recordingEndTime} from './stable.ts';
+import {createStabilizer, recordingEndTime, type Stabilizer} from './stable.ts';
 import type {Major, Trial} from './trial.ts';
 
-type Item = {
+export type Item = {
 	kind: string;
 	apiVersion: string;
 	type?: string;
@@ -17,8 +18,14 @@ type Item = {
 	data?: Record<string, string>;
 };
 
+/** The built-in kinds, which all recordings share. */
+export const sharedKinds: readonly ServedKind[] = discovery;
+
+const isSharedKind = ({apiVersion, kind}: ServedKind): boolean =>
+	sharedKinds.some(shared => shared.apiVersion === apiVersion && shared.kind === kind);
+
 /** The namespaced resource types to record. */
-const liveKinds = [
+export const liveKinds = [
 	'deployments',
 	'statefulsets',
 	'replicasets',
@@ -60,14 +67,31 @@ const listItems = async (trial: Trial, arguments_: readonly string[]): Promise<r
 	(await tryListItems(trial, arguments_)) ?? [];
 
 /** Returns the kinds that were listed completely, for `scenario.json`. */
-const listRecordedKinds = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly FullyRecordedKind[] =>
+export const listRecordedKinds = (
+	kinds: readonly ServedKind[],
+	namespaces: readonly string[],
+	plurals = liveKinds,
+): readonly FullyRecordedKind[] =>
 	namespaces.length === 0
 		? []
-		: liveKinds
+		: plurals
 				.flatMap(wanted => kinds.filter(({plural}) => plural === wanted).slice(0, 1))
 				.map(({apiVersion, kind}) => ({apiVersion, kind, namespaces}));
 
 const isRecord = ({metadata: {labels}}: Item): boolean => labels?.['owner'] === 'helm';
+
+/** Returns reproducible JSON, including the payload of a release record. */
+export const stabilizeItem = (item: Item, stable: Stabilizer): string => {
+	const payload = item.data?.['release'];
+	const data =
+		payload === undefined || !isRecord(item)
+			? item.data
+			: {
+					...item.data,
+					release: Buffer.from(stable.payload(Buffer.from(payload, 'base64').toString())).toString('base64'),
+				};
+	return stable.text(JSON.stringify({...item, ...(data !== undefined && {data})}));
+};
 
 const shouldRecord = (item: Item): boolean => {
 	const isOfEveryNamespace =
@@ -110,20 +134,12 @@ export const writeRecording = async (
 	]);
 	const stable = createStabilizer(serverTime + incident.quietMinutes * 60_000, {[trial.namespace]: 'payments'});
 
-	const document = (item: Item): string => {
-		const payload = item.data?.['release'];
-		const data =
-			payload === undefined || !isRecord(item)
-				? item.data
-				: {
-						...item.data,
-						release: Buffer.from(stable.payload(Buffer.from(payload, 'base64').toString())).toString(
-							'base64',
-						),
-					};
-		const text = stable.text(JSON.stringify({...item, ...(data !== undefined && {data})}));
-		return stringify(JSON.parse(text), {version: '1.1', lineWidth: 0, aliasDuplicateObjects: false});
-	};
+	const document = (item: Item): string =>
+		stringify(JSON.parse(stabilizeItem(item, stable)), {
+			version: '1.1',
+			lineWidth: 0,
+			aliasDuplicateObjects: false,
+		});
 
 	const write = async (name: string, found: readonly Item[]): Promise<void> => {
 		if (found.length > 0) {
@@ -174,7 +190,8 @@ export const writeRecording = async (
 				clusterUid: '00000000-0000-4000-8000-000000000000',
 				helmVersion: versions.helm,
 				kubernetesVersion: versions.kubernetes,
-				kinds: JSON.parse(stable.text(JSON.stringify(kinds))) as unknown,
+				kindsFrom: '../../discovery.json',
+				kinds: JSON.parse(stable.text(JSON.stringify(kinds.filter(kind => !isSharedKind(kind))))) as unknown,
 				listed: JSON.parse(stable.text(JSON.stringify(listed))) as unknown,
 			},
 			undefined,

@@ -5,7 +5,7 @@ import {encodeRelease} from '../../../source/release/record/encode.ts';
 /** Every recording is shifted to end at this time. */
 export const recordingEndTime = Date.parse('2026-11-02T03:14:09Z');
 
-type Stabilizer = {
+export type Stabilizer = {
 	/** Normalizes any text, including resource and release JSON. */
 	readonly text: (text: string) => string;
 	/** Normalizes the contents of a record payload, if it can be decoded. */

@@ -51,8 +51,13 @@ export type Trial = {
 	readonly end: () => Promise<void>;
 };
 
-/** Polls a condition every 200 ms. Each check usually starts a process, so polling faster would be expensive. */
-export const until = async (what: string, condition: () => Promise<boolean>, seconds = 60): Promise<void> => {
+/** Polls a condition. Each check usually starts a process, so polling faster would be expensive. */
+export const until = async (
+	what: string,
+	condition: () => Promise<boolean>,
+	seconds = 60,
+	intervalMs = 200,
+): Promise<void> => {
 	const deadline = performance.now() + seconds * 1000;
 	while (!(await condition())) {
 		if (performance.now() > deadline) {
@@ -60,7 +65,7 @@ export const until = async (what: string, condition: () => Promise<boolean>, sec
 		}
 
 		await new Promise(resolve => {
-			setTimeout(resolve, 200);
+			setTimeout(resolve, intervalMs);
 		});
 	}
 };
