@@ -1,5 +1,6 @@
 import {getIntegerField, getObjectList} from '../kubernetes/object-fields.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
+import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
@@ -102,7 +103,7 @@ async function* readReleaseResources(
 		);
 	}
 
-	const scope = {namespace: history.release.namespace ?? session.location.namespace, served: null};
+	const scope = {namespace: getTargetNamespace(history.release) ?? session.location.namespace, served: null};
 	const cachedSession = createCachedSession(session);
 	const manifests = await Promise.all(
 		[...releases].map(async release => readStoredManifest(cachedSession, release, scope, signal)),

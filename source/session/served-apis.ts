@@ -3,6 +3,7 @@ import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from '../kubernetes/types.ts';
 import {scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
 import {findReplacementApi, type KindVersion, type RemovedApi, type StoredApis} from '../manifest/removed-apis.ts';
+import {getTargetNamespace} from '../release/history/identity.ts';
 import {
 	getDeployedRevision,
 	getLastRevision,
@@ -56,7 +57,7 @@ export const readLatestManifestResources = async (
 	const {objects} = await readStoredManifest(
 		session,
 		newest.release,
-		{namespace: history.release.namespace ?? session.location.namespace, served},
+		{namespace: getTargetNamespace(history.release) ?? session.location.namespace, served},
 		signal,
 	);
 	return objects;
@@ -80,7 +81,7 @@ const readRevisionKinds = async (
 	served: Discovery['kinds'],
 	signal: AbortSignal,
 ): Promise<readonly RevisionKinds[]> => {
-	const namespace = history.release.namespace ?? session.location.namespace;
+	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
 	const resourcesByRevision = new Map(
 		await Promise.all(
 			listCandidateRevisions(history).map(async ({revision, release}) => {

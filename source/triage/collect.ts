@@ -6,7 +6,7 @@ import type {HealthTarget} from '../health/collect.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Cluster} from '../kubernetes/types.ts';
 import {buildHistory} from '../release/history/build.ts';
-import {isMisplacedRecord} from '../release/history/identity.ts';
+import {getTargetNamespace, isMisplacedRecord} from '../release/history/identity.ts';
 import {evaluateLock} from '../release/history/lock.ts';
 import {
 	getDeployedRevision,
@@ -118,7 +118,7 @@ const readLiveHooks = async (
 		session,
 		release,
 		{
-			namespace: history.release.namespace ?? session.location.namespace,
+			namespace: getTargetNamespace(history.release) ?? session.location.namespace,
 			served: discovery.ok ? discovery.value.kinds : null,
 		},
 		signal,

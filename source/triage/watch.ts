@@ -1,6 +1,7 @@
 import {buildAuditEntries, formatAuditResult} from '../audit/entries.ts';
 import {parseLiveObjectMetadata} from '../kubernetes/object-metadata.ts';
 import type {ResourceLookup} from '../kubernetes/types.ts';
+import {getTargetNamespace} from '../release/history/identity.ts';
 import {getLastRevision} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
 import {createCachedSession} from '../session/cache.ts';
@@ -57,7 +58,10 @@ async function* sampleReleaseActivity(
 	const {objects, hooks} = await readStoredManifest(
 		cachedSession,
 		release,
-		{namespace: namespace ?? session.location.namespace, served: discovery.ok ? discovery.value.kinds : null},
+		{
+			namespace: getTargetNamespace(history.release) ?? session.location.namespace,
+			served: discovery.ok ? discovery.value.kinds : null,
+		},
 		signal,
 	);
 	const targets = [...objects, ...hooks];

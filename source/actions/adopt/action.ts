@@ -1,6 +1,7 @@
 import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
 import {isResourceAddress} from '../../manifest/address.ts';
 import {buildHistory} from '../../release/history/build.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import type {ReleaseQuery} from '../../session/find-release.ts';
 import {identifyCluster} from '../../session/identity.ts';
@@ -80,7 +81,7 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 	}
 
 	const {hint, ...release} = read.value;
-	const targetRelease = {namespace: release.history.release.namespace ?? session.location.namespace, name};
+	const targetRelease = {namespace: getTargetNamespace(release.history.release) ?? session.location.namespace, name};
 	yield createProgressStep('checking resource ownership');
 	const objects = await readAdoptionResources(
 		cachedSession,
@@ -88,7 +89,11 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 		{history: release.history, ownRelease: targetRelease},
 		signal,
 	);
-	const cluster = await identifyCluster(session, targetRelease.namespace, signal);
+	const cluster = await identifyCluster(
+		session,
+		release.history.release.namespace ?? session.location.namespace,
+		signal,
+	);
 	if (!cluster.ok) {
 		return cluster;
 	}

@@ -5,6 +5,7 @@ import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {splitJsonPointer} from '../../shared/json-patch.ts';
@@ -243,7 +244,10 @@ const decideAdoption = (object: AdoptTarget, facts: AdoptFacts): AdoptDecision =
 		address,
 		patch: isBlocked
 			? null
-			: buildAdoptPatch(object, facts, {name: release.name, namespace: release.namespace ?? cluster.namespace}),
+			: buildAdoptPatch(object, facts, {
+					name: release.name,
+					namespace: getTargetNamespace(release) ?? cluster.namespace,
+				}),
 		blockers,
 	};
 };

@@ -88,7 +88,12 @@ async function* planPodAction(
 	}
 
 	yield createProgressStep('reading workloads and pods');
-	const workloads = await readWorkloads(session, history, cluster.value.namespace, signal);
+	const workloads = await readWorkloads(
+		session,
+		history,
+		history.release.targetNamespace ?? cluster.value.namespace,
+		signal,
+	);
 	if (!workloads.ok) {
 		return workloads;
 	}

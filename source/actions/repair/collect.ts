@@ -277,7 +277,11 @@ export async function* planRepair(
 	}
 
 	const {backend, readOnly, config} = session;
-	const found = await readRepairTargets(cachedSession, {history, choice, location: cluster.value.namespace}, signal);
+	const found = await readRepairTargets(
+		cachedSession,
+		{history, choice, location: history.release.targetNamespace ?? cluster.value.namespace},
+		signal,
+	);
 	const repair: RepairFacts = {
 		...found,
 		history,

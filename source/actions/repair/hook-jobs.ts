@@ -4,6 +4,7 @@ import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {splitManifest} from '../../manifest/split.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -39,7 +40,7 @@ const checkJobDeletable = (job: RepairTarget, {history}: RepairFacts): readonly 
 	const belongsToOtherRelease =
 		owner.release !== null &&
 		(owner.release !== history.release.name ||
-			(owner.namespace ?? history.release.namespace) !== history.release.namespace);
+			(owner.namespace ?? getTargetNamespace(history.release)) !== getTargetNamespace(history.release));
 	if (!hasHookAnnotation(live) || belongsToOtherRelease) {
 		return [
 			createBlocker(
@@ -160,7 +161,7 @@ const maxParsedHookManifests = 500;
 
 /** Returns the hook Jobs defined in any readable revision, keyed by address. */
 export const findStoredHookJobs = (history: History): ReadonlyMap<string, ObjectName> => {
-	const namespace = history.release.namespace ?? '';
+	const namespace = getTargetNamespace(history.release) ?? '';
 	const manifests = new Set(
 		getRevisionsVisibleToHelm(history).flatMap(
 			({record}) => record.decoded?.release?.hooks.map(({manifest}) => manifest) ?? [],

@@ -9,7 +9,7 @@ import {
 	type ManifestObject,
 } from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {isMisplacedRecord} from '../../release/history/identity.ts';
+import {getTargetNamespace, isMisplacedRecord} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -24,7 +24,7 @@ import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './
 const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] =>
 	resolveManifestObjects(
 		splitManifest(record.decoded?.release?.manifest ?? ''),
-		facts.release.namespace ?? record.object.namespace ?? '',
+		getTargetNamespace(facts.release) ?? record.object.namespace ?? '',
 		null,
 	);
 

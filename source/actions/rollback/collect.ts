@@ -153,7 +153,7 @@ export async function* collectRollbackFacts(
 	const {created, changed, same, dropped} = compareRollbackManifests({...manifests, served, cluster: facts.cluster});
 	const objects = [...created, ...changed, ...same, ...dropped];
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
-	const {namespace} = facts.cluster;
+	const namespace = facts.release.targetNamespace ?? facts.cluster.namespace;
 	const partialFacts = await detectSequencing(
 		cachedSession,
 		{...facts, ...manifests, served},

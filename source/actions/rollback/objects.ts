@@ -305,7 +305,7 @@ function planTargetResource(
 	const method = getRollbackApplyMethod(facts);
 	const desired = buildDesiredObject(object.document.value, {
 		release: release.name,
-		namespace: cluster.namespace,
+		namespace: release.targetNamespace ?? cluster.namespace,
 		namespaced: object.namespace !== null,
 	});
 	if (live.value === null) {

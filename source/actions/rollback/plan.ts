@@ -317,12 +317,13 @@ export const compareRollbackManifests = ({
 	current,
 	target,
 	cluster,
+	release,
 	served,
-}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'served'>): ManifestChanges => {
+}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'release' | 'served'>): ManifestChanges => {
 	const kinds = listKnownKinds([...current, ...target], served.known ? served.value.kinds : null);
 	return compareManifests(
-		resolveManifestObjects(current, cluster.namespace, kinds),
-		resolveManifestObjects(target, cluster.namespace, kinds),
+		resolveManifestObjects(current, release.targetNamespace ?? cluster.namespace, kinds),
+		resolveManifestObjects(target, release.targetNamespace ?? cluster.namespace, kinds),
 	);
 };
 

@@ -5,6 +5,7 @@ import {getStorageResource} from '../../release/record/storage-object.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
+import {checkTargetNamespace} from '../flux/preflight.ts';
 import {formatHookLabel, listRollbackHooks} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
@@ -103,7 +104,7 @@ const checkRollbackDataLoss: RollbackCheck = (facts, {dropped}, objects) =>
 		);
 
 const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObject): boolean =>
-	owner === `${cluster.namespace}/${release.name}`;
+	owner === `${release.targetNamespace ?? cluster.namespace}/${release.name}`;
 
 /** A rollback deletes by name without checking ownership (verified on Helm 3.22.0 and 4.3.1). */
 const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) =>
@@ -379,6 +380,7 @@ const rollbackChecks: readonly RollbackCheck[] = [
 	checkRollbackArguments,
 	checkRollbackTarget,
 	checkLatestRecordDecodable,
+	checkTargetNamespace,
 	checkMisplacedRecords,
 	checkRollbackRecordInfo,
 	checkActiveLock,

@@ -1,6 +1,7 @@
 import {getUninstallPolicy} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
+import {checkTargetNamespace} from '../flux/preflight.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
@@ -272,6 +273,7 @@ type UninstallCheck = (facts: UninstallFacts, objects: readonly PlannedObject[])
 const uninstallChecks: readonly UninstallCheck[] = [
 	checkUninstallArguments,
 	checkUninstallRecordReadable,
+	checkTargetNamespace,
 	checkMisplacedRecords,
 	checkUninstallRecordInfo,
 	checkAlreadyUninstalled,

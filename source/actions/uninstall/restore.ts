@@ -2,6 +2,7 @@ import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {checkTargetNamespace} from '../flux/preflight.ts';
 import {createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
@@ -71,6 +72,7 @@ const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | nul
 					},
 				]),
 		...checkMisplacedRecords(facts),
+		...checkTargetNamespace(facts),
 		...checkUninstallInProgress(facts),
 		...checkManagedByOtherTool(facts),
 	];

@@ -1,3 +1,4 @@
+import {checkTargetNamespace} from '../flux/preflight.ts';
 import {isChecksum} from '../plan/overview.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {
@@ -80,6 +81,7 @@ export const checkCanRender = (facts: BaseRollbackFacts): readonly Blocker[] => 
 	...checkRollbackArguments(facts),
 	...checkLatestRecordDecodable(facts),
 	...checkMisplacedRecords(facts),
+	...checkTargetNamespace(facts),
 	...checkRollbackRecordInfo(facts),
 	...checkUpgradeStatus(facts),
 	...checkHelmSupported(facts).filter(({isFatal}) => isFatal === true),

@@ -3,6 +3,7 @@ import {maxEventsPerNamespace} from '../../health/collect.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {createRedactor} from '../../redact/redactor.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {maxInputBytes} from '../../release/input/parse-input.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import type {ReleaseStore} from '../../release/storage/types.ts';
@@ -150,7 +151,7 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 	const cluster = session.cluster!;
 	const discovery = await cluster.discover(signal);
 	const scope = {
-		namespace: facts.release.namespace ?? session.location.namespace,
+		namespace: getTargetNamespace(facts.release) ?? session.location.namespace,
 		served: discovery.ok ? discovery.value.kinds : null,
 	};
 	const namespaces = new Set([scope.namespace, ...getWorkloads(facts).flatMap(({namespace}) => namespace ?? [])]);

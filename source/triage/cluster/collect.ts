@@ -4,6 +4,7 @@ import {commonChartKinds} from '../../drift/related-objects.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ListQuery, Permission, ServedKind} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 import {readLatestManifestResources} from '../../session/served-apis.ts';
@@ -232,7 +233,7 @@ const readClusterContext = async (
 	history: History,
 	signal: AbortSignal,
 ): Promise<MaybeKnown<ClusterContext>> => {
-	const namespace = history.release.namespace ?? session.location.namespace;
+	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
 	// Run discovery first, so that later reads can use it to resolve kinds.
 	const discovery = await cluster.discover(signal);
 	const namespacePromise = readNamespace(cluster, namespace, signal);

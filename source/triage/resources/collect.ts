@@ -6,6 +6,7 @@ import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
@@ -126,7 +127,7 @@ async function readNetworking(reader: ResourceReader, facts: Facts): Promise<voi
 	const podNamespaces =
 		getWorkloads(facts).length === 0
 			? listNamespaces(listReleaseResources(facts, 'Service')).filter(
-					namespace => namespace === facts.release.namespace,
+					namespace => namespace === getTargetNamespace(facts.release),
 				)
 			: workloadNamespaces;
 	await Promise.all([
@@ -257,7 +258,7 @@ export async function readRelatedResources(
 		const documents = await session.documents(record.decoded?.release?.manifest ?? '', signal);
 		manifests.set(
 			revision ?? 0,
-			resolveManifestObjects(documents, facts.release.namespace ?? session.location.namespace, served),
+			resolveManifestObjects(documents, getTargetNamespace(facts.release) ?? session.location.namespace, served),
 		);
 	}
 

@@ -1,3 +1,4 @@
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {
 	buildFailureFinding,
 	findOperationFailure,
@@ -12,7 +13,7 @@ const findFinishedHookJobs = ({health, release}: Facts): readonly string[] =>
 	health.known
 		? health.value.hooks
 				.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed'))
-				.map(({name}) => `Job.batch/${release.namespace ?? ''}/${name}`)
+				.map(({name}) => `Job.batch/${getTargetNamespace(release) ?? ''}/${name}`)
 		: [];
 
 const evaluateHookLeftover = (facts: Facts): Finding | null => {

@@ -1,5 +1,6 @@
 /** Errors from creating a resource that only make sense next to the failed revision's manifest. */
 import type {ManifestObject} from '../../../manifest/objects.ts';
+import {getTargetNamespace} from '../../../release/history/identity.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getReleaseResources} from '../../evidence/changes.ts';
@@ -27,7 +28,7 @@ function detectMissingNamespace(facts: Facts, resources: readonly ManifestObject
 	const move = offerValueEdit(facts, resource.name, {
 		key: /namespace(?:Override)?$/iv,
 		from: name,
-		to: facts.release.namespace,
+		to: getTargetNamespace(facts.release),
 	});
 	return createCause({
 		code: 'namespace-missing',
