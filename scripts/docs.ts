@@ -8,8 +8,8 @@ import process from 'node:process';
 import {loadCommands} from '../source/cli/command.ts';
 import {allCommands} from '../source/cli/registry.ts';
 import {exitCodes} from '../source/cli/usage.ts';
-import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/triage/markdown.ts';
-import {runbookRules} from '../source/triage/rules/registry.ts';
+import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/triage/render/markdown.ts';
+import {runbookRules} from '../source/explain/catalog/runbook.ts';
 import {keyGroups, keyTable} from '../source/tui/keys/table.ts';
 
 /** Defaults to the output of `npm run build`. Override it with `--cli PATH`. */

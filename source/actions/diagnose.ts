@@ -3,9 +3,14 @@ import {createCachedSession} from '../session/cache.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {collectReleaseFacts, type ReleaseFacts, type TriagedRelease, type TriageQuery} from '../triage/collect.ts';
+import {
+	collectReleaseFacts,
+	type ReleaseFacts,
+	type TriagedRelease,
+	type TriageQuery,
+} from '../triage/collect/facts.ts';
 import {triage} from '../triage/evaluate.ts';
-import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/rollback-check.ts';
+import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/recommend/rollback-check.ts';
 import type {Option, Triage} from '../triage/types.ts';
 import type {PlanBlocker, RollbackPlan} from './plan/types.ts';
 import type {BlockerCode} from './preflight/blocker.ts';

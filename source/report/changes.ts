@@ -13,7 +13,7 @@ import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
 import {getWorkloads} from '../triage/detect/pods/workloads.ts';
-import {collectReleaseFacts} from '../triage/collect.ts';
+import {collectReleaseFacts} from '../triage/collect/facts.ts';
 import type {Facts} from '../triage/types.ts';
 import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
 

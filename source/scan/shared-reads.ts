@@ -12,7 +12,7 @@ import {compareText} from '../shared/format.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import type {ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {getName} from '../triage/resources/fields.ts';
+import {getName} from '../kubernetes/fields.ts';
 
 const maxConcurrentReleases = 8;
 

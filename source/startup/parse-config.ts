@@ -4,7 +4,7 @@ import {failWithConfigErrors} from '../config/source.ts';
 import type {Config} from '../config/types.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
 import {ok, type Result} from '../shared/result.ts';
-import {runbookRules} from '../triage/rules/registry.ts';
+import {runbookRules} from '../explain/catalog/runbook.ts';
 
 /** Locates the first U+FFFD, which the decoder substitutes for invalid UTF-8. */
 const locateInvalidUtf8 = (text: string): {readonly line: number; readonly column: number} => {

@@ -4,13 +4,13 @@ import {getRevisionByNumber} from '../release/history/revisions.ts';
 import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
-import {refineRollbackTarget} from './causes/recommend.ts';
+import {refineRollbackTarget} from './recommend/undo.ts';
 import {attachRejectionCause} from './causes/rejections.ts';
 import {listRunningImages} from './detect/pods/workloads.ts';
-import {guardForeignOwnedResources} from './evidence/ownership.ts';
-import {createEvidence, insertEvidence} from './evidence/records.ts';
+import {guardForeignOwnedResources} from './detect/foreign-resources.ts';
+import {createEvidence, insertEvidence} from './detect/evidence.ts';
 import {mergeLogErrors} from './log-findings.ts';
-import {listUncheckedItems} from './not-checked.ts';
+import {listUncheckedItems} from './render/not-checked.ts';
 import {offerFluxStep} from './ownership/flux.ts';
 import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
 import {
@@ -21,9 +21,9 @@ import {
 	severitiesDescending,
 	supportingRuleIds,
 	topPriorityRuleIds,
-} from './precedence.ts';
-import {applyRollbackCheck, type RollbackCheck} from './rollback-check.ts';
-import {runbookRules} from './rules/registry.ts';
+} from './link/rank.ts';
+import {applyRollbackCheck, type RollbackCheck} from './recommend/rollback-check.ts';
+import {runbookRules} from '../explain/catalog/runbook.ts';
 import {impactLevels, type Facts, type Finding, type Option, type Triage} from './types.ts';
 
 const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall'].includes(id);

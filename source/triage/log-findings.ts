@@ -8,10 +8,10 @@ import {
 	lowercaseFirst,
 	mayStillApply,
 	parseRevisionError,
-} from './evidence/failure.ts';
-import {buildSameNameEvidence, createEvidence, createRecordEvidence, insertEvidence} from './evidence/records.ts';
-import {severitiesDescending} from './precedence.ts';
-import {runbookRules} from './rules/registry.ts';
+} from './detect/operations/failure.ts';
+import {buildSameNameEvidence, createEvidence, createRecordEvidence, insertEvidence} from './detect/evidence.ts';
+import {severitiesDescending} from './link/rank.ts';
+import {runbookRules} from '../explain/catalog/runbook.ts';
 import type {Facts, Finding, Rule} from './types.ts';
 
 /**

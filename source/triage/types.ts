@@ -12,7 +12,7 @@ import type {History, Lock, LockVerdict, ReleaseReference} from '../release/hist
 import type {SameNameRelease} from '../session/find-release.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
-import type {ClusterContext} from './cluster/conditions.ts';
+import type {ClusterContext} from './collect/cluster-conditions.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';

@@ -10,7 +10,7 @@ import {readStoredManifest} from '../session/stored-objects.ts';
 import type {Session} from '../session/types.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, toKnown, type MaybeKnown, type Result} from '../shared/result.ts';
-import {triageRelease, type TriagedRelease, type TriageQuery} from './collect.ts';
+import {triageRelease, type TriagedRelease, type TriageQuery} from './collect/facts.ts';
 import {compareSamples, lockWatchProgressPrefix} from './lock/activity.ts';
 import type {ActivitySample, SampleComparison, SampledObject} from './lock/types.ts';
 

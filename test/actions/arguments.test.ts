@@ -10,7 +10,7 @@ import {
 	quoteCommand,
 } from '../../source/helm/command.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
+import {triageRelease} from '../../source/triage/collect/facts.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};

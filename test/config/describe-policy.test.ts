@@ -7,7 +7,7 @@ import {resolveAllPolicies, resolvePolicy, type PolicyRelease} from '../../sourc
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {formatGoDuration} from '../../source/shared/time.ts';
 import {applyUpgradePolicy} from '../../source/triage/evaluate.ts';
-import {buildUpgradeOption} from '../../source/triage/options.ts';
+import {buildUpgradeOption} from '../../source/triage/recommend/options.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
 import type {Finding} from '../../source/triage/types.ts';
 import {helm3, helm4} from '../support/builders/facts.ts';

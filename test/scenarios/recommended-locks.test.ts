@@ -2,7 +2,7 @@
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {LockVerdict} from '../../source/release/history/types.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
+import {triageRelease} from '../../source/triage/collect/facts.ts';
 import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {demoSession} from '../support/ui/demo-session.ts';

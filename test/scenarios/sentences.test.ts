@@ -11,7 +11,7 @@ import {planUnlock} from '../../source/actions/unlock/action.ts';
 import {fixCodes} from '../../source/helm/command.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import type {Result} from '../../source/shared/result.ts';
-import {collectReleaseFacts} from '../../source/triage/collect.ts';
+import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
 import {triage as diagnose} from '../../source/triage/evaluate.ts';
 import type {RepairOptions} from '../../source/triage/repairs/offer.ts';
 import {createRealSession} from '../support/builders/session-options.ts';

@@ -2,7 +2,7 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
 import {detectedSituations, situations} from '../support/builders/situations.ts';

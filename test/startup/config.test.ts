@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {parseConfigBytes} from '../../source/startup/parse-config.ts';
-import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 

@@ -11,8 +11,8 @@ import {
 	readOrphanedResources,
 	readRelatedClusterFacts,
 	type RelatedClusterFacts,
-} from '../../source/triage/cluster/collect.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
+} from '../../source/triage/collect/cluster.ts';
+import {triageRelease} from '../../source/triage/collect/facts.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 

@@ -5,10 +5,10 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {detectors} from '../../source/triage/detect/registry.ts';
-import {collectReleaseFacts} from '../../source/triage/collect.ts';
+import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import {buildKubectlCommand} from '../../source/triage/options.ts';
-import {objectAt} from '../../source/triage/resources/fields.ts';
+import {buildKubectlCommand} from '../../source/triage/recommend/options.ts';
+import {objectAt} from '../../source/kubernetes/fields.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {formatMarkdownTable, formatRuleIndexMarkdown, formatRuleMarkdown} from '../../source/triage/markdown.ts';
-import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {formatMarkdownTable, formatRuleIndexMarkdown, formatRuleMarkdown} from '../../source/triage/render/markdown.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 
 const note = {
 	note: 'Ask first.\nThen | act.',

@@ -1,7 +1,7 @@
 /** Without its key evidence, a rule must either not match or be inconclusive and say what is missing. */
 import {describe, expect, it} from 'vitest';
 import {toKnown} from '../../source/shared/result.ts';
-import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import type {Facts, Finding} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';

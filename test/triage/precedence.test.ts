@@ -2,8 +2,8 @@
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
-import {ruleSuppressions} from '../../source/triage/precedence.ts';
-import {runbookRules} from '../../source/triage/rules/registry.ts';
+import {ruleSuppressions} from '../../source/triage/link/rank.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildLog} from '../support/builders/log.ts';

@@ -3,7 +3,7 @@ import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
 import type {Release} from '../../source/helm/types.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {Facts} from '../../source/triage/types.ts';
-import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/upgrade-options.ts';
+import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/recommend/upgrade-options.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {collectFacts, run, waiting, type Situation} from './causes/situation.ts';
 

@@ -5,7 +5,7 @@ import type {Session} from '../../source/session/types.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import type {TaskUpdate} from '../../source/shared/progress.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
-import type {TriagedRelease} from '../../source/triage/collect.ts';
+import type {TriagedRelease} from '../../source/triage/collect/facts.ts';
 import {triageAndWatchLock, type TriageWatchQuery} from '../../source/triage/watch.ts';
 import {simulateWrite} from '../support/builders/rewritten.ts';
 import {drain} from '../support/builders/session.ts';

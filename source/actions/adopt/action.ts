@@ -10,7 +10,7 @@ import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect.ts';
+import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
 import type {Action} from '../action.ts';
 import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
 import {finishPlanning} from '../preflight/collect.ts';

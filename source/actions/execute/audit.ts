@@ -10,7 +10,7 @@ import type {JsonValue} from '../../shared/json.ts';
 import {forwardProgress, type ProgressStep} from '../../shared/progress.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
-import {triageRelease} from '../../triage/collect.ts';
+import {triageRelease} from '../../triage/collect/facts.ts';
 import {
 	diagnosisFileName,
 	serializeBackupPlan,

@@ -13,7 +13,7 @@ import type {Session} from '../../session/types.ts';
 import {getObjectField, getStringField, isApiObject, type JsonValue} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/collect.ts';
+import {collectReleaseFacts} from '../../triage/collect/facts.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/repairs/offer.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {

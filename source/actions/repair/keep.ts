@@ -14,7 +14,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
-import {getForeignOwnedResources} from '../../triage/evidence/ownership.ts';
+import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
 import {createRepairSuggestion, formatRepairRecordLabel, isDecodedRevision} from '../../triage/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';

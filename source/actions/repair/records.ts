@@ -2,7 +2,7 @@ import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
-import {getMatchScore} from '../../triage/evidence/live.ts';
+import {getMatchScore} from '../../triage/detect/live-state.ts';
 import {
 	describeLabelMismatch,
 	findMismatchedRecords,

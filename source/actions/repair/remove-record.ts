@@ -1,7 +1,7 @@
 import {findBlockingRecord} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {findRecordRemovalBlocker} from '../../triage/evidence/pending-revision.ts';
+import {findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
 import {
 	createRepairSuggestion,
 	findMatchingRecords,

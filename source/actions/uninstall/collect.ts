@@ -15,7 +15,7 @@ import {
 	type ProgressStep,
 } from '../../shared/progress.ts';
 import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/collect.ts';
+import {collectReleaseFacts} from '../../triage/collect/facts.ts';
 import {findHelmForPlan, finishPlanning} from '../preflight/collect.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';

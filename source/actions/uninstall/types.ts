@@ -8,7 +8,7 @@ import type {Lock, Revision} from '../../release/history/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
-import type {NamespaceState} from '../../triage/cluster/conditions.ts';
+import type {NamespaceState} from '../../triage/collect/cluster-conditions.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import type {PlanContext} from '../plan/build.ts';

@@ -12,7 +12,7 @@ import {
 	type SafeText,
 } from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {triageRelease} from '../../triage/collect.ts';
+import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
 import type {CommandContext} from '../command.ts';

@@ -195,7 +195,7 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 		}
 
 		case 'RULE': {
-			const {runbookRules} = await import('../../triage/rules/registry.ts');
+			const {runbookRules} = await import('../../explain/catalog/runbook.ts');
 			return runbookRules.map(({id}) => id);
 		}
 

@@ -8,7 +8,7 @@ import {formatSafeCount} from '../../shared/format.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {runbookRules} from '../../triage/rules/registry.ts';
+import {runbookRules} from '../../explain/catalog/runbook.ts';
 import type {Severity} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize, type Tone} from '../output/color.ts';

@@ -10,7 +10,7 @@ import {fail, getErrorExitCode, ok, type Result} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {severitiesDescending} from '../../triage/precedence.ts';
+import {severitiesDescending} from '../../triage/link/rank.ts';
 import type {Severity} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize} from '../output/color.ts';

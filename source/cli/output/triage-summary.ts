@@ -1,8 +1,8 @@
 import type {TeamNotes} from '../../config/types.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, indentLines, wrapText} from '../../shared/text-layout.ts';
-import {summarizeChanges} from '../../triage/evidence/changes.ts';
-import {supportingRuleIds} from '../../triage/precedence.ts';
+import {summarizeChanges} from '../../triage/revisions.ts';
+import {supportingRuleIds} from '../../triage/link/rank.ts';
 import type {Finding, Triage} from '../../triage/types.ts';
 import {formatFindingHeading, formatFindingTeamNote, formatTriage, getTextWidth} from './findings.ts';
 import {formatReleaseReference} from './json.ts';

@@ -19,9 +19,9 @@ import {getObjectField, getStringField, parseJson, truncateToDisplayDepth, type 
 import {createProgressStep, drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {getWorkloads} from '../../triage/detect/pods/workloads.ts';
-import {collectReleaseFacts, triageRelease, type TriageQuery} from '../../triage/collect.ts';
+import {collectReleaseFacts, triageRelease, type TriageQuery} from '../../triage/collect/facts.ts';
 import {triage} from '../../triage/evaluate.ts';
-import {getName} from '../../triage/resources/fields.ts';
+import {getName} from '../../kubernetes/fields.ts';
 import type {Facts, LogFacts, Triage} from '../../triage/types.ts';
 import {formatReleaseName, mapWithProgress, visitReleases} from '../../scan/shared-reads.ts';
 import {failSnapshotTooLarge, type Snapshot} from './archive.ts';

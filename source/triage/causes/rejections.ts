@@ -2,15 +2,15 @@ import {findErrorCause} from '../../explain/causes.ts';
 import {extractRejectionReason} from '../../explain/error-text.ts';
 import type {RuleId} from '../../explain/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {getReleaseResources} from '../evidence/changes.ts';
-import {classifyClusterRejection} from '../evidence/cluster.ts';
-import {findOperationFailure, parseRevisionError, type OperationFailure} from '../evidence/failure.ts';
-import {getImpact} from '../precedence.ts';
+import {getReleaseResources} from '../revisions.ts';
+import {classifyClusterRejection} from '../detect/cluster/conditions.ts';
+import {findOperationFailure, parseRevisionError, type OperationFailure} from '../detect/operations/failure.ts';
+import {getImpact} from '../link/rank.ts';
 import type {Facts, Finding, ResourceReference} from '../types.ts';
-import {offerValueRestore} from '../upgrade-options.ts';
+import {offerValueRestore} from '../recommend/upgrade-options.ts';
 import {blameRejection} from '../blame/blame.ts';
 import {shortenError} from '../detect/pods/crash-output.ts';
-import {offerRecreation} from './recreate.ts';
+import {offerRecreation} from '../recommend/recreate.ts';
 
 const rejectionRuleIds: ReadonlySet<RuleId> = new Set([
 	'object-invalid',

@@ -3,9 +3,14 @@ import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import type {Cause, Suspect} from './types.ts';
-import {createEvidence} from '../evidence/records.ts';
-import {buildKubectlCommand, buildRollbackOption, buildUpgradeOption, type OptionCommand} from '../options.ts';
-import type {Labels} from '../resources/fields.ts';
+import {createEvidence} from './evidence.ts';
+import {
+	buildKubectlCommand,
+	buildRollbackOption,
+	buildUpgradeOption,
+	type OptionCommand,
+} from '../recommend/options.ts';
+import type {Labels} from '../../kubernetes/fields.ts';
 import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
 
 export const formatResource = ({kind, name}: Pick<ResourceReference, 'kind' | 'name'>): string => `${kind}/${name}`;

@@ -6,7 +6,7 @@ import {detectFailedCreates} from './rollouts/failed-creates.ts';
 import {detectMisspelledValues} from './values/ignored-values.ts';
 import {detectMonitorsWithoutTargets} from './network/monitors.ts';
 import {detectPolicyProblems} from './network/policies.ts';
-import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
+import {detectRolledBackUpgrade} from './operations/rolled-back.ts';
 import {detectRolloutDeadlocks, detectRejectedStrategy} from './rollouts/rollout-deadlock.ts';
 import {detectStalledRollouts} from './rollouts/rollouts.ts';
 import {detectBrokenRoutes} from './network/routes.ts';

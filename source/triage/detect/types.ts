@@ -1,6 +1,6 @@
 import type {Confidence, RuleId} from '../../explain/types.ts';
 import type {Evidence, Facts, Impact, Option, ResourceReference} from '../types.ts';
-import type {ValueEdit} from '../upgrade-options.ts';
+import type {ValueEdit} from '../recommend/upgrade-options.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {

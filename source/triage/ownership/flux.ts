@@ -1,7 +1,7 @@
 import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import {buildKubectlCommand} from '../options.ts';
-import {getName, textAt, type Labels} from '../resources/fields.ts';
+import {buildKubectlCommand} from '../recommend/options.ts';
+import {getName, textAt, type Labels} from '../../kubernetes/fields.ts';
 import type {Facts, Finding, Option} from '../types.ts';
 import type {FluxHelmRelease} from './owner.ts';
 

@@ -1,4 +1,4 @@
-import {findTerminatingResources} from '../evidence/ownership.ts';
+import {findTerminatingResources} from '../detect/foreign-resources.ts';
 import type {Facts} from '../types.ts';
 import {createRepairSuggestion, type RepairSuggestion} from './offer.ts';
 

@@ -4,7 +4,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {getLastFieldManager, isHelmRecordManager} from '../../release/history/writers.ts';
 import type {RecordMismatch} from '../../release/record/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {getMatchScore} from '../evidence/live.ts';
+import {getMatchScore} from '../detect/live-state.ts';
 import type {Facts} from '../types.ts';
 import {
 	createRepairSuggestion,

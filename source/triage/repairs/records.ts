@@ -10,7 +10,7 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {formatCount, formatNumberRanges} from '../../shared/format.ts';
-import {getMatchScore} from '../evidence/live.ts';
+import {getMatchScore} from '../detect/live-state.ts';
 import type {Facts} from '../types.ts';
 import {
 	createRepairSuggestion,

@@ -17,7 +17,7 @@ import type {AppError} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
 import type {Facts} from '../types.ts';
-import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from './fields.ts';
+import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {
 	buildListKey,

@@ -1,7 +1,7 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Workload} from '../types.ts';
-import {isPodActive, listAt, objectAt, textAt} from './fields.ts';
+import {isPodActive, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 
 /** Finds an init container that is still running. Sidecars are meant to. */
 export const findRunningInitContainer = ({pods}: Workload): ApiObject | undefined =>

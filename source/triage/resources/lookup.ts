@@ -8,7 +8,7 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import type {Facts} from '../types.ts';
-import {textAt, timeAt} from './fields.ts';
+import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {LiveResource} from './references.ts';
 
 /** A resource of the latest revision that exists in the cluster. */

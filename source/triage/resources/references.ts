@@ -1,6 +1,6 @@
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import {getAllContainers, listAt, objectAt, textAt} from './fields.ts';
+import {getAllContainers, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 
 export type LiveResource = ObjectName & {readonly live: ApiObject};
 

@@ -1,6 +1,6 @@
 import type {ApiObject} from '../../shared/json.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
-import {getContainers, getLabels, listAt, mapAt, textAt} from './fields.ts';
+import {getContainers, getLabels, listAt, mapAt, textAt} from '../../kubernetes/fields.ts';
 import {type ReleaseResource} from './lookup.ts';
 import {type Reference} from './references.ts';
 import type {Facts, Workload} from '../types.ts';

@@ -5,10 +5,10 @@ import {
 	formatFailedOperation,
 	formatResourceForTitle,
 	type OperationFailure,
-} from '../evidence/failure.ts';
-import {buildRollbackOption} from '../options.ts';
+} from '../detect/operations/failure.ts';
+import {buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
-import {canUpgradeFromRecord, offerUpgrade} from '../upgrade-options.ts';
+import {canUpgradeFromRecord, offerUpgrade} from '../recommend/upgrade-options.ts';
 
 const overwriteWarning =
 	'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.';

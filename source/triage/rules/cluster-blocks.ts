@@ -1,7 +1,7 @@
 import {extractRejectionReason} from '../../explain/error-text.ts';
-import {buildClusterBlockerEvidence, checkClusterBlockers} from '../evidence/cluster-blockers.ts';
-import {classifyClusterRejection} from '../evidence/cluster.ts';
-import {buildFailureFinding, findOperationFailure, formatFailedOperation} from '../evidence/failure.ts';
+import {buildClusterBlockerEvidence, checkClusterBlockers} from '../detect/cluster/blockers.ts';
+import {classifyClusterRejection} from '../detect/cluster/conditions.ts';
+import {buildFailureFinding, findOperationFailure, formatFailedOperation} from '../detect/operations/failure.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateClusterBlocks = (facts: Facts): Finding | null => {

@@ -7,8 +7,8 @@ import {
 	buildWriterEvidence,
 	createEvidence,
 	createUncheckedEvidence,
-} from '../evidence/records.ts';
-import {buildRemoveRecordOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRemoveRecordOption} from '../recommend/options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
 
 const corruptionCodes: readonly AnomalyCode[] = ['newest-undecodable', 'no-info', 'undecodable', 'unknown-status'];

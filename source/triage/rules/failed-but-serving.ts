@@ -2,18 +2,18 @@ import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../rel
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
-import {buildLiveEvidence, getMatchScore} from '../evidence/live.ts';
+import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {buildLiveEvidence, getMatchScore} from '../detect/live-state.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildRollbackOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
-import {offerRetry} from '../upgrade-options.ts';
+import {offerRetry} from '../recommend/upgrade-options.ts';
 
 const describeFailedRevision = (revision: Revision): string => {
 	const {kind} = parseDescription(revision.description);

@@ -4,8 +4,8 @@ import {
 	getLastRevision,
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
-import {buildLockEvidence, getLockConfidence} from '../evidence/lock.ts';
-import {buildMarkDeployedOption, buildMarkFailedOption, buildRollbackOption} from '../options.ts';
+import {buildLockEvidence, getLockConfidence} from '../detect/locks/evidence.ts';
+import {buildMarkDeployedOption, buildMarkFailedOption, buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateFinalWriteLost = (facts: Facts): Finding | null => {

@@ -1,10 +1,10 @@
 import {dataLossKinds} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {buildLockEvidence, getLockConfidence} from '../evidence/lock.ts';
-import {offerMarkDeployed} from '../evidence/pending-revision.ts';
-import {createEvidence, formatRevisionAge} from '../evidence/records.ts';
-import {buildMarkFailedOption, buildRollbackOption, buildUninstallOption} from '../options.ts';
+import {buildLockEvidence, getLockConfidence} from '../detect/locks/evidence.ts';
+import {offerMarkDeployed} from '../detect/locks/pending-revision.ts';
+import {createEvidence, formatRevisionAge} from '../detect/evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption, buildUninstallOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 type DataLossResource = {readonly kind: string; readonly name: string; readonly there: boolean | null};

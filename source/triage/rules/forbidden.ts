@@ -4,8 +4,8 @@ import {
 	findOperationFailure,
 	formatFailedOperation,
 	formatResourceForTitle,
-} from '../evidence/failure.ts';
-import {createEvidence} from '../evidence/records.ts';
+} from '../detect/operations/failure.ts';
+import {createEvidence} from '../detect/evidence.ts';
 import {buildMinimalRoles, filterDeniedPermissions, parseDeniedPermission} from '../rbac.ts';
 import type {Evidence, Facts, Finding, Option, Rule} from '../types.ts';
 

@@ -1,14 +1,14 @@
 import {isMisplacedRecord} from '../../release/history/identity.ts';
 import type {Anomaly, AnomalyCode} from '../../release/history/types.ts';
-import {checkMissingRecords} from '../evidence/leftovers.ts';
+import {checkMissingRecords} from '../detect/records/leftovers.ts';
 import {
 	buildAnomalyEvidence,
 	buildSameNameEvidence,
 	createEvidence,
 	createUncheckedEvidence,
 	getSameNameReleases,
-} from '../evidence/records.ts';
-import {buildRepairOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRepairOption} from '../recommend/options.ts';
 import {findUnusableRecords} from '../repairs/records.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
 

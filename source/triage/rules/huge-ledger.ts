@@ -1,17 +1,17 @@
 import {getDeployedRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {formatBytes, formatCount, formatInteger} from '../../shared/format.ts';
-import {findLogError, formatLogLocation} from '../evidence/failure.ts';
+import {findLogError, formatLogLocation} from '../detect/operations/failure.ts';
 import {
 	buildDeployedEvidence,
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	getRevisionSizes,
-} from '../evidence/records.ts';
-import {buildRepairOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRepairOption} from '../recommend/options.ts';
 import {pruneOffers} from '../repairs/records.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
-import {offerUpgrade} from '../upgrade-options.ts';
+import {offerUpgrade} from '../recommend/upgrade-options.ts';
 
 /** The default `--history-max` of Helm 3 and 4. helm-triage rolls back without pruning, so a few more are normal. */
 const defaultHistoryMax = 10;

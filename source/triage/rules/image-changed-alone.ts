@@ -1,5 +1,5 @@
-import {compareReleaseManifests, findLastUpgrade, findSingleChange} from '../evidence/changes.ts';
-import {createRecordEvidence} from '../evidence/records.ts';
+import {compareReleaseManifests, findLastUpgrade, findSingleChange} from '../revisions.ts';
+import {createRecordEvidence} from '../detect/evidence.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateOnlyImageChanged = ({history}: Facts): Finding | null => {

@@ -3,7 +3,7 @@ import {
 	findOperationFailure,
 	formatFailedOperation,
 	formatResourceForTitle,
-} from '../evidence/failure.ts';
+} from '../detect/operations/failure.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateImmutableField = (facts: Facts): Finding | null => {

@@ -1,14 +1,14 @@
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import type {Anomaly, AnomalyCode} from '../../release/history/types.ts';
-import {buildMatchEvidence, getMatchScore} from '../evidence/live.ts';
+import {buildMatchEvidence, getMatchScore} from '../detect/live-state.ts';
 import {
 	buildAnomalyEvidence,
 	buildDeployedEvidence,
 	buildLatestRevisionEvidence,
 	buildWriterEvidence,
 	createUncheckedEvidence,
-} from '../evidence/records.ts';
-import {buildRepairOption, buildRollbackOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRepairOption, buildRollbackOption} from '../recommend/options.ts';
 import {labelsOffers} from '../repairs/labels.ts';
 import {deployedOffers} from '../repairs/records.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';

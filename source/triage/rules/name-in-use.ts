@@ -2,7 +2,7 @@ import {getDeployedRevision, getLastRevision, getRevisionsVisibleToHelm} from '.
 import {isPending} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {buildFailureEvidence, findOperationFailure} from '../evidence/failure.ts';
+import {buildFailureEvidence, findOperationFailure} from '../detect/operations/failure.ts';
 import {
 	buildDeployedEvidence,
 	buildSameNameEvidence,
@@ -10,8 +10,8 @@ import {
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildUpgradeOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 /**

@@ -2,8 +2,8 @@ import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {isPending} from '../../release/history/status.ts';
 import {capitalize} from '../../shared/format.ts';
-import {findLogError, formatLogLocation} from '../evidence/failure.ts';
-import {buildMatchEvidence, getMatchScore} from '../evidence/live.ts';
+import {findLogError, formatLogLocation} from '../detect/operations/failure.ts';
+import {buildMatchEvidence, getMatchScore} from '../detect/live-state.ts';
 import {
 	buildAnomalyEvidence,
 	buildDeployedEvidence,
@@ -16,12 +16,12 @@ import {
 	getFirstLine,
 	getSameNameReleases,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {offerKeepLiveChanges} from '../keep-live-changes.ts';
-import {isPartialHistory} from '../not-checked.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {offerKeepLiveChanges} from '../recommend/keep-live-changes.ts';
+import {isPartialHistory} from '../render/not-checked.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
-import {offerRetry} from '../upgrade-options.ts';
+import {offerRetry} from '../recommend/upgrade-options.ts';
 
 /**
  * Handles a log that reports a missing release when the release has neither records nor resources here.

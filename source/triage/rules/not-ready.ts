@@ -3,9 +3,14 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {getAgeSeconds} from '../../release/history/timeout.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources, formatKindAndName} from '../evidence/live.ts';
-import {createRecordEvidence} from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+import {
+	buildMatchEvidence,
+	buildUnreadyEvidence,
+	findUnreadyResources,
+	formatKindAndName,
+} from '../detect/live-state.ts';
+import {createRecordEvidence} from '../detect/evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import {getPendingDeletion} from '../ownership/owner.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 

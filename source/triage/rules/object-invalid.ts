@@ -4,7 +4,7 @@ import {
 	findOperationFailure,
 	formatFailedOperation,
 	formatResourceForTitle,
-} from '../evidence/failure.ts';
+} from '../detect/operations/failure.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateObjectInvalid = (facts: Facts): Finding | null => {

@@ -7,14 +7,14 @@ import {
 	getReleaseResources,
 	toDecodedRevision,
 	type RevisionPair,
-} from '../evidence/changes.ts';
+} from '../revisions.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-} from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
 
 const maxListedDeletedResources = 12;

@@ -10,10 +10,10 @@ import {
 import type {Revision} from '../../release/history/types.ts';
 import {getLastModifiedTime} from '../../release/history/writers.ts';
 import {formatShortDuration, parseTimestamp} from '../../shared/time.ts';
-import {buildHookEvidence, buildLiveEvidence} from '../evidence/live.ts';
-import {buildClientEvidence, getLockActivity} from '../evidence/lock.ts';
-import {buildStatusAgeEvidence, buildWriterEvidence, createRecordEvidence} from '../evidence/records.ts';
-import {buildWaitOption} from '../options.ts';
+import {buildHookEvidence, buildLiveEvidence} from '../detect/live-state.ts';
+import {buildClientEvidence, getLockActivity} from '../detect/locks/evidence.ts';
+import {buildStatusAgeEvidence, buildWriterEvidence, createRecordEvidence} from '../detect/evidence.ts';
+import {buildWaitOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const operationLabelsByStatus: Readonly<Record<string, string>> = {

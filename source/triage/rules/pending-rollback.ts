@@ -1,11 +1,11 @@
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
-import {buildLockEvidence, getLockConfidence} from '../evidence/lock.ts';
-import {assessRollbackRisk, offerMarkDeployed} from '../evidence/pending-revision.ts';
-import {createRecordEvidence, formatRevisionAge} from '../evidence/records.ts';
-import {buildMarkFailedOption, buildRollbackOption} from '../options.ts';
+import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {buildLockEvidence, getLockConfidence} from '../detect/locks/evidence.ts';
+import {assessRollbackRisk, offerMarkDeployed} from '../detect/locks/pending-revision.ts';
+import {createRecordEvidence, formatRevisionAge} from '../detect/evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
 
 type RollbackRetry = {

@@ -6,7 +6,7 @@ import {
 	findOperationFailure,
 	formatFailedOperation,
 	type OperationFailure,
-} from '../evidence/failure.ts';
+} from '../detect/operations/failure.ts';
 import {
 	buildDeployedEvidence,
 	createRecordEvidence,
@@ -15,8 +15,8 @@ import {
 	getRevisionSizes,
 	toPercentOfLimit,
 	type RevisionSize,
-} from '../evidence/records.ts';
-import {buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildUpgradeOption} from '../recommend/options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
 
 /** Percentages of the size limit at which a record is reported as info and as a warning. */

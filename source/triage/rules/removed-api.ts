@@ -9,8 +9,8 @@ import {
 	createEvidence,
 	createRecordEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../recommend/options.ts';
 import {canMigrateInNewRevision} from '../repairs/records.ts';
 import type {Evidence, Facts, Finding, Option, Rule} from '../types.ts';
 

@@ -5,15 +5,15 @@ import {
 	getRollbackTarget,
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
-import {compareReleaseManifests, toDecodedRevision} from '../evidence/changes.ts';
+import {compareReleaseManifests, toDecodedRevision} from '../revisions.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateRollbackNoEffect = (facts: Facts): Finding | null => {

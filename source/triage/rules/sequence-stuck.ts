@@ -3,8 +3,8 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {isBlocking} from '../../sequence/evaluate.ts';
 import {describeBatch, describeCause, describeWaiting, summarizeSequence} from '../../sequence/format.ts';
 import {formatCondition} from '../../sequence/readiness.ts';
-import {createEvidence, createRecordEvidence} from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+import {createEvidence, createRecordEvidence} from '../detect/evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const maxListedResources = 3;

@@ -1,10 +1,10 @@
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {buildLockEvidence, getLockConfidence, isLiveStateInconclusive} from '../evidence/lock.ts';
-import {assessRollbackRisk, offerMarkDeployed} from '../evidence/pending-revision.ts';
-import {formatRevisionAge} from '../evidence/records.ts';
-import {buildMarkFailedOption, buildRollbackOption} from '../options.ts';
+import {buildLockEvidence, getLockConfidence, isLiveStateInconclusive} from '../detect/locks/evidence.ts';
+import {assessRollbackRisk, offerMarkDeployed} from '../detect/locks/pending-revision.ts';
+import {formatRevisionAge} from '../detect/evidence.ts';
+import {buildMarkFailedOption, buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
 
 const buildStaleLockOptions = (

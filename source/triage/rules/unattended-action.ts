@@ -1,4 +1,4 @@
-import {createEvidence} from '../evidence/records.ts';
+import {createEvidence} from '../detect/evidence.ts';
 import {describeUnfinishedHelmRun} from '../lock/local-helm.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 

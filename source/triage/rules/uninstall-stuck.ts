@@ -4,22 +4,22 @@ import {exceedsStaleThreshold, getAgeSeconds} from '../../release/history/timeou
 import {getLastModifiedTime} from '../../release/history/writers.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration} from '../../shared/time.ts';
-import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
-import {buildFinalizerOptions, checkTerminatingOrphans} from '../evidence/leftovers.ts';
+import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {buildFinalizerOptions, checkTerminatingOrphans} from '../detect/records/leftovers.ts';
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
 	findTerminatingResources,
 	listUniqueFinalizers,
-} from '../evidence/ownership.ts';
+} from '../detect/foreign-resources.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-} from '../evidence/records.ts';
-import {buildRestoreOption, buildRollbackOption, buildUninstallOption, buildWaitOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRestoreOption, buildRollbackOption, buildUninstallOption, buildWaitOption} from '../recommend/options.ts';
 import type {Evidence, Facts, Finding, Option, OptionId, Rule} from '../types.ts';
 
 /** Reports which resources still exist and which finalizers block their deletion. */

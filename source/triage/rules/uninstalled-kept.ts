@@ -5,8 +5,8 @@ import {
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../recommend/options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 /**

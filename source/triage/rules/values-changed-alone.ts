@@ -1,7 +1,7 @@
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
-import {findLastUpgrade, findSingleChange} from '../evidence/changes.ts';
-import {createRecordEvidence} from '../evidence/records.ts';
+import {findLastUpgrade, findSingleChange} from '../revisions.ts';
+import {createRecordEvidence} from '../detect/evidence.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const maxChangedValuePaths = 12;

@@ -1,24 +1,24 @@
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
+import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import {
 	buildMatchEvidence,
 	buildUnreadyEvidence,
 	findUnreadyResources,
 	formatKindAndName,
 	getMatchScore,
-} from '../evidence/live.ts';
+} from '../detect/live-state.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildRollbackOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
-import {offerRetry} from '../upgrade-options.ts';
+import {offerRetry} from '../recommend/upgrade-options.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
 const timeoutPattern =

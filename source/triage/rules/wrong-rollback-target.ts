@@ -7,19 +7,19 @@ import {
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {formatNumberRanges} from '../../shared/format.ts';
-import {buildFailureEvidence, findOperationFailure, type OperationFailure} from '../evidence/failure.ts';
-import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
-import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore} from '../evidence/live.ts';
+import {buildFailureEvidence, findOperationFailure, type OperationFailure} from '../detect/operations/failure.ts';
+import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore} from '../detect/live-state.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence/records.ts';
-import {buildRollbackOption} from '../options.ts';
+} from '../detect/evidence.ts';
+import {buildRollbackOption} from '../recommend/options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
-import {offerRetry} from '../upgrade-options.ts';
+import {offerRetry} from '../recommend/upgrade-options.ts';
 
 const implicitTargetWarning =
 	'Do not run helm rollback without a revision: it picks the previous one, even if that failed.';

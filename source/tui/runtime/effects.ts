@@ -41,7 +41,7 @@ import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
-import {triageRelease} from '../../triage/collect.ts';
+import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import {triageAndWatchLock} from '../../triage/watch.ts';
 import type {

@@ -6,8 +6,8 @@ import {createRedactor} from '../../../source/redact/redactor.ts';
 import {evaluateLock} from '../../../source/release/history/lock.ts';
 import type {History} from '../../../source/release/history/types.ts';
 import {notRequested, toKnown} from '../../../source/shared/result.ts';
-import {checkFullyApplied} from '../../../source/triage/evidence/live.ts';
-import {getLockActivity} from '../../../source/triage/evidence/lock.ts';
+import {checkFullyApplied} from '../../../source/triage/detect/live-state.ts';
+import {getLockActivity} from '../../../source/triage/detect/locks/evidence.ts';
 import type {Facts} from '../../../source/triage/types.ts';
 import {start} from './record.ts';
 

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {detectOutdatedCrds} from '../../../source/triage/detect/rollouts/crds.ts';
-import {detectRolledBackUpgrade} from '../../../source/triage/detectors/rolled-back.ts';
+import {detectRolledBackUpgrade} from '../../../source/triage/detect/operations/rolled-back.ts';
 import type {Option} from '../../../source/triage/types.ts';
 import {resource, widgetCrd, workload} from '../../support/builders/manifests.ts';
 import {collectFacts, run} from './situation.ts';

@@ -6,7 +6,7 @@ import {
 	hasReadyEndpoint,
 	parseNamespaceState,
 	type AdmissionTarget,
-} from '../../../source/triage/cluster/conditions.ts';
+} from '../../../source/triage/collect/cluster-conditions.ts';
 
 type JsonFields = Readonly<Record<string, JsonValue>>;
 

@@ -3,7 +3,7 @@ import type {Permission} from '../../../source/kubernetes/types.ts';
 import type {RemovedApi, StoredApis} from '../../../source/manifest/removed-apis.ts';
 import type {SameNameRelease} from '../../../source/session/find-release.ts';
 import {toKnown} from '../../../source/shared/result.ts';
-import type {ClusterContext} from '../../../source/triage/cluster/conditions.ts';
+import type {ClusterContext} from '../../../source/triage/collect/cluster-conditions.ts';
 import type {
 	ObjectOwner,
 	OwnedObject,

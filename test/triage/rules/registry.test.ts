@@ -2,7 +2,7 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {detectedCauseRules} from '../../../source/triage/detectors/rules.ts';
-import {runbookRules} from '../../../source/triage/rules/registry.ts';
+import {runbookRules} from '../../../source/explain/catalog/runbook.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {

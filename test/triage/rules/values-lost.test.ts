@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {formatLostValue} from '../../../source/triage/rules/values-lost.ts';
+import {formatLostValue} from '../../../source/triage/detect/values/values-lost.ts';
 
 const formatChange = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string =>
 	formatLostValue({path, before, after: after === undefined ? null : {value: after}}, 3, 4);

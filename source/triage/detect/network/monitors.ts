@@ -1,7 +1,7 @@
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {Cause, Detector} from '../types.ts';
-import {getLabels, listAt, mapAt, objectAt, textAt} from '../../resources/fields.ts';
+import {getLabels, listAt, mapAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, createCause, formatLabels, formatNames, formatResource, observe, suspect} from '../cause.ts';

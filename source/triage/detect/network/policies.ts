@@ -3,8 +3,8 @@ import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {buildKubectlCommand} from '../../options.ts';
-import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../resources/fields.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {
 	findLive,
 	findStored,
@@ -15,7 +15,7 @@ import {
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {offerValueEdit} from '../../upgrade-options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildInspection,

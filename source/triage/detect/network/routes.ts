@@ -3,8 +3,8 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause, Detector} from '../types.ts';
 import {isSameResource} from '../pods/workloads.ts';
-import {buildKubectlCommand} from '../../options.ts';
-import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../resources/fields.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {
 	findLive,
 	findStored,
@@ -23,7 +23,7 @@ import {
 	type Reference,
 } from '../../resources/references.ts';
 import type {Facts, Option} from '../../types.ts';
-import {offerValueEdit} from '../../upgrade-options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,

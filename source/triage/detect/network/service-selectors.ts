@@ -2,8 +2,8 @@ import {isBuiltInGroup} from '../../../health/owned-pods.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause} from '../types.ts';
-import {buildKubectlCommand} from '../../options.ts';
-import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../resources/fields.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {
 	findStored,
 	getPreviousRevision,

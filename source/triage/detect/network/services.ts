@@ -1,10 +1,10 @@
 import type {Detector} from '../types.ts';
 import {isSameResource} from '../pods/workloads.ts';
-import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from '../../resources/fields.ts';
+import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from '../../../kubernetes/fields.ts';
 import {isPastGracePeriod, listLive, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
 import {listReferences} from '../../resources/references.ts';
 import {isHeadless, listServingWorkloads, selects} from '../../resources/services.ts';
-import {offerValueEdit} from '../../upgrade-options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,

@@ -1,6 +1,6 @@
 import type {Redactor} from '../../../redact/types.ts';
 import {isApiObject, parseJson, type ApiObject} from '../../../shared/json.ts';
-import {getContainerStatuses, textAt} from '../../resources/fields.ts';
+import {getContainerStatuses, textAt} from '../../../kubernetes/fields.ts';
 import type {PodFailure} from '../types.ts';
 
 const maxErrorLength = 180;

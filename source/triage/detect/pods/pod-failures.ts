@@ -13,7 +13,7 @@ import {
 	getSpec,
 } from '../../../kubernetes/object-fields.ts';
 import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../../../shared/json.ts';
-import {getName, listAt, textAt} from '../../resources/fields.ts';
+import {getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {capture, classifyMissingReference, classifyScheduling} from './placement-failures.ts';
 import type {PodFailure} from '../types.ts';
 

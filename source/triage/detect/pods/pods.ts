@@ -18,12 +18,12 @@ import {getObjectField, getStringField, getStringMapField, isApiObject, type Api
 import {parseTimestamp} from '../../../shared/time.ts';
 import {buildInspection} from '../cause.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
-import {getReleaseResources} from '../../evidence/changes.ts';
-import {formatKindAndName} from '../../evidence/live.ts';
-import {createEvidence} from '../../evidence/records.ts';
-import {buildKubectlCommand, buildUpgradeOption} from '../../options.ts';
+import {getReleaseResources} from '../../revisions.ts';
+import {formatKindAndName} from '../live-state.ts';
+import {createEvidence} from '../evidence.ts';
+import {buildKubectlCommand, buildUpgradeOption} from '../../recommend/options.ts';
 import type {Evidence, Facts, Impact, Option, Workload} from '../../types.ts';
-import {offerRetry, offerValueEdit} from '../../upgrade-options.ts';
+import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {explainCrash, getTerminationMessage, isConnectionError, isErrorLine, timestampPattern} from './crash-output.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';

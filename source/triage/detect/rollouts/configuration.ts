@@ -7,7 +7,7 @@ import type {ApiObject, JsonValue} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads} from '../pods/workloads.ts';
-import {buildRollbackOption, buildTriageCommand} from '../../options.ts';
+import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
 import {
 	getContainers,
 	getContainerStartTime,
@@ -18,7 +18,7 @@ import {
 	isPodReady,
 	mapAt,
 	textAt,
-} from '../../resources/fields.ts';
+} from '../../../kubernetes/fields.ts';
 import {
 	findStored,
 	getPreviousRevision,

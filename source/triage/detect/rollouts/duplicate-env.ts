@@ -2,7 +2,7 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Detector} from '../types.ts';
 import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {getAllContainers, getPodTemplate, listAt, textAt} from '../../resources/fields.ts';
+import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {findStored, listManifestResources, listReleaseResources} from '../../resources/lookup.ts';
 import {buildChartFix, buildReapplyFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
 

@@ -4,7 +4,7 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {findOperationFailure} from '../../evidence/failure.ts';
+import {findOperationFailure} from '../operations/failure.ts';
 import {
 	getContainerStatuses,
 	getName,
@@ -13,7 +13,7 @@ import {
 	listAt,
 	objectAt,
 	textAt,
-} from '../../resources/fields.ts';
+} from '../../../kubernetes/fields.ts';
 import {findRunningInitContainer, getCommandLine, listAwaitedServices} from '../../resources/init-containers.ts';
 import {
 	findLive,
@@ -26,7 +26,7 @@ import {
 } from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {offerUpgrade} from '../../upgrade-options.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
 
 const hasWaitTimedOut = (facts: Facts): boolean =>

@@ -3,10 +3,10 @@ import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getTargetNamespace} from '../../../release/history/identity.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {Cause, Detector} from '../types.ts';
-import {getReleaseResources} from '../../evidence/changes.ts';
-import {buildKubectlCommand} from '../../options.ts';
+import {getReleaseResources} from '../../revisions.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
 import type {Facts} from '../../types.ts';
-import {offerRetry, offerValueEdit} from '../../upgrade-options.ts';
+import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, buildFix, createCause, formatResource, observe} from '../cause.ts';
 
 const impact = {level: 'blocked', summary: 'Helm stopped before it had created all resources.'} as const;

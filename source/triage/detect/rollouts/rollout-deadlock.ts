@@ -14,11 +14,11 @@ import {
 	listAt,
 	textAt,
 	objectAt,
-} from '../../resources/fields.ts';
+} from '../../../kubernetes/fields.ts';
 import {listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit, findValueKey, offerUpgrade} from '../../upgrade-options.ts';
+import {offerValueEdit, findValueKey, offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */

@@ -4,7 +4,7 @@ import {formatCount} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {buildKubectlCommand, buildTriageCommand} from '../../options.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
 import {
 	getAllContainers,
 	getAnnotations,
@@ -17,11 +17,11 @@ import {
 	mapAt,
 	objectAt,
 	textAt,
-} from '../../resources/fields.ts';
+} from '../../../kubernetes/fields.ts';
 import {findStored, isPastGracePeriod, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit} from '../../upgrade-options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildFix,

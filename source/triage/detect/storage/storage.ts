@@ -3,12 +3,20 @@ import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads} from '../pods/workloads.ts';
-import {buildKubectlCommand} from '../../options.ts';
-import {getAnnotations, getName, isPodReady, isTerminating, listAt, objectAt, textAt} from '../../resources/fields.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {
+	getAnnotations,
+	getName,
+	isPodReady,
+	isTerminating,
+	listAt,
+	objectAt,
+	textAt,
+} from '../../../kubernetes/fields.ts';
 import {findLive, isPastGracePeriod, listLive, listWarnings} from '../../resources/lookup.ts';
 import {listClaimNames, type LiveResource} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit} from '../../upgrade-options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,

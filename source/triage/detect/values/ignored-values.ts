@@ -4,7 +4,7 @@ import {readChartFiles} from '../../../release/record/chart-files.ts';
 import {lookupField} from '../../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../../shared/json.ts';
 import type {Detector, PodFailure} from '../types.ts';
-import {createEvidence} from '../../evidence/records.ts';
+import {createEvidence} from '../evidence.ts';
 import type {Facts, Option} from '../../types.ts';
 import {
 	formatSetFlag,
@@ -15,7 +15,7 @@ import {
 	maxValueFlags,
 	offerUpgrade,
 	type ValueLeaf,
-} from '../../upgrade-options.ts';
+} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, createCause, formatNames} from '../cause.ts';
 
 type IgnoredValue = ValueLeaf & {readonly intended: ValueLeaf['path']};

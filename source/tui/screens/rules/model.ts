@@ -1,5 +1,5 @@
 import {getTeamNoteLines, type TeamNotes} from '../../../config/types.ts';
-import {runbookRules} from '../../../triage/rules/registry.ts';
+import {runbookRules} from '../../../explain/catalog/runbook.ts';
 import type {Rule} from '../../../triage/types.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';

@@ -1,6 +1,6 @@
 import {getTeamNoteLines, type TeamNote} from '../../../config/types.ts';
 import type {RuleId} from '../../../explain/types.ts';
-import {runbookRules} from '../../../triage/rules/registry.ts';
+import {runbookRules} from '../../../explain/catalog/runbook.ts';
 import type {Finding} from '../../../triage/types.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';

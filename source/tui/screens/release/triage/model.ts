@@ -1,6 +1,6 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
 import {parseSuggestedCommand} from '../../../../actions/arguments.ts';
-import {supportingRuleIds} from '../../../../triage/precedence.ts';
+import {supportingRuleIds} from '../../../../triage/link/rank.ts';
 import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
 import type {ReleaseName} from '../../../state/effect.ts';

@@ -1,8 +1,8 @@
 import {getTeamNoteLines} from '../../../../config/types.ts';
 import {capitalize} from '../../../../shared/format.ts';
 import {formatAge} from '../../../../shared/time.ts';
-import {summarizeChanges} from '../../../../triage/evidence/changes.ts';
-import {formatLiveSummary} from '../../../../triage/evidence/live.ts';
+import {summarizeChanges} from '../../../../triage/revisions.ts';
+import {formatLiveSummary} from '../../../../triage/detect/live-state.ts';
 import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';

@@ -1,0 +1,201 @@
+import {podCreationFailurePrefix} from '../../../health/messages.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import {formatCount} from '../../../shared/format.ts';
+import {buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
+import type {Evidence, Facts, Finding} from '../../types.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {
+	buildNamespaceEvidence,
+	buildQuotaEvidence,
+	buildWebhookEvidence,
+	classifyClusterRejection,
+	getExhaustedQuotas,
+	getTerminatingNamespace,
+	getUnavailableWebhooks,
+} from './conditions.ts';
+import {describeUnreadyReason, findUnreadyResources, formatKindAndName} from '../live-state.ts';
+import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
+import {createEvidence, createRecordEvidence, summarizeDescription} from '../evidence.ts';
+
+const buildUnrecordedProblemEvidence = ({history}: Facts): readonly Evidence[] => {
+	const last = getLastRevision(history);
+	return last === null
+		? []
+		: [
+				createRecordEvidence(
+					last,
+					`${last.status ?? 'no status'}: ${summarizeDescription(last)}; the release records do not show this problem`,
+				),
+			];
+};
+
+/** Nothing can be created in a terminating namespace (verified on Kubernetes 1.37.2). */
+const checkTerminatingNamespace = (facts: Facts): Finding | null => {
+	const state = getTerminatingNamespace(facts);
+	if (state === null) {
+		return null;
+	}
+
+	const hasFinalizers = state.conditions.length > 0 || findTerminatingResources(facts).length > 0;
+	return {
+		row: 'cluster-blocks',
+		severity: 'warning',
+		confidence: 'certain',
+		title: `Namespace ${state.name} is being deleted, along with the release.`,
+		meaning:
+			'The deletion cannot be canceled. Until it finishes, every install, upgrade and rollback in the namespace is rejected.',
+		evidence: [
+			...buildNamespaceEvidence(state),
+			...buildTerminatingEvidence(facts),
+			...buildUnrecordedProblemEvidence(facts),
+		],
+		options: [
+			buildWaitOption(
+				hasFinalizers
+					? 'a running controller for each blocking finalizer, which removes the finalizer after cleanup'
+					: 'the deletion to finish; kubectl get namespace shows what it is waiting for',
+				'The deletion finishes. Anything stored outside the namespace remains.',
+			),
+			{
+				...buildUpgradeOption('Reinstalls the release in a new namespace.', 'helm upgrade --install'),
+				needs: 'a recreated or different namespace',
+			},
+		],
+		recommended: hasFinalizers ? 'wait' : null,
+		avoid: [
+			'Do not remove finalizers from resources or the namespace: ' +
+				'external resources are orphaned, and old resources may reappear if the namespace is recreated.',
+			'Do not roll back: it is rejected too, and may leave a pending revision.',
+		],
+	};
+};
+
+/** Reports unavailable admission webhooks that match a kind in the manifest. They will reject the next write. */
+const checkUnavailableWebhooks = (facts: Facts): Finding | null => {
+	const unavailable = getUnavailableWebhooks(facts);
+	const [first] = unavailable;
+	return first === undefined
+		? null
+		: {
+				row: 'cluster-blocks',
+				// If the release is already failed or locked for another reason, this is only context.
+				severity: getLastRevision(facts.history)?.status === 'deployed' ? 'warning' : 'info',
+				confidence: 'certain',
+				title:
+					`${unavailable.length === 1 ? `Webhook ${first.webhook} is` : `${unavailable.length} webhooks are`} ` +
+					'unavailable and will block the next write.',
+				meaning:
+					'The release itself may be healthy. The next upgrade or rollback that writes one of these ' +
+					'kinds will be rejected and may end up failed or pending.',
+				evidence: [
+					...unavailable.map(webhook => buildWebhookEvidence(webhook)),
+					...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
+					...buildUnrecordedProblemEvidence(facts),
+				],
+				options: [
+					buildWaitOption(
+						`ready pods behind Service ${first.service} before you run Helm`,
+						'Writes succeed again once the webhook responds.',
+					),
+				],
+				recommended: 'wait',
+				avoid: [
+					'Do not upgrade or roll back until the webhook is available.',
+					'Do not delete the webhook configurations of security tools.',
+				],
+			};
+};
+
+/** Finds workloads of the latest revision whose controller reports that pod creation was rejected. */
+const findRejectedWorkloads = (facts: Facts) =>
+	findUnreadyResources(facts).flatMap(object => {
+		const [, message = null] = (object.health.reason ?? '').split(`${podCreationFailurePrefix}: `);
+		const rejection = message === null ? null : classifyClusterRejection(message);
+		return rejection === null ? [] : [{object, ...rejection}];
+	});
+
+/**
+ * Reports pods rejected at admission. Helm has applied everything and is waiting or done, while the controllers keep
+ * retrying (verified on Kubernetes 1.37.2 with a ResourceQuota).
+ */
+const checkRejectedPods = (facts: Facts): Finding | null => {
+	const rejected = findRejectedWorkloads(facts);
+	const [first] = rejected;
+	if (first === undefined) {
+		return null;
+	}
+
+	const last = getLastRevision(facts.history);
+	const isFailed = last?.status === 'failed';
+	return {
+		row: 'cluster-blocks',
+		severity: 'warning',
+		confidence: 'certain',
+		title:
+			`Pods of ${formatKindAndName(first.object)}` +
+			`${rejected.length === 1 ? '' : ` and ${formatCount(rejected.length - 1, 'other')}`} are rejected: ` +
+			`${first.block}.`,
+		meaning:
+			'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
+		evidence: [
+			...rejected.map(({object}) =>
+				createEvidence(`${formatKindAndName(object)}: ${describeUnreadyReason(object)}`, object.address),
+			),
+			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
+			...(last === null
+				? []
+				: [createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`)]),
+		],
+		options: [
+			isFailed
+				? offerUpgrade(facts, {
+						effect:
+							'The upgrade succeeds once the pods are admitted. ' +
+							'Hooks run again, and manual edits are reverted or cause conflicts.',
+						needs: first.remedy,
+					})
+				: buildWaitOption(first.remedy, 'The controller creates the pods as soon as they are admitted.'),
+		],
+		recommended: isFailed ? 'upgrade' : 'wait',
+		avoid: [
+			'Do not roll back to work around this: new pods face the same admission check.',
+			'Do not delete quotas, webhook configurations or policies that you do not own.',
+		],
+	};
+};
+
+/** An exhausted quota blocks only requests for more of the same resource, so this finding is informational. */
+const checkExhaustedQuotas = (facts: Facts): Finding | null => {
+	const exhausted = getExhaustedQuotas(facts);
+	const [first] = exhausted;
+	return first === undefined
+		? null
+		: {
+				row: 'cluster-blocks',
+				severity: 'info',
+				confidence: 'certain',
+				title: `ResourceQuota ${first.quota} is exhausted for ${first.resource}.`,
+				meaning: 'Running workloads are not affected. An upgrade or rollback that needs more will be rejected.',
+				evidence: exhausted.map(quota => buildQuotaEvidence(quota)),
+				options: [],
+				recommended: null,
+				avoid: ['Do not roll back to work around a quota: the same quota applies.'],
+			};
+};
+
+/** Returns the most severe cluster condition that blocks the release now, even if no revision has failed yet. */
+export const checkClusterBlockers = (facts: Facts): Finding | null =>
+	checkTerminatingNamespace(facts) ??
+	checkRejectedPods(facts) ??
+	checkUnavailableWebhooks(facts) ??
+	checkExhaustedQuotas(facts);
+
+/** Lists the cluster conditions that still block the release after a recorded failure. */
+export const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] => {
+	const state = getTerminatingNamespace(facts);
+	return [
+		...(state === null ? [] : buildNamespaceEvidence(state)),
+		...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
+		...getUnavailableWebhooks(facts).map(webhook => buildWebhookEvidence(webhook)),
+	];
+};

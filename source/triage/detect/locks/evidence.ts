@@ -1,0 +1,237 @@
+import type {Confidence} from '../../../explain/types.ts';
+import {emptyLockSignals, type LockSignals} from '../../../release/history/lock.ts';
+import {
+	findRevisionSupersededByPending,
+	getDeployedRevision,
+	getLastRevision,
+} from '../../../release/history/revisions.ts';
+import {isPending} from '../../../release/history/status.ts';
+import type {Lock, Revision} from '../../../release/history/types.ts';
+import {toKnown, type MaybeKnown} from '../../../shared/result.ts';
+import {formatAge, formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
+import {
+	buildLockSignals,
+	describeInactivity,
+	describeObservedChange,
+	describeRunnerPod,
+	findLatestHelmWrite,
+	listResourceManagers,
+	type HelmWriteSummary,
+} from '../../lock/activity.ts';
+import {describeRunningHelm, describeUnfinishedHelmRun} from '../../lock/local-helm.ts';
+import {startedAfterRecord} from '../../lock/runner-pods.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
+import {
+	buildDeployedEvidence,
+	buildStatusAgeEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+} from '../evidence.ts';
+
+type LockActivityFacts = Pick<Facts, 'history' | 'now' | 'drift' | 'health' | 'samples' | 'runners' | 'localRun'>;
+
+/** Finds Helm's latest write to the live resources of the latest revision. */
+const getLastHelmWrite = ({drift}: Pick<Facts, 'drift'>): MaybeKnown<HelmWriteSummary> =>
+	drift.known ? toKnown(findLatestHelmWrite(listResourceManagers(drift.value.report.objects))) : drift;
+
+/**
+ * Collects signs that the client holding the lock is still active. Without a pending record, only a local Helm process
+ * counts.
+ */
+export const getLockActivity = ({
+	history,
+	now,
+	drift,
+	health,
+	samples,
+	runners,
+	localRun: ownRun,
+}: LockActivityFacts): LockSignals => {
+	const last = getLastRevision(history);
+	const hooks = health.known ? health.value.hooks : [];
+	return last === null || !isPending(last.status)
+		? {...emptyLockSignals, alive: describeRunningHelm(ownRun)}
+		: buildLockSignals(
+				last,
+				{
+					samples,
+					runners,
+					localRun: ownRun,
+					work: getLastHelmWrite({drift}),
+					hookCreations: hooks.flatMap(({kind, name, created}) =>
+						created === null ? [] : [{what: `hook ${kind}/${name}`, at: created}],
+					),
+				},
+				now,
+			);
+};
+
+/** Limits both the observed changes and the client pods that are listed. */
+const maxListedClientEvidence = 3;
+
+const buildLockWatchEvidence = ({samples, now}: Facts): readonly Evidence[] => {
+	if (!samples.known) {
+		return [];
+	}
+
+	const {moved: changes} = samples.value;
+	return changes.length === 0
+		? [createEvidence(describeInactivity(samples.value), 'lock watch')]
+		: [
+				...changes
+					.slice(0, maxListedClientEvidence)
+					.map(change => createEvidence(describeObservedChange(change, now), 'lock watch')),
+				...(changes.length > maxListedClientEvidence
+					? [createEvidence(`${changes.length - maxListedClientEvidence} more changed`, 'lock watch')]
+					: []),
+			];
+};
+
+const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | null): readonly Evidence[] => {
+	if (!runners.known) {
+		return [];
+	}
+
+	const {found, searched: searchedNamespaces} = runners.value;
+	return [
+		...found
+			.slice(0, maxListedClientEvidence)
+			.map(runner =>
+				createEvidence(
+					describeRunnerPod(runner, now) +
+						(runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs)
+							? ', after the record was created'
+							: ''),
+					'pods',
+				),
+			),
+		...(found.length > maxListedClientEvidence
+			? [
+					createEvidence(
+						`${found.length - maxListedClientEvidence} more pods were running when the record was created`,
+						'pods',
+					),
+				]
+			: []),
+		...(found.length === 0 && searchedNamespaces.length > 0
+			? [
+					createEvidence(
+						'no Helm client pod found in ' +
+							`${searchedNamespaces.length === 1 ? `namespace ${searchedNamespaces[0]!}` : `${searchedNamespaces.length} namespaces, including ${searchedNamespaces[0]!}`}; ` +
+							'the client may be running outside the cluster',
+						'pods',
+					),
+				]
+			: []),
+	];
+};
+
+const buildLocalRunEvidence = ({localRun: ownRun}: Facts): readonly Evidence[] =>
+	ownRun.known && ownRun.value !== null
+		? [createEvidence(describeUnfinishedHelmRun(ownRun.value), 'local journal')]
+		: [];
+
+/** Helm's latest write to a live resource shows how far the operation got. */
+const buildLastWriteEvidence = (facts: Facts, createdAtMs: number | null): readonly Evidence[] => {
+	const lastWrite = getLastHelmWrite(facts);
+	if (!lastWrite.known || createdAtMs === null || lastWrite.value.objects === 0) {
+		return [];
+	}
+
+	const {newest} = lastWrite.value;
+	if (newest === null || newest.at < createdAtMs) {
+		return [createEvidence('Helm has not changed any resources since the record was created', 'live resources')];
+	}
+
+	const elapsedSeconds = Math.floor((newest.at - createdAtMs) / 1000);
+	return [
+		createEvidence(
+			`${newest.manager} last updated a resource ` +
+				(elapsedSeconds === 0
+					? 'right after the record was created'
+					: `${formatShortDuration(elapsedSeconds, 'sentence')} after the record was created`) +
+				(facts.now === null ? '' : `, ${formatAge(newest.at, facts.now, 'sentence')}`),
+			newest.what,
+		),
+	];
+};
+
+/**
+ * Collects evidence of whether a pending revision's Helm client is still running: observed changes, its latest write,
+ * and candidate pods. Unreadable pods are reported separately as not checked.
+ */
+export const buildClientEvidence = (facts: Facts, pending: Revision): readonly Evidence[] => {
+	const createdAtMs = parseTimestamp(pending.record.object.createdAt);
+	return [
+		...buildLockWatchEvidence(facts),
+		...buildLastWriteEvidence(facts, createdAtMs),
+		...buildLocalRunEvidence(facts),
+		...buildClientPodEvidence(facts, createdAtMs),
+		...(facts.drift.known ? [] : [createUncheckedEvidence('live resources and hook Jobs', 'not read')]),
+	];
+};
+
+/**
+ * A stale lock is `certain` if the user passed `--client-dead` or the client's pod has terminated. Age and inactivity
+ * only make it `likely`.
+ */
+export const getLockConfidence = (lock: Lock, facts: Facts): Confidence =>
+	lock.verdict === 'cannot-tell'
+		? 'cannot-tell'
+		: facts.clientDead === null && getLockActivity(facts).ended === null
+			? 'likely'
+			: 'certain';
+
+/** Matches the lock reasons that explain an inconclusive verdict. */
+const inconclusiveReasonPattern =
+	/^(?:Some live resources could not|All resources of revision |The lock's age is unknown )/v;
+
+/** Matches the inconclusive reasons that concern live resources rather than the lock's age. */
+const unknownLiveStatePattern = /^(?:Some live resources could not|All resources of revision )/v;
+
+/** Whether the lock is old enough to be stale, but unknown live state prevents a verdict. */
+export const isLiveStateInconclusive = ({verdict, reasons}: Lock): boolean =>
+	verdict === 'cannot-tell' && reasons.some(reason => unknownLiveStatePattern.test(reason));
+
+/** Builds the evidence shared by all lock findings: age, deployed revision, hooks, live state and client activity. */
+export const buildLockEvidence = (facts: Facts, lock: Lock, pending: Revision): readonly Evidence[] => {
+	const hooks = findStartedHooks(facts.history, pending, [
+		'pre-install',
+		'post-install',
+		'pre-upgrade',
+		'post-upgrade',
+		'pre-rollback',
+		'post-rollback',
+	]);
+	const superseded = findRevisionSupersededByPending(facts.history, pending);
+	return [
+		buildStatusAgeEvidence(pending, facts),
+		...(facts.clientDead === null
+			? []
+			: [createEvidence(`the Helm client is no longer running: ${facts.clientDead}`, 'stated by you')]),
+		...lock.reasons
+			.filter(reason => reason.startsWith('Helm does not read') || inconclusiveReasonPattern.test(reason))
+			.map(what => createRecordEvidence(null, what)),
+		buildDeployedEvidence(getDeployedRevision(facts.history)),
+		...(superseded === null
+			? []
+			: [
+					createRecordEvidence(
+						superseded,
+						`superseded after revision ${pending.revision} was created, which Helm does only once ` +
+							'everything is applied and ready',
+					),
+				]),
+		...(hooks.length === 0
+			? []
+			: [createRecordEvidence(pending, `hooks started with no recorded completion: ${formatHookNames(hooks)}`)]),
+		...buildWriterEvidence(pending),
+		...buildLiveEvidence(facts),
+		...buildHookEvidence(facts, pending),
+		...buildClientEvidence(facts, pending),
+	];
+};

@@ -1,0 +1,341 @@
+import {findErrorCause} from '../../../explain/causes.ts';
+import {summarizeError} from '../../../explain/error-text.ts';
+import {explainLog} from '../../../explain/explain-log.ts';
+import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
+import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
+import {recommendRevision} from '../../../release/history/rollback-target.ts';
+import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../../recommend/options.ts';
+import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../../types.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {isRollback} from '../../revisions.ts';
+import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	summarizeDescription,
+} from '../evidence.ts';
+
+/** Rules for errors that Helm also prints when it runs with the wrong namespace, context or storage driver. */
+const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
+
+/** Whether the error's namespace is that of a resource, which may differ from the release namespace. */
+const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => object?.split('/')[1] === namespace;
+
+/** Matches release storage errors, which always concern the release namespace (`pkg/storage/driver`, Helm 3 and 4). */
+const storageErrorPattern =
+	/(?:query|list|get|create|update|delete):\s+failed\s+to\s+(?:query|list|get|create|update|delete)\b/iv;
+
+/** Rules out errors that name another release, this release in another namespace, or another namespace's records. */
+const mayConcernRelease = (logError: ExplainFinding, target: ReleaseReference): boolean => {
+	const {release, namespace, text} = logError;
+	const isHere = namespace === null || target.namespace === null || namespace === target.namespace;
+	return release === null
+		? isHere || !storageErrorPattern.test(text)
+		: release === target.name && (isHere || isResourceNamespace(logError));
+};
+
+const filterReleaseErrors = ({faults: logErrors}: LogFacts, target: ReleaseReference): readonly ExplainFinding[] =>
+	logErrors.filter(logError => mayConcernRelease(logError, target));
+
+export const suggestsWrongLocation = (log: LogFacts, target: ReleaseReference): boolean =>
+	filterReleaseErrors(log, target).some(({row}) => wrongLocationRules.has(row));
+
+export const hasErrorsForRelease = (log: LogFacts, target: ReleaseReference): boolean =>
+	filterReleaseErrors(log, target).length > 0;
+
+/** Returns the log's errors for this release, root cause first. Empty if there is no log. */
+export const getLogErrors = ({log, history}: Pick<Facts, 'log' | 'history'>): readonly ExplainFinding[] =>
+	log.known ? filterReleaseErrors(log.value, history.release) : [];
+
+export const findLogError = (
+	facts: Pick<Facts, 'log' | 'history'>,
+	...ruleIds: readonly RuleId[]
+): ExplainFinding | null => getLogErrors(facts).find(({row}) => ruleIds.includes(row)) ?? null;
+
+/** Example: `upgrade.log line 12`. */
+export const formatLogLocation = ({log}: Pick<Facts, 'log'>, {line}: ExplainFinding): string =>
+	`${log.known ? log.value.name : 'log'} line ${line}`;
+
+/**
+ * Errors that occur only after Helm has stored the revision, which it does before applying anything (`pkg/action`, Helm
+ * 3 and 4).
+ */
+const recordedFailureRules: ReadonlySet<RuleId> = new Set([
+	'wait-timed-out',
+	'hook-failed',
+	'hook-leftover',
+	'immutable-field',
+	'final-write-lost',
+	'uninstall-stuck',
+]);
+
+/** Matches errors that Helm reports while it applies resources or runs hooks. */
+const applyErrorPattern =
+	/cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iv;
+
+/**
+ * Whether this error always leaves a release record. If that record is missing, the log is not about the latest
+ * operation.
+ */
+const leavesRecord = ({row, text}: ExplainFinding): boolean =>
+	recordedFailureRules.has(row) || applyErrorPattern.test(text);
+
+/**
+ * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the
+ * parsed error.
+ */
+export type OperationFailure = {
+	/** The failed revision, or null if the error appears only in a log. */
+	readonly revision: Revision | null;
+	readonly row: RuleId;
+	readonly confidence: Confidence;
+	readonly parsed: ExplainFinding;
+	/** The source of the error, such as `record 3` or `upgrade.log line 12`. */
+	readonly where: string;
+};
+
+// Every rule parses the same descriptions, and a description never changes.
+const revisionErrorCache = new WeakMap<Revision, ExplainFinding | null>();
+
+/** A hook that failed because its resource already exists belongs to `hook-leftover`. */
+const getFailureRuleId = ({row: ruleId, alternatives}: ExplainFinding): RuleId =>
+	ruleId === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : ruleId;
+
+/**
+ * Parses a revision's description with the log parser, so that both give the same result. Returns null if it has no
+ * known error.
+ */
+export const parseRevisionError = (revision: Revision): ExplainFinding | null => {
+	const found = revisionErrorCache.has(revision)
+		? revisionErrorCache.get(revision)!
+		: (explainLog(revision.description ?? '')[0] ?? null);
+	revisionErrorCache.set(revision, found);
+	return found;
+};
+
+const findFailureInRecord = ({history}: Facts): OperationFailure | null => {
+	const last = getLastRevision(history);
+	const parsedError = last?.status === 'failed' ? parseRevisionError(last) : null;
+	return last === null || parsedError === null
+		? null
+		: {
+				revision: last,
+				row: getFailureRuleId(parsedError),
+				confidence: parsedError.confidence,
+				parsed: parsedError,
+				where: `revision ${last.revision}`,
+			};
+};
+
+/** A log alone is never certain, because it may be outdated or from another cluster. */
+const findFailureInLog = (facts: Facts, ruleId: RuleId): OperationFailure | null => {
+	const parsedError =
+		getLogErrors(facts).find(logError => getFailureRuleId(logError) === ruleId && mayStillApply(facts, logError)) ??
+		null;
+	return parsedError === null
+		? null
+		: {
+				revision: null,
+				row: ruleId,
+				confidence: parsedError.confidence === 'certain' ? 'likely' : parsedError.confidence,
+				parsed: parsedError,
+				where: formatLogLocation(facts, parsedError),
+			};
+};
+
+/** Rules that are decided by the release records. A log cannot override them. */
+const recordBasedRules: ReadonlySet<RuleId> = new Set([
+	'stale-upgrade-lock',
+	'first-install-stuck',
+	'pending-rollback',
+	'operation-in-progress',
+	'final-write-lost',
+	'corrupt-record',
+	'ledger-mismatch',
+	'uninstalled-kept',
+	'failed-but-serving',
+	'no-deployed-release',
+	'history-hole',
+]);
+
+/** A log error can still apply if the release has no records, or if the error leaves none and no record reports it. */
+export const mayStillApply = ({history}: Pick<Facts, 'history'>, logError: ExplainFinding): boolean =>
+	!recordBasedRules.has(logError.row) &&
+	(history.revisions.length === 0 ||
+		(!leavesRecord(logError) &&
+			!history.revisions.some(revision => parseRevisionError(revision)?.row === logError.row)));
+
+/**
+ * Finds the last operation's failure in the latest record's description, or otherwise in the log. Returns null unless
+ * the error belongs to the given rule.
+ */
+export const findOperationFailure = (facts: Facts, ruleId: RuleId): OperationFailure | null => {
+	const found = findFailureInRecord(facts);
+	return found?.row === ruleId ? found : findFailureInLog(facts, ruleId);
+};
+
+const operationPatterns: ReadonlyArray<readonly [RegExp, string]> = [
+	[/installation\s+failed|continue with install|helm install/iv, 'Install'],
+	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iv, 'Upgrade'],
+	[/rollback "|helm rollback/iv, 'Rollback'],
+	[/uninstall/iv, 'Uninstall'],
+];
+
+/** Examples: `Upgrade to revision 4`, `Install`. Without a record, the operation is inferred from the error text. */
+export const formatFailedOperation = ({
+	revision,
+	parsed: parsedError,
+}: Pick<OperationFailure, 'revision' | 'parsed'>): string => {
+	if (revision === null) {
+		return operationPatterns.find(([pattern]) => pattern.test(parsedError.text))?.[1] ?? 'The Helm command';
+	}
+
+	const to = getRollbackTarget(revision);
+	if (isRollback(revision)) {
+		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
+	}
+
+	return revision.revision === 1 ? 'Install' : `Upgrade to revision ${revision.revision}`;
+};
+
+/** The rule-specific parts of a finding about a failed operation. */
+export type FailureDetails = {
+	readonly title: string;
+	readonly meaning: string;
+	/** What must be fixed before the upgrade is retried. */
+	readonly needs: string;
+	readonly effect: string;
+	/** Omits the rollback option, because it would fail the same way or change nothing. */
+	readonly isRollbackIneffective?: boolean;
+	/** Defaults to `upgrade`. Null recommends nothing. */
+	readonly recommended?: OptionId | null;
+	/** Options to list before the upgrade. */
+	readonly first?: readonly Option[];
+	/** Replaces the plain retry. */
+	readonly upgrade?: Option;
+	readonly notChecked: string;
+	readonly avoid: readonly string[];
+};
+
+const buildFailureRollbackOptions = (facts: Facts, last: Revision): readonly Option[] => {
+	const {revision: to} = recommendRevision(facts.history, facts.apis);
+	const hooks = findStartedHooks(facts.history, last, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
+	return to === null || to === getRollbackTarget(last)
+		? []
+		: [
+				buildRollbackOption(facts, {
+					to,
+					risk: hooks.length > 0 ? 'high' : 'medium',
+					warning:
+						hooks.length === 0
+							? 'This reverts the changes that were applied.'
+							: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+				}),
+			];
+};
+
+/** Lists the error, the resource and field that it names, and the deployed revision. */
+export const buildFailureEvidence = (
+	facts: Facts,
+	{revision, parsed: parsedError, where}: OperationFailure,
+): readonly Evidence[] => {
+	const toEvidence = (what: string): Evidence =>
+		revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
+	return [
+		toEvidence(`failed: ${revision === null ? summarizeError(parsedError.text) : summarizeDescription(revision)}`),
+		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
+		...(parsedError.path === null ? [] : [toEvidence(`field: ${parsedError.path}`)]),
+		...(parsedError.manager === null ? [] : [toEvidence(`field manager: ${parsedError.manager}`)]),
+		...(revision === null ? buildUnrecordedFailureEvidence(facts) : []),
+		buildDeployedEvidence(getDeployedRevision(facts.history)),
+		...(revision === null ? [] : buildWriterEvidence(revision)),
+	];
+};
+
+const buildUnrecordedFailureEvidence = ({history}: Facts): readonly Evidence[] => {
+	const last = getLastRevision(history);
+	return last === null
+		? []
+		: [
+				createRecordEvidence(
+					last,
+					`the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: ` +
+						'the failure is older or left no record',
+				),
+			];
+};
+
+export const lowercaseFirst = (text: string): string =>
+	text.replace(/^(?!Flux|Helm)./v, letter => letter.toLowerCase());
+
+/** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
+export const buildFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => {
+	const cause = findErrorCause(failure.parsed);
+	const resource = formatResourceForTitle(failure.parsed.object, '');
+	return assembleFailureFinding(
+		facts,
+		failure,
+		cause === null
+			? details
+			: {
+					...details,
+					title:
+						`${formatFailedOperation(failure)} failed: ` +
+						`${lowercaseFirst(cause.title)}${resource === '' ? '' : ` (${resource})`}.`,
+					meaning: cause.meaning,
+					needs: `a fix first: ${lowercaseFirst(cause.fix)}`,
+					effect: 'Applies the chart once the cause is gone.',
+					avoid: ['Do not force the upgrade: it does not address this error.'],
+				},
+	);
+};
+
+function offerUpgradeAfterFailure(
+	facts: Facts,
+	{row, revision}: OperationFailure,
+	{effect, needs}: FailureDetails,
+): Option {
+	// Without a record of the attempt, the stored chart and values are not the ones that failed.
+	if (revision === null) {
+		return {...buildUpgradeOption(effect), needs: `${needs}; then run the failed command again`};
+	}
+
+	return row === 'immutable-field' || row === 'object-invalid'
+		? {...buildUpgradeOption(effect), needs: `${needs}; then helm-triage upgrade with --set, -f or --chart`}
+		: offerUpgrade(facts, {effect, needs});
+}
+
+const assembleFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
+	row: failure.row,
+	severity: 'warning',
+	confidence: failure.confidence,
+	title: details.title,
+	meaning: details.meaning,
+	evidence: [...buildFailureEvidence(facts, failure), createUncheckedEvidence(details.notChecked, 'not read')],
+	options: [
+		...(details.first ?? []),
+		details.upgrade ?? offerUpgradeAfterFailure(facts, failure, details),
+		...(details.isRollbackIneffective === true || failure.revision === null
+			? []
+			: buildFailureRollbackOptions(facts, failure.revision)),
+	],
+	recommended:
+		failure.confidence === 'cannot-tell'
+			? null
+			: details.recommended === undefined
+				? 'upgrade'
+				: details.recommended,
+	avoid: details.avoid,
+});
+
+/** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
+export const formatResourceForTitle = (object: string | null, fallback: string): string => {
+	const [kind = '', ...rest] = object?.split('/') ?? [];
+	const name = rest.at(-1) ?? '';
+	const short = `${kind.split('.')[0]} ${name}`;
+	return name === '' || short.length > 50 ? fallback : short;
+};

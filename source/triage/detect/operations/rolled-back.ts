@@ -1,0 +1,148 @@
+import type {EventRecord} from '../../../health/types.ts';
+import type {ManifestObject} from '../../../manifest/objects.ts';
+import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../../release/history/revisions.ts';
+import {parseDescription} from '../../../release/history/status.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {parseTimestamp} from '../../../shared/time.ts';
+import type {Detector} from '../types.ts';
+import {createRecordEvidence} from '../evidence.ts';
+import {buildTriageCommand} from '../../recommend/options.ts';
+import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
+import {listManifestResources, listStored} from '../../resources/lookup.ts';
+import type {Evidence, Facts, ResourceReference} from '../../types.ts';
+import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../cause.ts';
+
+/** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
+const maxRollbackDelayMs = 5000;
+
+/** The suffixes that controllers append to the names of ReplicaSets and pods. */
+const generatedSuffixes: Readonly<Record<string, RegExp>> = {
+	Deployment: /^-[\db-df-hj-np-tv-z]{6,10}(?:-[\da-z]{5})?$/v,
+	StatefulSet: /^-\d+$/v,
+	DaemonSet: /^-[\da-z]{5}$/v,
+	Job: /^-[\da-z]{5}$/v,
+};
+
+/** The pods are gone, so only their names connect their events to a workload. */
+export const isAbout = ({about}: EventRecord, {kind, namespace, name}: ResourceReference): boolean =>
+	about.namespace === namespace &&
+	((about.kind === kind && about.name === name) ||
+		(['Pod', 'ReplicaSet'].includes(about.kind) &&
+			about.name.startsWith(name) &&
+			generatedSuffixes[kind]?.test(about.name.slice(name.length)) === true));
+
+/** Most specific first. Probes and scheduling also fail briefly during healthy rollouts. */
+const eventPriority = [
+	/^Failed Failed to pull/v,
+	/^(?:Failed|FailedCreate|ProvisioningFailed) /v,
+	/^BackOff /v,
+	/^Failed(?:Mount|Attach)/v,
+	/^Unhealthy /v,
+	/^FailedScheduling /v,
+	/^(?!FailedToUpdateEndpoint|FailedGet|FailedCompute)/v,
+];
+
+const listImages = (workload: unknown): readonly string[] =>
+	getAllContainers(getPodTemplate(workload as ApiObject | null)).flatMap(
+		container => textAt(container, 'image') ?? [],
+	);
+
+function describeNewImages(facts: Facts, attempted: readonly ManifestObject[]): readonly Evidence[] {
+	const current = new Set(listManifestResources(facts).flatMap(({document}) => listImages(document?.value)));
+	return attempted.flatMap(resource =>
+		listImages(resource.document.value)
+			.filter(image => !current.has(image))
+			.map(image => observe(resource, `the failed revision introduced image ${image}`)),
+	);
+}
+
+/** Recovers the reason for an upgrade that `--atomic` or `--rollback-on-failure` has undone. */
+export const detectRolledBackUpgrade: Detector = facts => {
+	const [last, failed] = getRevisionsVisibleToHelm(facts.history);
+	const target = last?.status === 'deployed' ? getRollbackTarget(last) : null;
+	if (
+		!facts.related ||
+		last === undefined ||
+		failed === undefined ||
+		target === null ||
+		target === failed.revision ||
+		parseDescription(failed.description).kind !== 'upgrade-failed'
+	) {
+		return [];
+	}
+
+	const started = parseTimestamp(failed.created) ?? 0;
+	const rolledBack = parseTimestamp(last.created) ?? 0;
+	if (failed.took !== null && rolledBack - started - failed.took * 1000 > maxRollbackDelayMs) {
+		return [];
+	}
+
+	const {namespace, name} = facts.release;
+	const attempted = listStored(facts, failed);
+	const resources = [
+		...attempted,
+		...(failed.record.decoded?.release?.hooks ?? []).map(hook => ({...hook, namespace})),
+	];
+	const ended = rolledBack + (last.took ?? 0) * 1000 + maxRollbackDelayMs;
+	const events = facts.related.events.filter(
+		event => event.at >= started && event.at <= ended && resources.some(resource => isAbout(event, resource)),
+	);
+	const ranked = [
+		...new Set(
+			eventPriority.flatMap(
+				pattern => events.find(({reason, message}) => pattern.test(`${reason} ${message}`)) ?? [],
+			),
+		),
+	];
+	// Redact first: a secret is no longer recognized once it has been cut or its whitespace has changed.
+	const error = facts.redactor
+		.text(failed.description ?? '')
+		.replace(/^Upgrade "[^"]*" failed: /v, '')
+		.replaceAll(/\s+/gv, ' ');
+	const event = /timed out|deadline|not ready|hook/iv.test(error) ? ranked[0] : undefined;
+	const resource = event && resources.find(candidate => isAbout(event, candidate));
+	return [
+		createCause({
+			code: 'upgrade-rolled-back',
+			rule: 'upgrade-rolled-back',
+			resource: resource ?? {kind: 'Release', namespace, name},
+			reason: event?.reason ?? null,
+			confidence: 'likely',
+			summary:
+				`Revision ${failed.revision} failed and was rolled back: ` +
+				truncateReason(
+					event && resource ? `${formatResource(resource)}: ${facts.redactor.text(event.message)}` : error,
+				),
+			impact: {
+				level: 'info',
+				summary:
+					`The release is back at the content of revision ${target}. ` +
+					`The changes of revision ${failed.revision} are not deployed.`,
+			},
+			evidence: [
+				...ranked.slice(0, 2).map(item => quoteEvent(item)),
+				createRecordEvidence(failed, error),
+				...describeNewImages(facts, attempted).slice(0, 3),
+			],
+			fixes: [
+				buildInspection(
+					`Review what revision ${failed.revision} changed`,
+					buildTriageCommand(facts, 'diff', [String(last.revision), String(failed.revision)]),
+					'Fix the failing change before you upgrade again.',
+				),
+			],
+			avoid: [
+				`Do not run helm rollback without a revision: it would return to failed revision ${failed.revision}.`,
+			],
+		}),
+	];
+};
+
+const maxReasonLength = 160;
+
+/** Wrapped errors start with the subject and end with the reason. The evidence has the full text. */
+const truncateReason = (text: string): string =>
+	(text.length > maxReasonLength
+		? `${text.slice(0, maxReasonLength / 2)}…${text.slice(-maxReasonLength / 2)}`
+		: text
+	).replace(/\.$/v, '');

@@ -1,0 +1,190 @@
+import {isResourceIgnored} from '../../../drift/ignore.ts';
+import type {ApplyOutcomeStatus, DriftChange, ObjectDrift} from '../../../drift/types.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import {formatFieldPath} from '../../../shared/field-path.ts';
+import {getObjectField, isApiObject} from '../../../shared/json.ts';
+import {buildUnreadyEvidence, formatKindAndName} from '../live-state.ts';
+import {getForeignOwnedResources} from '../foreign-resources.ts';
+import {createEvidence, createRecordEvidence} from '../evidence.ts';
+import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
+import {findUnsavedResources} from '../../render/not-checked.ts';
+import type {Evidence, Facts, Finding, Rule} from '../../types.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+
+const maxListedDifferences = 6;
+
+const upgradeOutcomeLabels: Readonly<Record<ApplyOutcomeStatus, string>> = {
+	restored: 'the next upgrade reverts the change',
+	survives: 'the next upgrade keeps the change',
+	fails: 'the next upgrade will fail',
+	unknown: 'the effect of the next upgrade is unknown',
+};
+
+/** A Job with `ttlSecondsAfterFinished` is expected to disappear. */
+const isSelfDeletingJob = ({kind, document}: ObjectDrift): boolean => {
+	const stored = document?.value ?? null;
+	return (
+		kind === 'Job' &&
+		isApiObject(stored) &&
+		Object.hasOwn(getObjectField(stored, 'spec'), 'ttlSecondsAfterFinished')
+	);
+};
+
+/** Resources owned elsewhere are reported by the `stolen-object` rule instead. */
+const isForeignOwned = (facts: Facts, {address}: ObjectDrift): boolean =>
+	getForeignOwnedResources(facts).some(object => object.address === address);
+
+const isDrift = (object: ObjectDrift, facts: Facts): boolean =>
+	(['differs', 'foreign', 'unlisted'].includes(object.state) ||
+		(object.state === 'missing' && !isSelfDeletingJob(object))) &&
+	!isForeignOwned(facts, object);
+
+const formatChangeAuthor = ({blame}: DriftChange): string => {
+	const author = blame?.label ?? blame?.manager ?? null;
+	return [
+		author === null ? null : `by ${author}`,
+		blame?.time === undefined || blame.time === null ? null : `at ${blame.time}`,
+	]
+		.filter(part => part !== null)
+		.join(' ');
+};
+
+const buildFieldDriftEvidence = (object: ObjectDrift, change: DriftChange): Evidence => ({
+	what:
+		`${[`${formatKindAndName(object)} ${formatFieldPath(change.path)}`, change.change, formatChangeAuthor(change)].filter(part => part !== '').join(' ')}: ` +
+		upgradeOutcomeLabels[change.next.upgrade.outcome],
+	where: object.address,
+	seen: true,
+	revision: null,
+});
+
+const buildResourceDriftEvidence = (object: ObjectDrift): readonly Evidence[] => {
+	const {address, state, why, changes} = object;
+	return state === 'differs'
+		? changes.map(change => buildFieldDriftEvidence(object, change))
+		: [createEvidence(`${formatKindAndName(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
+};
+
+const formatDriftTitle = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {
+	const count = (state: ObjectDrift['state']): number => objects.filter(object => object.state === state).length;
+	const [missing, unlisted, foreign] = [count('missing'), count('unlisted'), count('foreign')];
+	const formatCount = (number: number): string => (number === 1 ? '1 resource' : `${number} resources`);
+	if (missing === objects.length) {
+		return `${formatCount(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}.`;
+	}
+
+	if (unlisted === objects.length) {
+		return `${formatCount(unlisted)} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}.`;
+	}
+
+	return foreign === objects.length
+		? `${formatCount(foreign)} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata.`
+		: `${formatCount(objects.length)} drifted from revision ${revision}: ${worst}.`;
+};
+
+const describeUpgradeEffect = (outcome: ApplyOutcomeStatus): string =>
+	({
+		fails: 'First copy intended changes into your values and revert the live edits. Otherwise the upgrade fails with a conflict.',
+		restored: 'First copy intended changes into your values: the upgrade reverts everything else.',
+		survives: 'An upgrade keeps the change. Add it to the chart or revert it manually.',
+		unknown: 'Do a dry run first: the effect of an upgrade on these differences is unknown.',
+	})[outcome];
+
+const buildUnknownDriftFinding = (revision: number | null, unsaved: readonly ObjectDrift[]): Finding => ({
+	row: 'drift',
+	severity: 'info',
+	confidence: 'cannot-tell',
+	title:
+		`Cannot determine whether ${unsaved.length === 1 ? '1 resource' : `${unsaved.length} resources`} of ` +
+		`revision ${revision} ${unsaved.length === 1 ? 'exists' : 'exist'}.`,
+	meaning: 'The input has no resources of that kind: they were either deleted or not saved.',
+	evidence: unsaved.slice(0, maxListedDifferences).flatMap(object => buildResourceDriftEvidence(object)),
+	options: [],
+	recommended: null,
+	avoid: [
+		'Do not assume that a resource exists or was deleted: check with kubectl get, or add that kind to the input.',
+	],
+});
+
+const evaluateDrift = (facts: Facts): Finding | null => {
+	const last = getLastRevision(facts.history);
+	const report = facts.drift.known ? facts.drift.value.report : null;
+	if (last?.status !== 'deployed' || report === null) {
+		return null;
+	}
+
+	const objects = report.objects.filter(object => isDrift(object, facts) && !isResourceIgnored(object));
+	if (objects.length === 0) {
+		const unsaved = findUnsavedResources(report);
+		return unsaved.length === 0 ? null : buildUnknownDriftFinding(last.revision, unsaved);
+	}
+
+	const upgradeOutcomes = new Set(objects.flatMap(({changes}) => changes.map(({next}) => next.upgrade.outcome)));
+	const worst =
+		(['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
+	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
+	const keep = buildUnreadyEvidence(facts).length === 0 ? offerKeepLiveChanges(facts, objects) : null;
+	return {
+		row: 'drift',
+		severity: 'warning',
+		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
+		title: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
+		meaning:
+			'Helm does not record these changes. Find out who made them and why before reverting: they may be keeping the service up.',
+		evidence: [
+			...lines.slice(0, maxListedDifferences),
+			...(lines.length > maxListedDifferences
+				? [createEvidence(`${lines.length - maxListedDifferences} more differences`, 'live resources')]
+				: []),
+			...buildUnreadyEvidence(facts),
+			createRecordEvidence(last, 'deployed according to Helm'),
+		],
+		options: [
+			keep ??
+				offerUpgrade(facts, {
+					title: 'Resolve the drift, then upgrade',
+					effect: describeUpgradeEffect(worst),
+					needs: 'a --set flag for each live change that you want to keep',
+				}),
+		],
+		recommended: keep?.id ?? null,
+		avoid: [
+			'Do not assume that a successful rollback fixed the drift: it may skip fields that are the same in both revisions.',
+			'Do not force the upgrade: --force-conflicts overwrites every conflicting field, and ' +
+				'--force-replace replaces whole resources.',
+			...(objects.some(({state}) => state === 'foreign')
+				? ['Do not upgrade, roll back or uninstall until you know which release owns the resource.']
+				: []),
+		],
+	};
+};
+
+export const driftRule: Rule = {
+	id: 'drift',
+	title: 'Live resources have drifted',
+	severity: 'warning',
+	page: {
+		meaning:
+			'Resources of a deployed release were changed, deleted or left behind outside Helm. ' +
+			'Helm does not read live resources until its next operation.',
+		impact:
+			'The next upgrade reverts the change, keeps it or fails. ' +
+			'Server-side apply rejects a field that another field manager owns. ' +
+			'Client-side apply overwrites it, except on custom resources.',
+		evidence:
+			'Check which field changed, which field manager changed it and when, and what the next upgrade ' +
+			'will do. helm-triage drift shows the values.',
+		safe:
+			'Find out who made the change and why. Copy intended changes into your values, and revert other fields ' +
+			'with a JSON patch that tests the old value. Then upgrade.',
+		dangerous:
+			'Assuming that an upgrade or rollback fixed the drift. Using --force-replace. ' +
+			'Applying a partial resource as field manager helm, which removes its other fields.',
+		sources: [
+			'helm/helm issues 13346 and 10363',
+			'databus23/helm-diff issues 455, 508 and 917',
+			'each kind of edit verified on Helm 3.22.0 and 4.3.1, client-side and server-side',
+		],
+	},
+	evaluate: evaluateDrift,
+};

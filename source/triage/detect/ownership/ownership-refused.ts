@@ -1,0 +1,183 @@
+import {
+	buildFailureFinding,
+	findOperationFailure,
+	formatFailedOperation,
+	formatResourceForTitle,
+	type FailureDetails,
+} from '../operations/failure.ts';
+import {formatResourceOwner} from '../foreign-resources.ts';
+import {buildAdoptOption, buildUpgradeOption} from '../../recommend/options.ts';
+import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
+import type {Facts, Finding, Option, Rule} from '../../types.ts';
+
+/** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
+type ReportedOwner = 'another' | 'nobody' | 'unknown';
+
+const parseReportedOwner = (text: string): ReportedOwner => {
+	if (/release-name" must equal|current value is/v.test(text)) {
+		return 'another';
+	}
+
+	return text.includes('missing key "meta.helm.sh/release-name"') ? 'nobody' : 'unknown';
+};
+
+const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+
+const owningNamespacePattern = /release-namespace" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+
+/** Two installations of a chart collide on its cluster-scoped resources. */
+const describeSecondInstallation = (object: string): Partial<FailureDetails> => ({
+	recommended: 'upgrade',
+	upgrade: {
+		...buildUpgradeOption('The other release keeps its resource. If you meant that release, correct --namespace.'),
+		title: `Rename or disable ${object} in this release`,
+		needs: 'another release name, a fullnameOverride or a value that disables it; then run the failed command again',
+	},
+});
+
+const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option =>
+	buildAdoptOption(facts, {
+		objects: address === null ? [] : [address],
+		title: `Adopt ${object}`,
+		effect:
+			"Adds only Helm's ownership label and two annotations. " +
+			'The plan shows the current owner and blocks resources created by a controller. ' +
+			'Afterward, upgrades overwrite the resource and an uninstall deletes it.',
+		needs: address === null ? 'the name of the resource, which the error does not include' : null,
+	});
+
+const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
+	another: "The resource has another release's ownership metadata. Adopting it would take it from that release.",
+	nobody: 'The resource has no Helm ownership metadata: a user, script or controller created it.',
+	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
+};
+
+/** Finds the conflicting live resource, if ownership was read. */
+const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null =>
+	ownership.known ? (ownership.value.find(object => object.address === address) ?? null) : null;
+
+const otherReleaseClauses: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
+	yes: 'whose latest revision includes it',
+	no: 'whose latest revision does not include it',
+	'no-release': 'which has no release records',
+	unknown: 'whose latest record was not read',
+};
+
+const describeLiveOwner = ({owner}: OwnedObject): string => {
+	switch (owner.kind) {
+		case 'other-release': {
+			return `it has ownership metadata for ${formatResourceOwner(owner)}, ${otherReleaseClauses[owner.lists]}`;
+		}
+
+		case 'controller': {
+			return owner.reference ? `${owner.by} owns and updates it` : `${owner.by} manages it`;
+		}
+
+		case 'this-release': {
+			return 'it now belongs to this release';
+		}
+
+		case 'nobody': {
+			return 'it has no Helm ownership metadata, owner reference or managing tool';
+		}
+
+		case 'absent': {
+			return 'it no longer exists';
+		}
+
+		case 'unknown': {
+			return 'its owner was not checked';
+		}
+	}
+};
+
+/** Refines the finding with the live resource's owner. Adoption is never offered for a controller's resource. */
+const refineWithLiveOwner = (finding: Finding, live: OwnedObject): Finding => {
+	const {owner, address} = live;
+	const evidence = [
+		...finding.evidence.filter(({seen}) => seen),
+		{
+			what: `live resource: ${describeLiveOwner(live)}`,
+			where: address,
+			seen: owner.kind !== 'unknown',
+			revision: null,
+		},
+	];
+	const mayAdopt = owner.kind === 'nobody' || owner.kind === 'unknown';
+	return {
+		...finding,
+		meaning:
+			owner.kind === 'controller'
+				? `${owner.by} created the resource and would conflict with a chart that also includes it.`
+				: finding.meaning,
+		evidence,
+		options: finding.options.filter(({id}) => id !== 'adopt' || mayAdopt),
+		recommended:
+			owner.kind === 'this-release' || owner.kind === 'absent'
+				? 'upgrade'
+				: finding.recommended === 'adopt' && !mayAdopt
+					? null
+					: finding.recommended,
+		avoid:
+			owner.kind === 'controller'
+				? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`, ...finding.avoid]
+				: finding.avoid,
+	};
+};
+
+const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
+	const failure = findOperationFailure(facts, 'ownership-refused');
+	if (failure === null) {
+		return null;
+	}
+
+	const operation = formatFailedOperation(failure);
+	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const reportedOwner = parseReportedOwner(failure.parsed.text);
+	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
+	const namespace = owningNamespacePattern.exec(failure.parsed.text)?.groups?.['name'];
+	const owner = namespace === undefined ? name : `${namespace}/${name ?? facts.release.name}`;
+	const finding = buildFailureFinding(facts, failure, {
+		title: `${operation} failed: ${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}.`,
+		meaning: ownershipExplanations[reportedOwner],
+		needs:
+			'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
+			'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +
+			'controller owns',
+		effect: 'Helm creates or adopts the resource and continues.',
+		notChecked: 'the owners of the live resource, and whether another release includes it',
+		first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
+		recommended: reportedOwner === 'nobody' ? 'adopt' : null,
+		avoid: [
+			'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
+			'Do not delete and recreate a resource that stores data or serves traffic.',
+		],
+		...(namespace !== undefined && describeSecondInstallation(object)),
+	});
+	const live = findConflictingResource(facts, failure.parsed.object);
+	return live === null ? finding : refineWithLiveOwner(finding, live);
+};
+
+export const ownershipRefusedRule: Rule = {
+	id: 'ownership-refused',
+	title: 'Resource ownership conflict',
+	severity: 'warning',
+	page: {
+		meaning:
+			'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
+		impact: 'Helm rejects the operation or fails at this resource.',
+		evidence:
+			"Check the live resource's managed-by label, meta.helm.sh annotations, field managers and owner " +
+			'references, and whether the other release still includes it.',
+		safe:
+			'If the resource has no owner, adopt it. If another release owns it, rename it, or set the keep policy ' +
+			'in that release and move it. If a controller owns it, omit it from the chart.',
+		dangerous: 'Leaving --take-ownership on permanently. Deleting a PVC, Service or CRD to recreate it.',
+		sources: [
+			'helm/helm issues 9125, 2730 and 31333',
+			'helm/helm pull request 13439',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
+	},
+	evaluate: evaluateOwnershipRefused,
+};

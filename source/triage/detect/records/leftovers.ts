@@ -1,0 +1,172 @@
+import {joinWithAnd} from '../../../shared/format.ts';
+import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
+import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
+import {finalizerOffers} from '../../repairs/finalizer.ts';
+import type {Evidence, Facts, Finding, Option} from '../../types.ts';
+import {
+	buildTerminatingEvidence,
+	describeFinalizerWait,
+	findTerminatingResources,
+	formatResourceList,
+	listUniqueFinalizers,
+} from '../foreign-resources.ts';
+import {buildSameNameEvidence, createEvidence} from '../evidence.ts';
+
+/** Further resources are offered once these have been deleted. */
+const maxFinalizerOptions = 3;
+
+/** Offers to remove finalizers. This is never recommended, because their controllers may still be running. */
+export const buildFinalizerOptions = (facts: Facts): readonly Option[] =>
+	finalizerOffers(facts)
+		.slice(0, maxFinalizerOptions)
+		.map(({title, effect, more, risk}) =>
+			buildRepairOption(facts, {
+				fix: 'finalizer',
+				more,
+				title,
+				effect,
+				revision: null,
+				risk,
+				undo: 'None: deleted resources cannot be restored.',
+			}),
+		);
+
+const maxListedOrphans = 8;
+
+/** Returns the live resources of a release that has no records. Empty if records exist or the cluster was not read. */
+const getOrphanedResources = ({history, leftovers: remains}: Facts): readonly ReleaseAnnotatedResource[] =>
+	history.revisions.length === 0 && remains.known ? remains.value : [];
+
+const buildOrphanEvidence = (objects: readonly ReleaseAnnotatedResource[], release: string): readonly Evidence[] => [
+	...objects
+		.slice(0, maxListedOrphans)
+		.map(({address, kind, name, keep}): Evidence =>
+			createEvidence(
+				`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`,
+				address,
+			),
+		),
+	...(objects.length > maxListedOrphans
+		? [
+				createEvidence(
+					`${objects.length - maxListedOrphans} more resources have the same ownership metadata`,
+					'live resources',
+				),
+			]
+		: []),
+];
+
+const buildNoRecordEvidence = ({release}: Facts): Evidence =>
+	createEvidence(`Helm finds no record of ${release.name}`, 'records');
+
+const buildReinstallOption = (title: string, needs: string, effect: string): ReturnType<typeof buildUpgradeOption> => ({
+	...buildUpgradeOption(effect, 'helm upgrade --install'),
+	title,
+	needs,
+});
+
+/**
+ * Reports resources without release records, none of them terminating. The records were deleted or are stored
+ * elsewhere.
+ */
+export const checkMissingRecords = (facts: Facts): Finding | null => {
+	const objects = getOrphanedResources(facts);
+	if (objects.length === 0 || findTerminatingResources(facts).length > 0) {
+		return null;
+	}
+
+	const {name} = facts.release;
+	const areAllKept = objects.every(({keep}) => keep);
+	const count =
+		objects.length === 1 ? '1 of its resources still exists' : `${objects.length} of its resources still exist`;
+	return {
+		row: 'history-hole',
+		severity: areAllKept ? 'info' : 'warning',
+		confidence: areAllKept ? 'likely' : 'certain',
+		title: `${name} has no release records, but ${count}.`,
+		meaning: areAllKept
+			? 'All have helm.sh/resource-policy: keep, so an uninstall may have left them on purpose.'
+			: 'The resources keep running, but Helm no longer tracks them: ' +
+				'upgrade and rollback fail with "release: not found". An uninstall would have deleted them.',
+		evidence: [
+			buildNoRecordEvidence(facts),
+			...buildOrphanEvidence(objects, name),
+			...buildSameNameEvidence(facts),
+		],
+		options: [
+			buildReinstallOption(
+				'Reinstall over the existing resources',
+				'the original chart and values: run helm upgrade --install with the same name and namespace. ' +
+					`The chart should render these resources: ${formatResourceList(objects)}`,
+				'Helm adopts the resources that have its ownership metadata, applies the chart and starts at ' +
+					'revision 1. Resources not in the chart remain untracked.',
+			),
+			{
+				id: 'repair',
+				title: 'Restore the release records',
+				risk: 'medium',
+				command: null,
+				needs: 'a backup of the records, including the latest, with their original type, labels and names',
+				effect: 'Restores the release history. Live resources do not change.',
+				undo: 'Delete the restored records, unless a newer revision exists.',
+				revision: null,
+			},
+		],
+		recommended: areAllKept ? null : 'upgrade',
+		avoid: [
+			'Do not copy a record from another release: its body, labels and name must all match.',
+			'Do not delete the resources to start over: deleting PVCs loses their data.',
+		],
+	};
+};
+
+/**
+ * Reports terminating resources without release records. `helm uninstall --wait` deletes the records even if it times
+ * out (verified on Helm 3.22.0 and 4.3.1).
+ */
+export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
+	const terminating = facts.history.revisions.length === 0 ? findTerminatingResources(facts) : [];
+	if (terminating.length === 0) {
+		return null;
+	}
+
+	const {name} = facts.release;
+	const remaining = getOrphanedResources(facts).filter(({deletion}) => deletion === null);
+	const finalizers = listUniqueFinalizers(terminating);
+	const finalizerNames = finalizers.length === 0 ? 'an unknown finalizer' : joinWithAnd(finalizers);
+	return {
+		row: 'uninstall-stuck',
+		severity: 'critical',
+		confidence: 'certain',
+		title:
+			`${name} was uninstalled, but ` +
+			`${terminating.length === 1 ? '1 resource is' : `${terminating.length} resources are`} stuck ` +
+			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}.`,
+		meaning:
+			'Helm has deleted the release records and will not retry. The deletion cannot be canceled; ' +
+			'it finishes when the last finalizer is removed.',
+		evidence: [
+			buildNoRecordEvidence(facts),
+			...buildTerminatingEvidence(facts),
+			...buildOrphanEvidence(remaining, name),
+			...buildSameNameEvidence(facts),
+		],
+		options: [
+			buildWaitOption(
+				describeFinalizerWait(finalizerNames),
+				'The resources are deleted, and the release name can be reused.',
+			),
+			...buildFinalizerOptions(facts),
+			buildReinstallOption(
+				'Reinstall after the deletion',
+				'the deletion to finish; then run helm upgrade --install as your pipeline does',
+				'Starts a new history. An earlier install would adopt resources that are about to be deleted.',
+			),
+		],
+		recommended: finalizers.length === 0 ? null : 'wait',
+		avoid: [
+			'Do not remove finalizers: the external resources they protect would be orphaned.',
+			'Do not install until the deletion finishes: Helm adopts the resources, but they are still deleted.',
+		],
+	};
+};

@@ -1,0 +1,314 @@
+import {compareValues} from '../../diff/values.ts';
+import {validateImmutableFields} from '../../drift/predict/rejections.ts';
+import {createDriftRedactors} from '../../drift/redact.ts';
+import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import {isSameQuantity} from '../../kubernetes/quantity.ts';
+import {dataLossKinds, hasKeepPolicy} from '../../manifest/objects.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
+import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
+import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
+import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
+import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {formatKindAndName} from '../detect/live-state.ts';
+import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
+import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from './options.ts';
+import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
+import {offerValueRestore} from './upgrade-options.ts';
+import {findStoredDocument, type Blame, type ManualEdit} from '../blame/blame.ts';
+import type {Cause} from '../detect/types.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
+
+/** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
+function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevision): boolean {
+	const template = lookupField(findStoredDocument(release, workload)?.value ?? null, ['spec', 'template']);
+	const isZeroValue = (value: JsonValue): boolean =>
+		['null', '{}', '[]', '""', 'false', '0'].includes(JSON.stringify(value));
+	return (
+		template !== null &&
+		compareValues(template.value, pod as JsonValue, {group: '', kind: 'Pod'}).every(
+			({path, before, after}) =>
+				isZeroValue(before) || isSameQuantity(before, after) || path.includes('tolerations'),
+		)
+	);
+}
+
+const hasReadyPods = (workload: Workload | undefined, revision: DecodedRevision): boolean =>
+	workload?.pods?.some(
+		pod => findConditionWithStatus(pod, 'Ready', 'True') !== null && runsRevision(pod, workload, revision),
+	) === true;
+
+const hasFailingPods = (workload: Workload, target: DecodedRevision, latest: DecodedRevision): boolean =>
+	!hasReadyPods(workload, target) &&
+	(workload.pods ?? []).some(
+		pod =>
+			workload.health.pods.some(
+				({name, status, phase}) =>
+					name === getObjectField(pod, 'metadata')['name'] && status === 'failed' && phase !== 'Failed',
+			) &&
+			runsRevision(pod, workload, target) &&
+			!runsRevision(pod, workload, latest),
+	);
+
+/** The preflight checks that need no dry run. Returns why the rollback would fail or do harm, or null. */
+function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: DecodedRevision): string | null {
+	const [removedApi] = [latest, target].flatMap(({revision}) => getRemovedApisForRevision(facts, revision.revision));
+	if (removedApi !== undefined) {
+		return `The cluster no longer serves ${removedApi.apiVersion} ${removedApi.kind}.`;
+	}
+
+	const deleted = compareReleaseManifests(latest.release, target.release).dropped.find(
+		({kind, document}) => dataLossKinds.has(kind) && !hasKeepPolicy(document.annotations),
+	);
+	if (deleted !== undefined) {
+		return `It deletes ${formatKindAndName(deleted)} and its data.`;
+	}
+
+	const rejected = listLiveResources(facts).find(resource => {
+		const desired = findStoredDocument(target.release, resource)?.value ?? null;
+		return (
+			desired !== null &&
+			resource.live !== null &&
+			(validateImmutableFields(desired, resource.live) !== null ||
+				resource.changes.some(
+					({next, blame}) => next.rollback.outcome === 'fails' && blame?.manager !== 'helm',
+				))
+		);
+	});
+	if (rejected !== undefined) {
+		return `It would fail on an immutable field or a field conflict in ${formatKindAndName(rejected)}.`;
+	}
+
+	return null;
+}
+
+/** The API server restores a removed `serviceAccountName` from its deprecated alias, `serviceAccount`. */
+const addsServiceAccount = ({path, before}: Change): boolean => before === null && path.endsWith('.serviceAccountName');
+
+/** An ordered StatefulSet never replaces an unready pod, so `helm rollback` alone would time out. */
+const needsPodDeletion = (workload: Workload | undefined): boolean =>
+	workload?.kind === 'StatefulSet' &&
+	getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
+	workload.health.pods.some(({ready}) => !ready);
+
+/** The revision to return to, and what is known about doing so. */
+type Reversal = {
+	readonly latest: DecodedRevision;
+	readonly target: DecodedRevision;
+	readonly workload: Workload | undefined;
+	/** Why undoing the change would not fix the failure. */
+	readonly doubt: string | null;
+};
+
+function findReversal(facts: Facts, cause: Cause, {baselines, changes}: Blame): Reversal | null {
+	const latest = toDecodedRevision(getLastRevision(facts.history));
+	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, cause.resource));
+	// Without --wait, Helm also records broken revisions as successful. Ready pods are better evidence.
+	const serving = baselines.find(baseline => hasReadyPods(workload, baseline));
+	const target = serving ?? baselines[0];
+	if (latest === null || target === undefined || cause.impact.level === 'info') {
+		return null;
+	}
+
+	const to = target.revision.revision;
+	const failing = getWorkloads(facts).find(candidate => hasFailingPods(candidate, target, latest));
+	const doubt =
+		(failing === undefined ? null : `Pods of ${formatKindAndName(failing)} also fail at revision ${to}.`) ??
+		(changes.every(change => addsServiceAccount(change))
+			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'
+			: null) ??
+		(isRollback(latest.revision) && serving === undefined
+			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
+			: null);
+	return {latest, target, workload, doubt};
+}
+
+/** The old version may be unable to read data that a hook has migrated. */
+const mayHaveMigrated = ({history}: Facts, {revision}: DecodedRevision): boolean =>
+	findStartedHooks(history, revision, ['pre-upgrade', 'post-upgrade']).some(({name}) =>
+		/migrat|schema|flyway|liquibase/v.test(name),
+	);
+
+/** Undoes only the blamed values, which often works where a rollback does not. */
+function offerFixForward(
+	facts: Facts,
+	cause: Cause,
+	{changes, values}: Blame,
+	{latest, target, workload, doubt}: Reversal,
+): Option | null {
+	const isUnsafeDowngrade =
+		changes.some(({path}) => path.endsWith('.image')) &&
+		(workload?.isHook === true || mayHaveMigrated(facts, latest));
+	const touchesData = changes.some(
+		({resource, path}) => dataLossKinds.has(resource.kind) || path.includes('volumeClaimTemplates'),
+	);
+	const isUnrelated = cause.prefersFix === true && changes.some(({valuePath}) => valuePath === null);
+	// A client-side patch starts from the deployed revision, so it cannot remove what only a failed one added.
+	const leavesFields =
+		latest.revision.status === 'failed' &&
+		!usesServerSideApply(facts) &&
+		workload?.isHook !== true &&
+		changes.some(({before, path}) => before === null && path !== '');
+	const option =
+		doubt !== null || leavesFields || isUnsafeDowngrade || touchesData || isUnrelated
+			? null
+			: offerValueRestore(facts, values, target.release);
+	const replaced = cause.fixes.find(({id}) => id === 'upgrade');
+	return option === null || replaced === undefined
+		? option
+		: {...option, effect: `${option.effect} Alternative: ${replaced.title}.`};
+}
+
+function offerRollback(
+	facts: Facts,
+	{changes}: Blame,
+	{latest, target, workload, doubt}: Reversal,
+): {readonly option: Option; readonly isSafe: boolean} | null {
+	const to = target.revision.revision;
+	if (to === null || workload?.isHook === true || target.release.manifest === latest.release.manifest) {
+		return null;
+	}
+
+	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
+	const hooks = findStartedHooks(facts.history, latest.revision, ['pre-upgrade', 'post-upgrade']);
+	const hookWarning =
+		hooks.length === 0
+			? null
+			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
+	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
+	const warning = obstacle ?? hookWarning;
+	const isSafe = obstacle === null && !mayHaveMigrated(facts, latest);
+	const option = {
+		...buildRollbackOption(facts, {
+			to,
+			risk: isSafe ? (warning === null && later === '' ? 'low' : 'medium') : 'high',
+			warning,
+		}),
+		effect: `Reverts the change made by revision ${changes[0]?.revision}${later}. ${warning ?? ''}`.trim(),
+	};
+	return {
+		isSafe,
+		option: needsPodDeletion(workload)
+			? {
+					...option,
+					...buildTriageCommand(facts, 'rollback', [String(to)]),
+					effect: `${option.effect} Also deletes the stuck pod, which helm rollback would leave in place.`,
+				}
+			: option,
+	};
+}
+
+/** Returns null if the field cannot be addressed, or if the command would contain a secret. */
+function buildRevertOperation(facts: Facts, {resource, path, stored, live}: ManualEdit): JsonValue {
+	const key = path.at(-1);
+	const parent = resolveFieldPath(resource.live, path.slice(0, -1));
+	const location =
+		resolveFieldPath(resource.live, path) ??
+		(parent === null ? null : [...parent, typeof key === 'string' ? key : '-']);
+	if (
+		location === null ||
+		!isJsonEqual(createDriftRedactors(facts.redactor, resource).stored(path, stored), stored)
+	) {
+		return null;
+	}
+
+	const pointer = location.map(segment => `/${String(segment).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+	return stored === null
+		? {op: 'remove', path: pointer}
+		: {op: live === null ? 'add' : 'replace', path: pointer, value: stored};
+}
+
+function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null {
+	const resource = edits[0]?.resource;
+	const revision = getLastRevision(facts.history)?.revision ?? null;
+	if (resource === undefined || revision === null) {
+		return null;
+	}
+
+	const name = formatKindAndName(resource);
+	if (resource.state === 'missing') {
+		// Helm would also overwrite another owner's resources, or act in the wrong namespace.
+		if (
+			getForeignOwnedResources(facts).length > 0 ||
+			facts.history.anomalies.some(({code}) => code === 'elsewhere')
+		) {
+			return null;
+		}
+
+		const warning = dataLossKinds.has(resource.kind) ? 'Deleted data is not restored.' : null;
+		return {
+			...buildRollbackOption(facts, {to: revision, risk: 'medium', warning}),
+			id: 'fix',
+			title: `Recreate ${name} by applying revision ${revision} again`,
+		};
+	}
+
+	const own = edits.filter(edit => edit.resource === resource);
+	// Remove list items last and from the end, so that the other indexes stay valid.
+	const operations = [
+		...own.filter(({stored}) => stored !== null),
+		...own.filter(({stored}) => stored === null).toReversed(),
+	].map(edit => buildRevertOperation(facts, edit));
+	return {
+		id: 'fix',
+		title: `Revert the manual edit of ${name}`,
+		risk: 'medium',
+		...(operations.includes(null)
+			? buildKubectlCommand(
+					facts,
+					['edit', `${resource.address.split('/')[0]!}/${resource.name}`],
+					resource.namespace,
+				)
+			: buildKubectlCommand(
+					facts,
+					[
+						'patch',
+						`${resource.address.split('/')[0]!}/${resource.name}`,
+						'--type=json',
+						`--patch=${JSON.stringify(operations)}`,
+						...getFieldManagerFlags(facts),
+					],
+					resource.namespace,
+				)),
+		effect:
+			`Sets the edited fields back to revision ${revision}. First ask why they were changed.` +
+			describeLaterConflict(facts),
+		undo: 'Repeat the edit.',
+		revision: null,
+	};
+}
+
+/** Recommends undoing the blamed change if that is safe, and the cause's own fix otherwise. */
+export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Finding, 'options' | 'recommended'> {
+	const reversal = findReversal(facts, cause, blame);
+	const rollback = reversal === null ? null : offerRollback(facts, blame, reversal);
+	const forward = reversal === null ? null : offerFixForward(facts, cause, blame, reversal);
+	const fixes = cause.fixes.map(fix => (fix.id === 'upgrade' ? (forward ?? fix) : fix));
+	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame.edits);
+	const options = [
+		...(cause.prefersFix === true ? [...fixes, undo] : [undo, ...fixes]),
+		forward,
+		rollback?.option ?? null,
+	]
+		.filter(option => option !== null)
+		.filter(({id}, index, all) => all.findIndex(other => other.id === id) === index);
+	return {options, recommended: undo === null && cause.fixes.length === 0 ? null : options[0]!.id};
+}
+
+/** Replaces the target chosen from the records alone if the main finding recommends another revision. */
+export function refineRollbackTarget(target: Recommendation, finding: Finding | undefined): Recommendation {
+	const revision =
+		finding?.cause !== undefined && finding.recommended === 'rollback'
+			? (finding.options.find(({id}) => id === 'rollback')?.revision ?? null)
+			: null;
+	if (revision === null || revision === target.revision) {
+		return target;
+	}
+
+	const passedOver = [
+		...target.passedOver.filter(skipped => skipped.revision !== revision),
+		...(target.revision === null ? [] : [{revision: target.revision, why: 'it is not known to fix the failure'}]),
+	];
+	return {revision, why: 'the last working revision before the change that caused the failure', passedOver};
+}

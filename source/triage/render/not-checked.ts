@@ -1,0 +1,114 @@
+import type {DriftReport, ObjectDrift} from '../../drift/types.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
+import {listFailedClusterChecks} from '../detect/cluster/conditions.ts';
+import {formatResourceList} from '../detect/foreign-resources.ts';
+import {filterDeniedPermissions} from '../rbac.ts';
+import type {Facts, Triage} from '../types.ts';
+
+/** Finds resources whose kind is absent from offline input. They may have been deleted or just not saved. */
+export const findUnsavedResources = ({objects, unknown}: DriftReport): readonly ObjectDrift[] =>
+	objects.filter(({state, address}) => state === 'unknown' && !unknown.some(({what}) => what.startsWith(address)));
+
+type UncheckedItem = Triage['unknown'][number];
+
+const reportIfUnknown = (fact: MaybeKnown<unknown>, what: string): readonly UncheckedItem[] => {
+	if (fact.known) {
+		return [];
+	}
+
+	const {why, verb = null} = fact;
+	const reason = {'not-asked': 'not checked', forbidden: 'permission denied', failed: 'read failed'}[why];
+	return [{what: `${what}: ${reason}`, verb}];
+};
+
+/** Lists the failed or skipped searches for the Helm client's pod. Applies only to a locked release. */
+const listUncheckedRunners = ({lock, runners}: Pick<Facts, 'lock' | 'runners'>): readonly UncheckedItem[] =>
+	lock === null
+		? []
+		: runners.known
+			? runners.value.readErrors
+			: reportIfUnknown(runners, 'pods that may be running the Helm client');
+
+/** Reports a fact only if reading it failed. Skipped reads are already covered by the entry for live resources. */
+const reportIfReadFailed = (fact: MaybeKnown<unknown>, what: string): readonly UncheckedItem[] =>
+	!fact.known && fact.why === 'not-asked' ? [] : reportIfUnknown(fact, what);
+
+/** Lists the checks prevented by missing permissions, plus one entry for the permissions that a rollback would lack. */
+const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly UncheckedItem[] => {
+	const missing = permissions.known ? filterDeniedPermissions(permissions.value) : [];
+	const writes = missing.filter(({needed}) => needed === 'rollback').map(({verb, resource}) => `${verb} ${resource}`);
+	return [
+		...missing
+			.filter(({needed}) => needed === 'triage')
+			.map(({verb, resource, without}) => ({
+				what: `${without}: you cannot ${verb} ${resource}`,
+				verb: `${verb} ${resource}`,
+			})),
+		...(writes.length === 0
+			? []
+			: [
+					{
+						what:
+							`whether you can complete a rollback: you cannot ${writes.slice(0, 6).join(', ')}` +
+							(writes.length > 6 ? ` and ${writes.length - 6} more` : ''),
+						verb: writes[0]!,
+					},
+				]),
+	];
+};
+
+/** Reports the resources that offline input does not cover, because the diagnosis does not apply to them. */
+const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly UncheckedItem[] => {
+	const unsavedResources = drift.known ? findUnsavedResources(drift.value.report) : [];
+	return unsavedResources.length === 0
+		? []
+		: [
+				{
+					what:
+						`the live state of ${formatResourceList(unsavedResources)}: ` +
+						'the input has no resources of ' +
+						(unsavedResources.length === 1 ? 'that kind' : 'those kinds'),
+					verb: null,
+				},
+			];
+};
+
+/** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
+export const isPartialHistory = (facts: Facts): boolean => {
+	const {revisions} = facts.history;
+	const numbers = new Set(revisions.map(({revision}) => revision ?? 0));
+	return (
+		facts.history.mayBePartial === true &&
+		(numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded')
+	);
+};
+
+/** Lists everything that was not checked, so that the user does not mistake missing data for health. */
+export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
+	const {history, drift, health, permissions, helm, target} = facts;
+	return [
+		...(history.revisions.some(({record}) => (record.decoded?.helm2 ?? null) !== null)
+			? [{what: 'the contents of Helm 2 records: they are not decoded, and Helm 3 and 4 ignore them', verb: null}]
+			: []),
+		...(history.complete
+			? []
+			: [{what: 'bodies of some records: only their labels were read', verb: 'get secrets'}]),
+		...(isPartialHistory(facts) ? [{what: 'other revisions: they are not in the input', verb: null}] : []),
+		...(history.revisions.some(({record}) => record.object.hasInferredLabels === true)
+			? [{what: 'labels: the input has the release without its Secret', verb: null}]
+			: []),
+		...reportIfUnknown(drift, 'drift from the stored manifest'),
+		...(drift.known ? drift.value.report.unknown : []),
+		...reportUnsavedResources(facts),
+		...reportIfUnknown(health, 'resource readiness and hook Jobs'),
+		...(facts.related?.readErrors ?? []),
+		...listUncheckedRunners(facts),
+		...reportIfUnknown(permissions, 'your permissions'),
+		...listPermissionGaps(facts),
+		...reportIfReadFailed(facts.ownership, 'ownership of live resources'),
+		...reportIfReadFailed(facts.apis, 'removed APIs in stored manifests'),
+		...reportIfReadFailed(facts.leftovers, 'leftover resources of the release'),
+		...listFailedClusterChecks(facts),
+		...(helm.known || target === null ? [] : reportIfUnknown(helm, 'the installed Helm version')),
+	];
+};

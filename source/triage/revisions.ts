@@ -1,0 +1,182 @@
+import type {Release} from '../helm/types.ts';
+import {
+	compareManifests,
+	resolveManifestObjects,
+	type ManifestChanges,
+	type ManifestObject,
+} from '../manifest/objects.ts';
+import {splitManifest} from '../manifest/split.ts';
+import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../release/history/revisions.ts';
+import {parseDescription} from '../release/history/status.ts';
+import type {History, Revision} from '../release/history/types.ts';
+import {isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import type {Finding} from './types.ts';
+
+export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
+
+/** The latest revision and the revision it replaced. */
+export type RevisionPair = {readonly before: DecodedRevision; readonly after: DecodedRevision};
+
+/** Pairs a revision with its decoded release. Returns null if the record body was not read. */
+export const toDecodedRevision = (revision: Revision | null | undefined): DecodedRevision | null => {
+	const release = revision?.record.decoded?.release ?? null;
+	return revision === null || revision === undefined || release === null ? null : {revision, release};
+};
+
+/** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
+export const isRollback = (revision: Revision): boolean =>
+	getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
+
+/** Finds the most recent successful, decoded revision before the latest one that matches `predicate`. */
+const findLastSuccessful = (
+	history: History,
+	predicate: (decoded: DecodedRevision) => boolean = () => true,
+): DecodedRevision | null =>
+	getRevisionsVisibleToHelm(history)
+		.slice(1)
+		.filter(({completed}) => completed === true)
+		.map(revision => toDecodedRevision(revision))
+		.find(decoded => decoded !== null && predicate(decoded)) ?? null;
+
+/**
+ * Pairs the latest revision with the last successful one before it that matches `predicate`. Failed revisions in
+ * between are not a useful baseline and are skipped.
+ *
+ * Returns null if the latest revision is pending, uninstalled or a rollback, or if a record body is missing.
+ */
+export const findLastUpgrade = (
+	history: History,
+	predicate: (decoded: DecodedRevision, after: DecodedRevision) => boolean = () => true,
+): RevisionPair | null => {
+	const last = getLastRevision(history);
+	const after = last?.status === 'deployed' || last?.status === 'failed' ? toDecodedRevision(last) : null;
+	if (after === null || isRollback(after.revision)) {
+		return null;
+	}
+
+	const before = findLastSuccessful(history, decoded => predicate(decoded, after));
+	return before === null ? null : {before, after};
+};
+
+// Several rules parse the same manifests, and a decoded release is immutable.
+const manifestResourceCache = new WeakMap<Release, readonly ManifestObject[]>();
+
+/** Parses the resources of a stored manifest without API discovery. Cached per release. */
+export function getReleaseResources(release: Release): readonly ManifestObject[] {
+	const before = manifestResourceCache.get(release);
+	if (before !== undefined) {
+		return before;
+	}
+
+	const documents = splitManifest(release.manifest);
+	const objects = resolveManifestObjects(documents, release.namespace ?? '', null);
+	manifestResourceCache.set(release, objects);
+	return objects;
+}
+
+const manifestChangeCache = new WeakMap<Release, WeakMap<Release, ManifestChanges>>();
+
+/** Compares the manifests of two releases. Cached per pair. */
+export const compareReleaseManifests = (before: Release, after: Release): ManifestChanges => {
+	const cache = manifestChangeCache.get(before) ?? new WeakMap<Release, ManifestChanges>();
+	const changes = cache.get(after) ?? compareManifests(getReleaseResources(before), getReleaseResources(after));
+	manifestChangeCache.set(before, cache.set(after, changes));
+	return changes;
+};
+
+/** Drops the last name segment, a hash or version, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
+const stripNameSuffix = (name: string): string => name.replace(/-(?:v?\d+(?:[\-.]\d+)+|[\da-z]+)$/v, '');
+
+/** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
+const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean =>
+	created.some(
+		({kind, name}) =>
+			kind === dropped.kind &&
+			(name === dropped.name ||
+				kind === 'Job' ||
+				// A claim under another name is empty.
+				(kind !== 'PersistentVolumeClaim' &&
+					name.includes('-') &&
+					dropped.name.includes('-') &&
+					stripNameSuffix(name) === stripNameSuffix(dropped.name)) ||
+				(['ConfigMap', 'Secret'].includes(kind) && stripNameSuffix(name) === dropped.name)),
+	);
+
+/** Finds resources that the later manifest dropped without a replacement. */
+export const findRemovedResources = (before: Release, after: Release): readonly ManifestObject[] => {
+	const {dropped, created} = compareReleaseManifests(before, after);
+	return dropped.filter(object => !isReplaced(object, created));
+};
+
+// Several rules compare the same revisions, and a decoded release is immutable.
+const userValuesComparisonCache = new WeakMap<Release, WeakMap<Release, boolean>>();
+
+export const hasSameUserValues = (release: Release, other: Release): boolean => {
+	const cache = userValuesComparisonCache.get(release) ?? new WeakMap<Release, boolean>();
+	const isSame = cache.get(other) ?? isJsonEqual(release.config, other.config);
+	userValuesComparisonCache.set(release, cache.set(other, isSame));
+	return isSame;
+};
+
+/** The only thing that an upgrade changed, or null if it changed several things or nothing. */
+type SingleChange = 'image' | 'values' | 'chart' | null;
+
+const stripImages = (value: JsonValue): JsonValue => {
+	if (Array.isArray(value)) {
+		return value.map((item: JsonValue) => stripImages(item));
+	}
+
+	return isMapping(value)
+		? Object.fromEntries(
+				Object.entries(value)
+					.filter(([key, inner]) => key !== 'image' || typeof inner !== 'string')
+					.map(([key, inner]) => [key, stripImages(inner)]),
+			)
+		: value;
+};
+
+const differsOnlyInImages = ({before, after}: RevisionPair): boolean => {
+	const {created, changed, dropped} = compareReleaseManifests(before.release, after.release);
+	if (created.length + dropped.length > 0 || changed.length === 0) {
+		return false;
+	}
+
+	const old = compareReleaseManifests(after.release, before.release).changed;
+	const values = new Map(old.map(({address, document}) => [address, document.value]));
+	return changed.every(({address, document}) => {
+		const value = values.get(address) ?? null;
+		return (
+			document.text.includes('image') &&
+			value !== null &&
+			document.value !== null &&
+			!isJsonEqual(value, document.value) &&
+			isJsonEqual(stripImages(value), stripImages(document.value))
+		);
+	});
+};
+
+/** Classifies an upgrade that changed only images (however they were set), only values, or only the chart. */
+export const findSingleChange = (upgrade: RevisionPair): SingleChange => {
+	if (differsOnlyInImages(upgrade)) {
+		return 'image';
+	}
+
+	const {
+		before: {release: before},
+		after: {release: after},
+	} = upgrade;
+	const sameChart = before.chart.name === after.chart.name && before.chart.version === after.chart.version;
+	const sameValues = hasSameUserValues(before, after);
+	return sameChart === sameValues ? null : sameChart ? 'values' : 'chart';
+};
+
+const maxSummarizedChanges = 3;
+
+/** Lists the first changes that a finding blames. One value is often rendered into several fields. */
+export const summarizeChanges = ({changes = []}: Finding): readonly string[] => {
+	const lines = [...new Set(changes.map(({summary}) => summary))];
+	const kept = maxSummarizedChanges - 1;
+	return lines.length > maxSummarizedChanges
+		? [...lines.slice(0, kept), `${lines.length - kept} more changes`]
+		: lines;
+};
