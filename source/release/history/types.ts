@@ -70,6 +70,8 @@ export type Revision = {
 	readonly writer: string | null;
 	/** Null if the status and description are inconclusive or the body is not loaded. */
 	readonly completed: boolean | null;
+	/** Why this machine knows that the revision did not work, although Helm may have recorded success. */
+	readonly seenFailing?: string;
 	/** Set if this is an abandoned pending revision. */
 	readonly scar: AbandonedPendingRevision | null;
 	/** The decode error, if any. */
