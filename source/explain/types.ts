@@ -3,55 +3,68 @@
  */
 export type Confidence = 'certain' | 'likely' | 'cannot-tell';
 
-/** IDs of the runbook rules. They appear in JSON output and config files, so never rename or remove one. */
-export type RuleId =
-	| 'apply-conflict'
-	| 'chart-changed-alone'
-	| 'cluster-blocks'
-	| 'corrupt-record'
-	| 'crd-outdated'
-	| 'drift'
-	| 'duplicate-env'
-	| 'failed-but-serving'
-	| 'final-write-lost'
-	| 'first-install-stuck'
-	| 'forbidden'
-	| 'history-hole'
-	| 'hook-failed'
-	| 'hook-leftover'
-	| 'huge-ledger'
-	| 'image-changed-alone'
-	| 'immutable-field'
-	| 'ledger-mismatch'
-	| 'mixed-writers'
-	| 'name-in-use'
-	| 'no-deployed-release'
-	| 'not-ready'
-	| 'object-invalid'
-	| 'objects-deleted-by-upgrade'
-	| 'operation-in-progress'
-	| 'ownership-refused'
-	| 'pending-rollback'
-	| 'record-too-large'
-	| 'removed-api'
-	| 'resource-misconfigured'
-	| 'rollback-no-effect'
-	| 'rollout-stalled'
-	| 'secret-regenerated'
-	| 'stale-config'
-	| 'stale-upgrade-lock'
-	| 'stolen-object'
-	| 'storage-unavailable'
-	| 'traffic-blocked'
-	| 'unattended-action'
-	| 'uninstall-stuck'
-	| 'uninstalled-kept'
-	| 'upgrade-rolled-back'
-	| 'values-changed-alone'
-	| 'values-lost'
-	| 'sequence-stuck'
-	| 'wait-timed-out'
-	| 'wrong-rollback-target';
+export type Severity = 'critical' | 'warning' | 'info';
+
+/**
+ * IDs of the runbook rules, causes before their symptoms. They appear in JSON output and config files, so never rename
+ * or remove one.
+ */
+export const ruleIds = [
+	'operation-in-progress',
+	'corrupt-record',
+	'final-write-lost',
+	'stale-upgrade-lock',
+	'first-install-stuck',
+	'removed-api',
+	'pending-rollback',
+	'uninstall-stuck',
+	'no-deployed-release',
+	'stolen-object',
+	'ledger-mismatch',
+	'gitops-failed',
+	'hook-leftover',
+	'hook-failed',
+	'immutable-field',
+	'apply-conflict',
+	'ownership-refused',
+	'cluster-blocks',
+	'forbidden',
+	'object-invalid',
+	'record-too-large',
+	'name-in-use',
+	'wrong-rollback-target',
+	'sequence-stuck',
+	'wait-timed-out',
+	'failed-but-serving',
+	'rollback-no-effect',
+	'values-lost',
+	'values-ineffective',
+	'objects-deleted-by-upgrade',
+	'dependency-failed',
+	'traffic-blocked',
+	'storage-unavailable',
+	'rollout-stalled',
+	'secret-regenerated',
+	'crd-outdated',
+	'duplicate-env',
+	'stale-config',
+	'resource-misconfigured',
+	'upgrade-rolled-back',
+	'not-ready',
+	'log-errors',
+	'drift',
+	'gitops-suspended',
+	'mixed-writers',
+	'history-hole',
+	'uninstalled-kept',
+	'huge-ledger',
+	'unattended-action',
+	'image-changed-alone',
+	'values-changed-alone',
+	'chart-changed-alone',
+] as const;
+
+export type RuleId = (typeof ruleIds)[number];
 
 /** Names extracted from an error message. Each is null if the message does not include it. */
 export type ExtractedNames = {

@@ -4,15 +4,10 @@ import {getRevisionByNumber} from '../release/history/revisions.ts';
 import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
-import {refineRollbackTarget} from './recommend/undo.ts';
 import {attachRejectionCause} from './causes/rejections.ts';
-import {listRunningImages} from './detect/pods/workloads.ts';
-import {guardForeignOwnedResources} from './detect/foreign-resources.ts';
 import {createEvidence, insertEvidence} from './detect/evidence.ts';
-import {mergeLogErrors} from './log-findings.ts';
-import {listUncheckedItems} from './render/not-checked.ts';
-import {offerFluxStep} from './ownership/flux.ts';
-import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
+import {guardForeignOwnedResources} from './detect/foreign-resources.ts';
+import {listRunningImages} from './detect/pods/workloads.ts';
 import {
 	contextOnlyRuleIds,
 	getImpact,
@@ -22,8 +17,13 @@ import {
 	supportingRuleIds,
 	topPriorityRuleIds,
 } from './link/rank.ts';
+import {mergeLogErrors} from './log-findings.ts';
+import {offerFluxStep} from './ownership/flux.ts';
+import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
 import {applyRollbackCheck, type RollbackCheck} from './recommend/rollback-check.ts';
-import {runbookRules} from '../explain/catalog/runbook.ts';
+import {refineRollbackTarget} from './recommend/undo.ts';
+import {listUncheckedItems} from './render/not-checked.ts';
+import {releaseRules} from './rules/registry.ts';
 import {impactLevels, type Facts, type Finding, type Option, type Triage} from './types.ts';
 
 const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall'].includes(id);
@@ -187,14 +187,19 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
  * inconclusive. The function is pure, so the UI, the `triage` command and reports always agree.
  */
 export function triage(facts: Facts, check?: RollbackCheck): Triage {
-	const found: Finding[] = [];
-	for (const rule of runbookRules) {
-		const finding = rule.evaluate(facts);
-		if (finding !== null) {
-			found.push(finding);
-		}
-	}
-
+	const found = releaseRules
+		.flatMap(detect => detect(facts))
+		.map((cause): Finding => ({
+			row: cause.rule,
+			severity: cause.severity!,
+			confidence: cause.confidence,
+			title: `${cause.summary}.`,
+			meaning: cause.impact.summary,
+			evidence: cause.evidence,
+			options: cause.fixes,
+			recommended: cause.recommended ?? null,
+			avoid: cause.avoid ?? [],
+		}));
 	const causes = attachCauses(
 		facts,
 		mergeLogErrors(

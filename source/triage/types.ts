@@ -1,7 +1,7 @@
 import type {Policy, PolicyOperation} from '../config/policy.ts';
 import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
-import type {Confidence, ExplainFinding, RuleId} from '../explain/types.ts';
+import type {Confidence, ExplainFinding, RuleId, Severity} from '../explain/types.ts';
 import type {EventRecord, Health} from '../health/types.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
@@ -18,7 +18,7 @@ import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
 import type {RelatedResources} from './resources/types.ts';
 
-export type Severity = 'critical' | 'warning' | 'info';
+export type {Severity} from '../explain/types.ts';
 export type Risk = 'low' | 'medium' | 'high';
 
 /**
@@ -29,6 +29,8 @@ export type Evidence = {
 	readonly where: string;
 	readonly seen: boolean;
 	readonly revision: number | null;
+	/** `log` is a line of a container log, `statement` comes from the user, and `activity` from watching a lock. */
+	readonly kind?: 'log' | 'statement' | 'activity';
 };
 
 export type ResourceReference = {readonly kind: string; readonly namespace: string | null; readonly name: string};
@@ -68,6 +70,9 @@ export type Change = {
 	readonly after: string | null;
 	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
 	readonly summary: string;
+	/** How strongly the evidence points at this change. `cannot-tell` marks a mere candidate. */
+	readonly confidence?: Confidence;
+	readonly reason?: string;
 };
 
 export type OptionId =
@@ -85,6 +90,16 @@ export type OptionId =
 	| 'restart'
 	| 'fix';
 
+export type ReleaseAddress = {readonly namespace: string; readonly name: string};
+
+/** A helm-triage command, without the release name and connection flags. */
+export type OptionRequest = {
+	readonly action: string;
+	readonly arguments: readonly string[];
+	/** Set if the command concerns another release. */
+	readonly release?: ReleaseAddress;
+};
+
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
 	readonly id: OptionId;
@@ -96,7 +111,13 @@ export type Option = {
 	readonly undo: string;
 	/** The revision that the option acts on, such as a rollback target. */
 	readonly revision: number | null;
+	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
+	readonly request?: OptionRequest;
+	/** The resources that a manual step deletes or restarts. Their consequences can raise the risk. */
+	readonly disrupts?: ReadonlyArray<ResourceReference & {readonly how: 'delete' | 'orphan' | 'restart'}>;
 };
+
+export type Advice = Pick<Finding, 'options' | 'recommended' | 'avoid'>;
 
 /** A hook's state according to its live resource. Helm records a hook's completion only with its next write. */
 export type LiveHook = {
@@ -212,6 +233,10 @@ export type Finding = {
 	readonly changes?: readonly Change[];
 	/** The code of a cause that explains this finding and is reported by another one. */
 	readonly symptomOf?: string;
+	/** The other release that is at fault. */
+	readonly upstream?: ReleaseAddress;
+	/** How long the failing container ran before it last failed. */
+	readonly survivedMs?: number | null;
 };
 
 /** A rule's page in the runbook. */
@@ -230,7 +255,7 @@ export type Rule = {
 	readonly title: string;
 	readonly severity: Severity;
 	readonly page: RulePage;
-	readonly evaluate: (facts: Facts) => Finding | null;
+	readonly evaluate?: (facts: Facts) => Finding | null;
 };
 
 type RevisionMatch = Omit<MatchScore, 'images'> & {

@@ -316,7 +316,7 @@ describe('interrupted rollback', () => {
 		['recommends marking it failed when the target uses a removed API', {}, [1, 3], ['mark-failed', 'high']],
 	] as const)('%s', (_, overrides, apis, [recommended, risk]) => {
 		const [one, two, three] = rollback;
-		const finding = pendingRollbackRule.evaluate(
+		const finding = pendingRollbackRule.evaluate!(
 			buildFacts(buildHistory(one!, two!, {...three!, ...overrides}), {apis: withRemovedApi(apis)}),
 		)!;
 		expect(finding.recommended).toBe(recommended);

@@ -1,19 +1,18 @@
-import type {RuleId} from '../../explain/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
-import {getTerminatingNamespace} from '../detect/cluster/conditions.ts';
-import {isRollback} from '../revisions.ts';
-import {buildUnreadyEvidence, getMatchScore} from '../detect/live-state.ts';
-import {createEvidence} from '../detect/evidence.ts';
-import {lockRuleIds} from '../link/rank.ts';
-import {impactLevels, type Facts, type Finding, type Impact, type Rule, type Severity} from '../types.ts';
 import {blameChanges} from '../blame/blame.ts';
+import {getTerminatingNamespace} from '../detect/cluster/conditions.ts';
+import {createEvidence} from '../detect/evidence.ts';
+import {buildUnreadyEvidence, getMatchScore} from '../detect/live-state.ts';
 import {detectPodFailures} from '../detect/pods/pods.ts';
-import {recommendFix} from '../recommend/undo.ts';
+import {isSameResource} from '../detect/pods/workloads.ts';
 import {detectors} from '../detect/registry.ts';
 import {detectResourceFailures} from '../detect/rollouts/resource-status.ts';
 import type {Cause} from '../detect/types.ts';
-import {isSameResource} from '../detect/pods/workloads.ts';
+import {lockRuleIds} from '../link/rank.ts';
+import {recommendFix} from '../recommend/undo.ts';
+import {isRollback} from '../revisions.ts';
+import {impactLevels, type Facts, type Finding, type Impact, type Severity} from '../types.ts';
 
 const severities: Readonly<Record<Impact['level'], Severity>> = {
 	outage: 'critical',
@@ -118,12 +117,6 @@ function diagnose(facts: Facts): readonly Diagnosis[] {
 	diagnosisCache.set(facts, diagnoses);
 	return diagnoses;
 }
-
-/** Creates the `evaluate` function of a rule whose findings come from detectors. */
-export const evaluateCauses =
-	(rule: RuleId): Rule['evaluate'] =>
-	facts =>
-		diagnose(facts).find(({cause}) => cause.rule === rule)?.finding ?? null;
 
 function formatTitle({history}: Facts, {title}: Finding, symptoms: readonly Finding[]): string {
 	const last = getLastRevision(history);

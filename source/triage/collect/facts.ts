@@ -293,6 +293,8 @@ export const gatherFacts = async (
 export type TriageQuery = ReleaseQuery & {
 	/** Also reads live resources. By default only release records are read, which is fast enough for list previews. */
 	readonly live?: boolean;
+	/** Also reads a sample of the logs of ready pods. */
+	readonly sampleLogs?: boolean;
 	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
 	/** Activity observed between two samples of a pending release. */

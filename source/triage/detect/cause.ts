@@ -1,17 +1,19 @@
+import {getRule} from '../../explain/catalog/runbook.ts';
+import type {RuleId} from '../../explain/types.ts';
 import type {EventRecord} from '../../health/types.ts';
+import type {Labels} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import type {Cause, Suspect} from './types.ts';
-import {createEvidence} from './evidence.ts';
 import {
 	buildKubectlCommand,
 	buildRollbackOption,
 	buildUpgradeOption,
 	type OptionCommand,
 } from '../recommend/options.ts';
-import type {Labels} from '../../kubernetes/fields.ts';
 import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
+import {createEvidence} from './evidence.ts';
+import type {Cause, Suspect} from './types.ts';
 
 export const formatResource = ({kind, name}: Pick<ResourceReference, 'kind' | 'name'>): string => `${kind}/${name}`;
 
@@ -53,6 +55,40 @@ export const createCause = ({resource, explains = [], ...input}: CauseInput): Ca
 	resource: toReference(resource),
 	explains: explains.map(workload => toReference(workload)),
 });
+
+/** A warning from these rules does not stop the next deploy. */
+const riskRuleIds: ReadonlySet<RuleId> = new Set([
+	'rollback-no-effect',
+	'values-lost',
+	'objects-deleted-by-upgrade',
+	'not-ready',
+	'drift',
+	'values-ineffective',
+	'log-errors',
+	'mixed-writers',
+	'history-hole',
+	'huge-ledger',
+	'unattended-action',
+]);
+
+export type ReleaseCauseInput = Pick<Cause, 'rule' | 'summary' | 'evidence'> &
+	Partial<Cause> & {readonly meaning: string};
+
+/** Reports a state of the whole release. It has the usual severity of its rule and recommends nothing by default. */
+export function createReleaseCause({release: {namespace, name}}: Facts, {meaning, ...input}: ReleaseCauseInput): Cause {
+	const {rule, severity = getRule(rule).severity} = input;
+	const isRisk = severity === 'warning' && riskRuleIds.has(rule);
+	return createCause({
+		code: rule,
+		resource: {kind: 'Release', namespace, name},
+		isReleaseState: true,
+		severity,
+		impact: {level: severity === 'info' ? 'info' : isRisk ? 'risk' : 'blocked', summary: meaning},
+		fixes: [],
+		recommended: null,
+		...input,
+	});
+}
 
 export const buildFix = (title: string, command: OptionCommand, effect: string, undo: string): Option => ({
 	id: 'fix',

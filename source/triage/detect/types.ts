@@ -1,6 +1,20 @@
-import type {Confidence, RuleId} from '../../explain/types.ts';
-import type {Evidence, Facts, Impact, Option, ResourceReference} from '../types.ts';
+import type {Confidence, RuleId, Severity} from '../../explain/types.ts';
+import type {History} from '../../release/history/types.ts';
+import type {ReadFailure} from '../../session/read-errors.ts';
+import type {CachedSession} from '../../session/types.ts';
 import type {ValueEdit} from '../recommend/upgrade-options.ts';
+import type {
+	Advice,
+	Change,
+	Evidence,
+	Facts,
+	Impact,
+	Option,
+	OptionId,
+	ReleaseAddress,
+	ResourceReference,
+	Triage,
+} from '../types.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {
@@ -44,10 +58,58 @@ export type Cause = {
 	/** Pod failures with the same key are reported as one finding. */
 	readonly groupKey?: string;
 	readonly avoid?: readonly string[];
+	/** Defaults to what the impact implies. */
+	readonly severity?: Severity;
+	/** A state of the release, such as a lock or a timeout, which another cause may explain. */
+	readonly isReleaseState?: boolean;
+	/** Set if the detector has weighed the options itself. Nothing is then added to `fixes`. */
+	readonly recommended?: OptionId | null;
+	/** The redacted, complete error, by which changes are ranked and dependencies are found. */
+	readonly error?: {
+		readonly text: string;
+		readonly pod: string | null;
+		readonly container: string | null;
+		readonly isApplication: boolean;
+	};
+	/** How long the failing container ran before it last failed. */
+	readonly survivedMs?: number | null;
+	/** Changes that the detector has already blamed. */
+	readonly changes?: readonly Change[];
+	/** A sentence that says why undoing the change would not help. */
+	readonly survivesRollback?: string;
+	/** The other release that is at fault. */
+	readonly upstream?: ReleaseAddress;
 };
 
 /** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
 export type Detector = (facts: Facts) => readonly Cause[];
+
+/** What one subject, such as storage or GitOps, contributes to each stage of a diagnosis. */
+export type Subject = {
+	/** Runs in parallel with the reads of live resources, even if the release has no records. */
+	readonly collect?: (session: CachedSession, history: History, signal: AbortSignal) => Promise<Partial<Facts>>;
+	/** Collects slow facts after the first diagnosis. Lists, scans and plans skip this. */
+	readonly refine?: (
+		session: CachedSession,
+		facts: Facts,
+		diagnosis: Triage,
+		signal: AbortSignal,
+	) => Promise<Partial<Facts>>;
+	readonly detectors: readonly Detector[];
+	/** Finds deeper causes of the detected ones. */
+	readonly trace?: (facts: Facts, causes: readonly Cause[]) => readonly Cause[];
+	/** Links two causes that `Cause.explains` does not. */
+	readonly dependsOn?: (facts: Facts, effect: Cause, cause: Cause) => boolean;
+	/** Constrains the options for any cause, and may add evidence that says why. */
+	readonly advise?: (
+		facts: Facts,
+		cause: Cause,
+		advice: Advice,
+	) => Advice & {readonly evidence?: readonly Evidence[]};
+	/** Phrases for the verdict on a healthy release, such as `no errors in 2 logs`. */
+	readonly listChecked?: (facts: Facts) => readonly string[];
+	readonly listUnchecked?: (facts: Facts) => readonly ReadFailure[];
+};
 
 /** Why a pod fails or cannot be created, independent of the workload that it belongs to. */
 export type PodFailure = {

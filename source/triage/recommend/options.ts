@@ -2,17 +2,11 @@ import {getPolicyValues} from '../../config/policy.ts';
 import {
 	buildAdoptCommand,
 	buildHelmRollbackCommand,
-	buildRepairCommand,
-	buildTriageUninstallCommand,
-	buildUnlockCommand,
 	hasControlCharacters,
 	quoteCommand,
 	validateCommandTarget,
 	validateTriageCommandTarget,
-	type CommandTarget,
 	type FixCode,
-	type TriageCommandTarget,
-	type UnlockStrategy,
 } from '../../helm/command.ts';
 import {
 	findBlockingRecord,
@@ -21,36 +15,28 @@ import {
 	getRevisionByNumber,
 } from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
-import type {Facts, Option, Risk} from '../types.ts';
+import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
-export type OptionCommand = Pick<Option, 'command' | 'needs'>;
+export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
 
-/**
- * Builds a Helm command, or explains why there is none. Offline input has no cluster, so access becomes a prerequisite.
- */
-const suggestHelmCommand = (
-	{target, helm, release}: Facts,
-	build: (target: CommandTarget) => readonly string[],
-): OptionCommand => {
-	const location = target ?? {context: null, namespace: release.namespace ?? '', flags: []};
-	const invalidReason = validateCommandTarget({release: release.name, ...location});
-	const command =
-		invalidReason === null
-			? quoteCommand(
-					build({
-						helm: target !== null && helm.known ? helm.value : null,
-						release: release.name,
-						...location,
-					}),
-				)
-			: null;
-	return target === null
-		? {
-				command: null,
-				needs: `access to the cluster these records came from${command === null ? '' : `; then run: ${command}`}`,
-			}
-		: {command, needs: invalidReason === null ? null : `names that are safe to use in a command: ${invalidReason}`};
-};
+/** Offline input has no cluster, so access to it becomes a prerequisite. */
+function formatCommand(
+	{target}: Facts,
+	parts: readonly string[],
+	invalidName: string | null = null,
+	environment = '',
+): OptionCommand {
+	const error =
+		invalidName ?? (parts.some(part => hasControlCharacters(part)) ? 'one contains a control character' : null);
+	if (target === null) {
+		const next = error === null ? `; then run: ${environment}${quoteCommand(parts)}` : '';
+		return {command: null, needs: `access to the cluster these records came from${next}`};
+	}
+
+	return error === null
+		? {command: environment + quoteCommand(parts), needs: null}
+		: {command: null, needs: `names that are safe to use in a command: ${error}`};
+}
 
 /** Other connection flags differ from Helm's only by the `kube-` prefix. */
 const kubectlFlagNames: Readonly<Record<string, string>> = {
@@ -61,10 +47,11 @@ const kubectlFlagNames: Readonly<Record<string, string>> = {
 
 /** Builds a kubectl command for the cluster that was read. Pass a null namespace for cluster-scoped resources. */
 export const buildKubectlCommand = (
-	{target, release}: Facts,
+	facts: Facts,
 	commandArguments: readonly string[],
-	namespace: string | null = target?.namespace ?? release.namespace,
+	namespace: string | null = facts.release.targetNamespace ?? facts.target?.namespace ?? facts.release.namespace,
 ): OptionCommand => {
+	const {target} = facts;
 	const context = target?.context ?? null;
 	const flags = [...(context === null ? [] : [`--kube-context=${context}`]), ...(target?.flags ?? [])].map(flag =>
 		flag.replace(/^--kube-([^=]+)/v, (_match, name: string) => `--${kubectlFlagNames[name] ?? name}`),
@@ -75,13 +62,7 @@ export const buildKubectlCommand = (
 		...(namespace === null ? [] : [`--namespace=${namespace}`]),
 		...new Set(flags),
 	];
-	if (parts.some(part => hasControlCharacters(part))) {
-		return {command: null, needs: 'names that are safe to use in a command: one contains a control character'};
-	}
-
-	return target === null
-		? {command: null, needs: `access to the cluster these records came from; then run: ${quoteCommand(parts)}`}
-		: {command: quoteCommand(parts), needs: null};
+	return formatCommand(facts, parts);
 };
 
 /** Describes the record that must be removed before Helm can write the next revision, if there is one. */
@@ -93,31 +74,53 @@ const describeBlockingRecord = ({history}: Facts): string | null => {
 				'Helm cannot decode it and fails with "release: already exists"';
 };
 
-/** A released Helm may fail on a sequenced revision, so that rollback goes through the preflight. */
-const suggestRollbackCommand = (facts: Facts, to: number): OptionCommand =>
-	getRevisionByNumber(facts.history, to)?.record.decoded?.release?.sequenced
-		? suggestTriageCommand(facts, `rollback --revision=${to}`, ({release, namespace, connectionFlags}) => [
-				'helm-triage',
-				'rollback',
-				release,
-				String(to),
-				...connectionFlags,
-				`--namespace=${namespace}`,
-			])
-		: suggestHelmCommand(facts, target =>
-				buildHelmRollbackCommand({...target, to, policy: getPolicyValues(facts.policies.rollback)}),
-			);
+/** Plain Helm may fail on a sequenced revision, and ignores a separate target namespace. Those need the preflight. */
+function buildRollbackCommand(facts: Facts, to: number, forceConflicts: boolean): OptionCommand {
+	const {target, helm, release, history} = facts;
+	const guided = buildTriageCommand(facts, 'rollback', [
+		String(to),
+		...(forceConflicts ? ['--force-conflicts'] : []),
+	]);
+	const blockingRecord = describeBlockingRecord(facts);
+	if (blockingRecord !== null) {
+		return {...guided, command: null, needs: blockingRecord};
+	}
 
-type RollbackOptionInput = {readonly to: number; readonly risk: Risk; readonly warning: string | null};
+	if (release.targetNamespace !== undefined || getRevisionByNumber(history, to)?.record.decoded?.release?.sequenced) {
+		return guided;
+	}
+
+	const location = {
+		release: release.name,
+		...(target ?? {context: null, namespace: release.namespace ?? '', flags: []}),
+	};
+	const policy = {...getPolicyValues(facts.policies.rollback), ...(forceConflicts && {forceConflicts})};
+	const parts = buildHelmRollbackCommand({
+		...location,
+		helm: target !== null && helm.known ? helm.value : null,
+		to,
+		policy,
+	});
+	const environment = release.driver === 'secret' ? '' : `HELM_DRIVER=${release.driver} `;
+	return {...guided, ...formatCommand(facts, parts, validateCommandTarget(location), environment)};
+}
+
+type RollbackOptionInput = {
+	readonly to: number;
+	readonly risk?: Risk;
+	readonly warning?: string | null;
+	readonly forceConflicts?: boolean;
+};
 
 /** `helm rollback` ignores a pending status, so this option also works on a locked release. */
-export const buildRollbackOption = (facts: Facts, {to, risk, warning}: RollbackOptionInput): Option => ({
+export const buildRollbackOption = (
+	facts: Facts,
+	{to, risk = 'medium', warning = null, forceConflicts = false}: RollbackOptionInput,
+): Option => ({
 	id: 'rollback',
 	title: `Roll back to revision ${to}`,
 	risk,
-	...(describeBlockingRecord(facts) === null
-		? suggestRollbackCommand(facts, to)
-		: {command: null, needs: describeBlockingRecord(facts)}),
+	...buildRollbackCommand(facts, to, forceConflicts),
 	effect: [
 		`Helm creates revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} from revision ${to}, ` +
 			'applies it and runs its rollback hooks.',
@@ -153,47 +156,45 @@ export const buildWaitOption = (needs: string, effect: string): Option => ({
 	revision: null,
 });
 
-/**
- * Builds a helm-triage command, or explains why there is none. For offline input, `shortCommand` tells the user what to
- * run against the cluster.
- */
-export const suggestTriageCommand = (
-	{target, release: {name}, connectionFlags}: Facts,
-	shortCommand: string,
-	build: (location: TriageCommandTarget) => readonly string[],
-): OptionCommand => {
-	if (target === null) {
-		return {
-			command: null,
-			needs: `access to the cluster these records came from; then run: helm-triage ${shortCommand}`,
-		};
+/** Without these flags, the next command would take the lock for an active one. */
+const listLockFlags = ({clientDead, lock, history}: Facts): readonly string[] => {
+	if (lock === null && getLastRevision(history)?.status !== 'uninstalling') {
+		return [];
 	}
 
-	const location = {release: name, namespace: target.namespace, connectionFlags};
-	const invalidReason = validateTriageCommandTarget(location);
-	return invalidReason === null
-		? {command: quoteCommand(build(location)), needs: null}
-		: {command: null, needs: `names that are safe to use in a command: ${invalidReason}`};
+	if (clientDead !== null) {
+		return [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gv, ' ')}`];
+	}
+
+	return [];
 };
 
-export const buildTriageCommand = (facts: Facts, command: string, commandArguments: readonly string[]): OptionCommand =>
-	suggestTriageCommand(
-		facts,
-		[command, facts.release.name, ...commandArguments]
-			.map(part => (part.startsWith('--') ? quoteCommand([part]) : part))
-			.join(' '),
-		({release, namespace, connectionFlags}) => [
-			'helm-triage',
-			command,
-			release,
-			...commandArguments,
-			...connectionFlags,
-			`--namespace=${namespace}`,
-		],
-	);
-
-const suggestUnlockCommand = (facts: Facts, strategy: UnlockStrategy): OptionCommand =>
-	suggestTriageCommand(facts, `unlock --to=${strategy}`, location => buildUnlockCommand({...location, strategy}));
+/** Builds a helm-triage command for the diagnosed release, or for `other`. */
+export function buildTriageCommand(
+	facts: Facts,
+	action: string,
+	commandArguments: readonly string[],
+	other?: ReleaseAddress,
+): OptionCommand {
+	const {target, connectionFlags} = facts;
+	const {name, namespace} = other ?? {
+		name: facts.release.name,
+		namespace: target?.namespace ?? facts.release.namespace ?? 'default',
+	};
+	const flags = [
+		...(other ? [] : listLockFlags(facts)),
+		...(target === null ? [] : connectionFlags),
+		...(target === null && !other ? [] : [`--namespace=${namespace}`]),
+	];
+	return {
+		...formatCommand(
+			facts,
+			['helm-triage', action, name, ...commandArguments, ...flags],
+			validateTriageCommandTarget({release: name, namespace, connectionFlags}),
+		),
+		request: {action, arguments: commandArguments, ...(other && {release: other})},
+	};
+}
 
 type UninstallOptionInput = {readonly title: string; readonly noHooks: boolean; readonly effect: string};
 
@@ -202,9 +203,7 @@ export const buildUninstallOption = (facts: Facts, {title, noHooks, effect}: Uni
 	id: 'uninstall',
 	title,
 	risk: 'high',
-	...suggestTriageCommand(facts, `uninstall${noHooks ? ' --no-hooks' : ''}`, location =>
-		buildTriageUninstallCommand({...location, more: noHooks ? ['--no-hooks'] : []}),
-	),
+	...buildTriageCommand(facts, 'uninstall', noHooks ? ['--no-hooks'] : []),
 	effect,
 	undo: 'helm-triage undo restores only the release records. Deleted resources, including PVCs and their data, are lost.',
 	revision: null,
@@ -215,9 +214,7 @@ export const buildRestoreOption = (facts: Facts, revision: number | null): Optio
 	id: 'complete',
 	title: `Restore revision ${revision}`,
 	risk: 'low',
-	...suggestTriageCommand(facts, 'uninstall --bring-back', location =>
-		buildTriageUninstallCommand({...location, more: ['--bring-back']}),
-	),
+	...buildTriageCommand(facts, 'uninstall', ['--bring-back']),
 	effect:
 		`Marks revision ${revision} deployed so that upgrades work again. Live resources do not change. ` +
 		'Blocked if any resource is missing.',
@@ -225,34 +222,12 @@ export const buildRestoreOption = (facts: Facts, revision: number | null): Optio
 	revision,
 });
 
-const suggestRepairCommand = (
-	{target, release: {name}, connectionFlags}: Facts,
-	fix: FixCode,
-	extraArguments: readonly string[],
-): OptionCommand => {
-	if (target === null) {
-		return {
-			command: null,
-			needs: `access to the cluster these records came from; then run: helm-triage repair --fix=${fix}`,
-		};
-	}
-
-	const location = {release: name, namespace: target.namespace, connectionFlags};
-	const invalidReason = validateTriageCommandTarget(location);
-	return invalidReason === null && !extraArguments.some(flag => hasControlCharacters(flag))
-		? {command: quoteCommand(buildRepairCommand({...location, fix, more: extraArguments})), needs: null}
-		: {
-				command: null,
-				needs: `names that are safe to use in a command: ${invalidReason ?? 'one contains a control character'}`,
-			};
-};
-
 /** Sets the status to `failed` in both the body and the label of the pending record. */
 export const buildMarkFailedOption = (facts: Facts, revision: number | null, base: number | null): Option => ({
 	id: 'mark-failed',
 	title: `Mark revision ${revision} failed`,
 	risk: 'medium',
-	...suggestUnlockCommand(facts, 'failed'),
+	...buildTriageCommand(facts, 'unlock', ['--to=failed']),
 	effect:
 		`Marks revision ${revision} failed, which clears the lock. Live resources do not change. ` +
 		`The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
@@ -272,7 +247,7 @@ export const buildMarkDeployedOption = (
 	id: 'complete',
 	title: `Mark revision ${revision} deployed`,
 	risk: 'medium',
-	...(needs === null ? suggestUnlockCommand(facts, 'deployed') : {command: null, needs}),
+	...(needs === null ? buildTriageCommand(facts, 'unlock', ['--to=deployed']) : {command: null, needs}),
 	effect:
 		`Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to ` +
 		'match what is running. Live resources do not change.',
@@ -294,8 +269,8 @@ export const buildRemoveRecordOption = (
 		title: `Back up and delete record ${revision ?? object.name}`,
 		risk: 'medium',
 		...(isLock
-			? suggestUnlockCommand(facts, 'aside')
-			: suggestRepairCommand(facts, 'aside', [`--record=${object.name}`])),
+			? buildTriageCommand(facts, 'unlock', ['--to=aside'])
+			: buildTriageCommand(facts, 'repair', ['--fix=aside', `--record=${object.name}`])),
 		effect:
 			base === null
 				? 'Frees the revision number. Helm then has no record of this release.'
@@ -335,7 +310,9 @@ export const buildRepairOption = (
 	id: 'repair',
 	title,
 	risk,
-	...(needs === null ? suggestRepairCommand(facts, fix, extraArguments) : {command: null, needs}),
+	...(needs === null
+		? buildTriageCommand(facts, 'repair', [`--fix=${fix}`, ...extraArguments])
+		: {command: null, needs}),
 	effect,
 	undo,
 	revision,
@@ -360,11 +337,7 @@ export const buildAdoptOption = (
 	id: 'adopt',
 	title,
 	risk,
-	...(needs === null
-		? suggestTriageCommand(facts, `adopt ${facts.release.name} ${objects.join(' ')}`, location =>
-				buildAdoptCommand({...location, more: objects}),
-			)
-		: {command: null, needs}),
+	...(needs === null ? buildTriageCommand(facts, 'adopt', objects) : {command: null, needs}),
 	effect,
 	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,

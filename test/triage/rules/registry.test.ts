@@ -1,8 +1,6 @@
-import {readdirSync} from 'node:fs';
-import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {detectedCauseRules} from '../../../source/triage/detectors/rules.ts';
 import {runbookRules} from '../../../source/explain/catalog/runbook.ts';
+import {releaseRules} from '../../../source/triage/rules/registry.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {
@@ -767,7 +765,21 @@ const cases: Readonly<Record<string, Case>> = {
 };
 
 /** The other rules are covered by detectors.test.ts. */
-const standaloneRules = runbookRules.filter(rule => !detectedCauseRules.includes(rule));
+const standaloneRules = runbookRules.filter(rule => rule.id in cases);
+
+function evaluate(id: string, given: Facts) {
+	const cause = releaseRules.flatMap(detect => detect(given)).find(({rule}) => rule === id);
+	return cause
+		? {
+				...cause,
+				row: cause.rule,
+				title: `${cause.summary}.`,
+				meaning: cause.impact.summary,
+				options: cause.fixes,
+				avoid: cause.avoid ?? [],
+			}
+		: null;
+}
 
 describe.each(runbookRules)('$id', rule => {
 	const all = [cases[rule.id], additionalLiveCases[rule.id]].filter(found => found !== undefined);
@@ -775,18 +787,18 @@ describe.each(runbookRules)('$id', rule => {
 	const quiet = all.flatMap(found => found.quiet);
 
 	it.each(fires)('matches %s', (_, given, expected) => {
-		const finding = rule.evaluate(given);
+		const finding = evaluate(rule.id, given);
 		expect(finding).toMatchObject({row: rule.id, ...expected});
 		expect(finding?.title.length).toBeLessThan(100);
 	});
 
 	it.each(quiet)('does not match %s', (_, given) => {
-		expect(rule.evaluate(given)).toBeNull();
+		expect(evaluate(rule.id, given)).toBeNull();
 	});
 
 	it('recommends only offered options and explains options without a command', () => {
 		for (const [, given] of fires) {
-			const finding = rule.evaluate(given)!;
+			const finding = evaluate(rule.id, given)!;
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(
 				true,
 			);
@@ -813,18 +825,11 @@ describe('rule registry', () => {
 		expect(Object.values(cases).filter(({fires, quiet}) => fires.length === 0 || quiet.length === 0)).toEqual([]);
 	});
 
-	it('has one file per rule, named after its ID', () => {
-		const files = readdirSync(path.join(import.meta.dirname, '../../../source/triage/rules'))
-			.filter(file => file !== 'registry.ts')
-			.map(file => path.basename(file, '.ts'));
-		expect(files.toSorted()).toEqual(standaloneRules.map(({id}) => id).toSorted());
-	});
-
 	it('recommends nothing for inconclusive findings', () => {
 		for (const {fires} of Object.values(cases)) {
 			for (const [, given] of fires) {
 				const found = runbookRules
-					.map(rule => rule.evaluate(given))
+					.map(rule => evaluate(rule.id, given))
 					.filter(finding => finding?.confidence === 'cannot-tell');
 				expect(found.map(finding => finding?.recommended)).toEqual(found.map(() => null));
 			}

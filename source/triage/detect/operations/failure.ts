@@ -6,10 +6,9 @@ import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../
 import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../../recommend/options.ts';
-import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../../types.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {isRollback} from '../../revisions.ts';
-import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../../types.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
@@ -18,6 +17,9 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence.ts';
+import {fromRule} from '../from-rule.ts';
+import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import type {Cause} from '../types.ts';
 
 /** Rules for errors that Helm also prints when it runs with the wrong namespace, context or storage driver. */
 const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
@@ -339,3 +341,16 @@ export const formatResourceForTitle = (object: string | null, fallback: string):
 	const short = `${kind.split('.')[0]} ${name}`;
 	return name === '' || short.length > 50 ? fallback : short;
 };
+
+export const createFailureCause = (
+	facts: Facts,
+	failure: OperationFailure,
+	{problem, ...details}: Omit<FailureDetails, 'title'> & {readonly problem: string},
+): Cause =>
+	fromRule({
+		evaluate: () =>
+			buildFailureFinding(facts, failure, {
+				...details,
+				title: `${formatFailedOperation(failure)} failed: ${problem}.`,
+			}),
+	})(facts)[0]!;

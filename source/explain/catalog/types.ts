@@ -1,0 +1,31 @@
+import type {RuleId, Severity} from '../types.ts';
+
+type RulePage = {
+	readonly meaning: string;
+	readonly impact: string;
+	readonly evidence: string;
+	readonly safe: string;
+	readonly dangerous: string;
+	readonly sources: readonly string[];
+};
+
+/** A class of problems with a page in the runbook. `severity` is the usual severity of its findings. */
+export type Rule = {readonly id: RuleId; readonly title: string; readonly severity: Severity; readonly page: RulePage};
+
+export type RulePages = Partial<Record<RuleId, Pick<Rule, 'title' | 'severity'> & RulePage>>;
+
+/** A specific reason for a problem. The texts have no final period, except for `meaning`. */
+export type CauseEntry = {
+	readonly title: string;
+	readonly meaning?: string;
+	/** An instruction. */
+	readonly fix: string;
+	/** A read-only command that confirms the cause. */
+	readonly check?: readonly string[];
+	/** Recognizes the cause in an error message that belongs to one of `rules`. The first match wins. */
+	readonly pattern?: RegExp;
+	readonly rules?: readonly RuleId[];
+};
+
+/** Entries by code. Codes appear in JSON output, so never rename one. */
+export type CauseEntries = Readonly<Record<string, CauseEntry>>;
