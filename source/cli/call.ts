@@ -57,11 +57,14 @@ const withInputNotes = (session: Session, output: Output, includeErrors: boolean
 	};
 };
 
-/** Injected by the entry point, so that commands import neither the adapters nor the terminal UI. */
-export type SessionFactories = {
+export type CommandSessions = {
 	readonly compose: (options: SessionOptions) => Promise<Result<Session>>;
 	readonly composeLocal: (options: SessionOptions) => Promise<LocalSession>;
 	readonly composeConfig: (options: SessionOptions) => Promise<Result<Config>>;
+};
+
+/** Injected by the entry point, so that commands import neither the adapters nor the terminal UI. */
+export type SessionFactories = CommandSessions & {
 	readonly startInterface: (
 		session: Session,
 		options: SessionOptions & {readonly release?: ReleaseArgument},
@@ -69,13 +72,17 @@ export type SessionFactories = {
 };
 
 /** The dependencies of one CLI invocation. */
-export type CliRuntime = {readonly host: Host; readonly backends: SessionFactories; readonly output: Output};
+export type CliRuntime<Backends = SessionFactories> = {
+	readonly host: Host;
+	readonly backends: Backends;
+	readonly output: Output;
+};
 
 /** Parses a command's arguments and runs it, aborting it on an interrupt. */
 export const invokeCommand = async (
 	command: Command,
 	tokens: readonly string[],
-	{host, backends: factories, output}: CliRuntime,
+	{host, backends: factories, output}: CliRuntime<CommandSessions>,
 ): Promise<ExitCode> => {
 	const parsed = parseFlags(
 		tokens,
@@ -141,7 +148,7 @@ type ParsedCommandLine = Pick<CommandContext, 'positionals' | 'flags' | 'format'
 const createCommandContext = (
 	command: Command,
 	{positionals, flags, format, options}: ParsedCommandLine,
-	{host, backends: factories, output}: CliRuntime,
+	{host, backends: factories, output}: CliRuntime<CommandSessions>,
 	signal: AbortSignal,
 ): CommandContext => ({
 	positionals,

@@ -3,6 +3,7 @@ import type {ExitCode} from '../shared/result.ts';
 import type {SessionFactories} from './call.ts';
 import type {CommandRegistry} from './command.ts';
 import {commandTable} from './command-table.ts';
+import {createMcpCommand} from './commands/mcp.ts';
 import type {Host} from './output/host.ts';
 import {runCommandLine} from './run.ts';
 
@@ -23,7 +24,11 @@ export const createActionCommands = (): CommandRegistry => ({
 	},
 });
 
-export const allCommands: CommandRegistry = {...commandTable, ...createActionCommands()};
+export const allCommands: CommandRegistry = {
+	...commandTable,
+	...createActionCommands(),
+	mcp: async () => createMcpCommand(allCommands),
+};
 
 export const runWithAllCommands = async (
 	argv: readonly string[],

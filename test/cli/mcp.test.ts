@@ -1,0 +1,138 @@
+/** Drives the bundled server with the SDK's client. */
+import {writeFileSync} from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+import {Client} from '@modelcontextprotocol/sdk/client/index.js';
+import {StdioClientTransport} from '@modelcontextprotocol/sdk/client/stdio.js';
+import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {loadCommands} from '../../source/cli/command.ts';
+import {allCommands} from '../../source/cli/registry.ts';
+import {getCommandFlags} from '../../source/cli/usage.ts';
+import {buildBundle, runBundle} from './bundle.ts';
+import {createReleaseSecret, releaseText} from './records.ts';
+
+const bundle = buildBundle();
+
+const connect = async (...flags: string[]) => {
+	const client = new Client({name: 'test', version: '1.0.0'});
+	await client.connect(
+		new StdioClientTransport({
+			command: process.execPath,
+			args: [bundle.cli, 'mcp', ...flags],
+			env: {HOME: bundle.folder},
+		}),
+	);
+	return client;
+};
+
+let demo: Client;
+beforeAll(async () => {
+	demo = await connect('--demo');
+});
+afterAll(async () => {
+	await demo.close();
+	bundle.remove();
+});
+
+const call = async (name: string, input: Record<string, unknown>, client = demo) => {
+	const {content, isError} = await client.callTool({name, arguments: input});
+	const texts = (content as Array<{text: string}>).map(({text}) => text);
+	return {isError, texts, text: texts.join('\n')};
+};
+
+describe('tools', () => {
+	it('offers diagnoses and previews, but no command that writes files or runs programs', async () => {
+		const {tools} = await demo.listTools();
+		const names = tools.map(({name}) => name);
+		expect(names).toEqual(expect.arrayContaining(['list', 'triage', 'scan', 'show', 'preview-rollback']));
+		expect(names.filter(name => /^rollback|snapshot|watch|decode|undo|mcp/v.test(name))).toEqual([]);
+	});
+
+	it('offers no flag that takes a path', async () => {
+		const [{tools}, commands] = await Promise.all([demo.listTools(), loadCommands(allCommands)]);
+		const offered = tools.flatMap(tool =>
+			getCommandFlags(commands.find(({name}) => name === tool.name.replace('preview-', ''))!).filter(
+				({name}) => name !== 'log' && name in tool.inputSchema.properties!,
+			),
+		);
+		expect(offered.map(({name}) => name)).toContain('namespace');
+		expect(offered.filter(({value}) => /FILE|PATH|DIR|SNAPSHOT/v.test(value ?? ''))).toEqual([]);
+	});
+
+	it('reports a finding as an answer and a missing release as an error', async () => {
+		const [found, missing] = await Promise.all([
+			call('triage', {arguments: ['fraud'], namespace: 'payments'}),
+			call('history', {arguments: ['payments/nothing']}),
+		]);
+		expect([found.isError, missing.isError]).toEqual([false, true]);
+		expect(found.text).toContain('OOMKilled');
+		expect(missing.text).toContain('Release nothing not found');
+	});
+
+	it('lists one namespace', async () => {
+		const {text} = await call('list', {namespace: 'search'});
+		expect(text).toContain('indexer');
+		expect(text).not.toContain('fraud');
+	});
+
+	it('previews a rollback without running it', async () => {
+		const history = {arguments: ['payments/fraud'], output: 'json'};
+		const before = await call('history', history);
+		const {text} = await call('preview-rollback', {arguments: ['payments/fraud']});
+		expect(text).toContain('helm rollback fraud 3');
+		expect(await call('history', history)).toEqual(before);
+	});
+
+	it('reads a log as text, never as a path', async () => {
+		const log = 'Error: UPGRADE FAILED: "api" has no deployed releases';
+		const file = path.join(bundle.folder, 'deploy.log');
+		writeFileSync(file, log);
+		const [asText, asPath] = await Promise.all([call('explain', {log}), call('explain', {log: file})]);
+		expect(asText.text).toContain('has no deployed releases');
+		expect(asPath.text).not.toContain('has no deployed releases');
+	});
+
+	it.each(['values', 'record'])('redacts the %s', async part => {
+		const {text} = await call('show', {arguments: ['payments/api', part]});
+		expect(text).toMatch(/DATABASE_PASSWORD"?: "?⟨#/v);
+		expect(text).not.toContain('demo-only-');
+	});
+
+	it.each([
+		['show', {arguments: ['payments/api', 'values'], reveal: true}, 'reveal'],
+		['show', {arguments: ['payments/api', 'values', '--reveal']}, 'Unexpected argument'],
+		['list', {kubeconfig: 'other.yaml'}, 'kubeconfig'],
+		['preview-rollback', {arguments: ['payments/fraud'], confirm: 'fraud'}, 'confirm'],
+		['preview-upgrade', {arguments: ['payments/fraud'], chart: './chart'}, 'chart'],
+		['preview-upgrade', {arguments: ['payments/fraud'], set: ['note={{ .Values }}']}, 'Braces'],
+	])('rejects %s with %j', async (name, input, reason) => {
+		const {isError, text} = await call(name, input);
+		expect(isError).toBe(true);
+		expect(text).toContain(reason);
+	});
+
+	it('returns a long answer in pages', async () => {
+		const manifest = `kind: ConfigMap\ndata:\n${Array.from({length: 4000}, (_, index) => `  line${index}: text\n`).join('')}`;
+		const file = path.join(bundle.folder, 'large.json');
+		writeFileSync(file, JSON.stringify(createReleaseSecret(releaseText({manifest}))));
+		const client = await connect(`--from=${file}`);
+		onTestFinished(async () => client.close());
+
+		const first = await call('show', {arguments: ['api', 'manifest']}, client);
+		const second = await call('show', {arguments: ['api', 'manifest'], offset: 40_000}, client);
+		expect(first.texts[1]).toContain('Continue with offset 40000');
+		expect(first.texts[0]! + second.texts[0]!).toBe(manifest);
+	});
+});
+
+describe('process', () => {
+	it('exits silently when the client closes its input', async () => {
+		expect(await runBundle(bundle.cli, ['mcp', '--demo'])).toMatchObject({code: 0, stdout: '', stderr: ''});
+	});
+
+	it('rejects --from -', async () => {
+		const {code, stderr} = await runBundle(bundle.cli, ['mcp', '--from=-']);
+		expect(code).toBe(2);
+		expect(stderr).toContain('needs standard input for its client');
+	});
+});
