@@ -9,7 +9,7 @@ import type {Command, CommandContext} from './command.ts';
 import type {Host, TerminationReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
 import type {ReleaseArgument} from './parse/arguments.ts';
-import {parseFlags} from './parse/flags.ts';
+import {parseFlags, takeBeforeSeparator} from './parse/flags.ts';
 import {parseSessionOptions} from './parse/global-flags.ts';
 import {getCommandFlags} from './usage.ts';
 import {version} from './version.ts';
@@ -83,9 +83,11 @@ export const invokeCommand = async (
 	command: Command,
 	tokens: readonly string[],
 	{host, backends: factories, output}: CliRuntime<CommandSessions>,
-): Promise<ExitCode> => {
+): Promise<number> => {
+	const ownTokens = command.acceptsCommand ? takeBeforeSeparator(tokens) : tokens;
+	const trailing = tokens.slice(ownTokens.length + 1);
 	const parsed = parseFlags(
-		tokens,
+		ownTokens,
 		getCommandFlags(command),
 		`\`helm-triage help ${command.name}\` lists its flags.`,
 	);
@@ -113,22 +115,22 @@ export const invokeCommand = async (
 		controller.abort();
 	});
 
-	const removeCrashHandler = host.onCrash(error => reportBug(error, host, output));
+	const removeCrashHandler = trailing.length > 0 ? null : host.onCrash(error => reportBug(error, host, output));
 
 	try {
 		const code = await command.run(
 			createCommandContext(
 				command,
-				{positionals, flags, format, options: options.value},
+				{positionals, trailing, flags, format, options: options.value},
 				{host, backends: factories, output: writer},
 				controller.signal,
 			),
 		);
 		// A closed pipe, as with `| head`, is not an error.
-		return stopReason === 'closed' ? 0 : code;
+		return stopReason === 'closed' && trailing.length === 0 ? 0 : code;
 	} finally {
 		removeStopHandler();
-		removeCrashHandler();
+		removeCrashHandler?.();
 	}
 };
 
@@ -143,17 +145,16 @@ const withYaml = async (output: Output): Promise<Output> => {
 	};
 };
 
-type ParsedCommandLine = Pick<CommandContext, 'positionals' | 'flags' | 'format' | 'options'>;
+type ParsedCommandLine = Pick<CommandContext, 'positionals' | 'trailing' | 'flags' | 'format' | 'options'>;
 
 const createCommandContext = (
 	command: Command,
-	{positionals, flags, format, options}: ParsedCommandLine,
+	{flags, options, ...parsed}: ParsedCommandLine,
 	{host, backends: factories, output}: CliRuntime<CommandSessions>,
 	signal: AbortSignal,
 ): CommandContext => ({
-	positionals,
+	...parsed,
 	flags,
-	format,
 	options,
 	async open(overrides) {
 		const session = await factories.compose({...options, ...overrides});

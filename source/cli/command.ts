@@ -2,7 +2,7 @@ import type {Config} from '../config/types.ts';
 import type {LocalSession} from '../session/decode-file.ts';
 import type {Session} from '../session/types.ts';
 import type {Flag as BaseFlag, FlagValues} from '../shared/flags.ts';
-import type {ExitCode, Result} from '../shared/result.ts';
+import type {Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import type {Output} from './output/output.ts';
@@ -16,6 +16,8 @@ export type Flag = BaseFlag & {
 export type CommandContext = {
 	/** The positional arguments after the command name. */
 	readonly positionals: readonly string[];
+	/** The user's command line after `--`, if the command has `acceptsCommand`. */
+	readonly trailing: readonly string[];
 	readonly flags: FlagValues;
 	/** One of the command's `outputs`. */
 	readonly format: string;
@@ -56,7 +58,9 @@ export type Command = {
 	 * `json` and prints the result as YAML.
 	 */
 	readonly outputs: readonly [string, ...string[]];
-	readonly run: (context: CommandContext) => Promise<ExitCode>;
+	/** The command runs the program after `--`. It then handles uncaught errors, and its exit code is final. */
+	readonly acceptsCommand?: true;
+	readonly run: (context: CommandContext) => Promise<number>;
 };
 
 /** Whether the command changes the cluster, after showing a plan. */

@@ -1,4 +1,3 @@
-import type {ExitCode} from '../shared/result.ts';
 import {createProcessHost, type Host} from './output/host.ts';
 import {version} from './version.ts';
 
@@ -10,7 +9,7 @@ const hasVersionFlag = (argv: readonly string[]): boolean => {
 };
 
 /** Runs the CLI and returns its exit code. `--version` is handled before other modules are loaded. */
-export const main = async (argv: readonly string[], host: Host = createProcessHost()): Promise<ExitCode> => {
+export const main = async (argv: readonly string[], host: Host = createProcessHost()): Promise<number> => {
 	if (hasVersionFlag(argv)) {
 		host.stdout.write(`${version}\n`);
 		return 0;

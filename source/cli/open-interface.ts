@@ -1,6 +1,6 @@
 import {findRelease} from '../session/find-release.ts';
 import type {FlagValues} from '../shared/flags.ts';
-import {fail, type AppError, type ExitCode} from '../shared/result.ts';
+import {fail, type AppError} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
 import {invokeCommand, type CliRuntime} from './call.ts';
@@ -44,7 +44,7 @@ export const openTerminalUi = async (
 	tokens: readonly string[],
 	commands: readonly string[],
 	run: CliRuntime,
-): Promise<ExitCode> => {
+): Promise<number> => {
 	const {host, backends, output} = run;
 	const parsed = parseFlags(tokens, globalFlags, flagsHint);
 	if (!parsed.ok) {
@@ -86,7 +86,7 @@ export const openRelease = async (
 	argv: readonly string[],
 	commands: readonly string[],
 	run: CliRuntime,
-): Promise<ExitCode> => {
+): Promise<number> => {
 	const {host, backends, output} = run;
 	const {status} = await import('./commands/triage.ts');
 	const resemblesCommand = suggestClosestMatch(name, commands) !== null;

@@ -1,5 +1,4 @@
 import {listActions} from '../actions/registry.ts';
-import type {ExitCode} from '../shared/result.ts';
 import type {SessionFactories} from './call.ts';
 import type {CommandRegistry} from './command.ts';
 import {commandTable} from './command-table.ts';
@@ -34,4 +33,4 @@ export const runWithAllCommands = async (
 	argv: readonly string[],
 	host: Host,
 	backends: SessionFactories,
-): Promise<ExitCode> => runCommandLine(argv, host, backends, allCommands);
+): Promise<number> => runCommandLine(argv, host, backends, allCommands);

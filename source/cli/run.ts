@@ -1,6 +1,5 @@
 import {createRedactor} from '../redact/redactor.ts';
 import type {Redactor} from '../redact/types.ts';
-import type {ExitCode} from '../shared/result.ts';
 import {invokeCommand, reportBug, type CliRuntime, type SessionFactories} from './call.ts';
 import {listCommandNames, loadCommand, loadCommands, type CommandRegistry} from './command.ts';
 import {createUnknownCommandError, openRelease, openTerminalUi} from './open-interface.ts';
@@ -25,7 +24,7 @@ export const runCommandLine = async (
 	host: Host,
 	backends: SessionFactories,
 	commands: CommandRegistry,
-): Promise<ExitCode> => {
+): Promise<number> => {
 	const isColorDisabled = argv.some(token => token === '--no-color' || token === '--no-color=true');
 	const color = shouldUseColor({
 		isTerminal: host.stdout.isTerminal,
@@ -45,7 +44,7 @@ const dispatchCommand = async (
 	argv: readonly string[],
 	commands: CommandRegistry,
 	context: CliRuntime,
-): Promise<ExitCode> => {
+): Promise<number> => {
 	const {output} = context;
 	if (argv[0] === '__complete') {
 		const {printCompletions} = await import('./commands/completion.ts');
@@ -81,7 +80,7 @@ const dispatchCommand = async (
 		: invokeCommand(command, tokens, context);
 };
 
-const printHelp = async (name: string | null, commands: CommandRegistry, output: Output): Promise<ExitCode> => {
+const printHelp = async (name: string | null, commands: CommandRegistry, output: Output): Promise<number> => {
 	if (name === null || name === 'help') {
 		output.print(formatMainHelp(await loadCommands(commands)));
 		return 0;

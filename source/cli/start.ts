@@ -1,4 +1,3 @@
-import type {ExitCode} from '../shared/result.ts';
 import {loadStandaloneConfig} from '../startup/config.ts';
 import {createLocalSession} from '../startup/local.ts';
 import {createSession} from '../startup/session.ts';
@@ -31,7 +30,7 @@ const createSessionWithSmallHeap: typeof createSession = async options => {
 };
 
 /** Runs a command line on the real backends, loading only the commands that it needs. */
-export const start = async (argv: readonly string[], host: Host): Promise<ExitCode> => {
+export const start = async (argv: readonly string[], host: Host): Promise<number> => {
 	// The actions are not known yet, so any word may name one.
 	const {command} = splitCommand(argv, globalFlags, argv);
 	if (command !== null && command !== 'help' && listCommandNames(commandTable).includes(command)) {

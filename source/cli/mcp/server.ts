@@ -4,7 +4,7 @@ import {McpServer} from '@modelcontextprotocol/sdk/server/mcp.js';
 import {StdioServerTransport} from '@modelcontextprotocol/sdk/server/stdio.js';
 import type {CallToolResult} from '@modelcontextprotocol/sdk/types.js';
 import type {Session} from '../../session/types.ts';
-import {fail, ok, type ExitCode} from '../../shared/result.ts';
+import {fail, ok} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {invokeCommand, reportBug, type CommandSessions} from '../call.ts';
 import type {Command} from '../command.ts';
@@ -80,7 +80,7 @@ const createCallSessions = (session: Session, {log = ''}: ToolInput): CommandSes
 };
 
 /** The output is cut only after redaction, which needs whole documents. */
-const formatAnswer = ({stdout, stderr}: CapturedOutput, code: ExitCode, offset: number): CallToolResult => {
+const formatAnswer = ({stdout, stderr}: CapturedOutput, code: number, offset: number): CallToolResult => {
 	const end = offset + maxAnswerLength;
 	const texts = [
 		stdout.slice(offset, end),
