@@ -1,0 +1,47 @@
+import type {CauseEntries} from '../types.ts';
+
+export const networkCauses: CauseEntries = {
+	'service-selects-no-pods': {title: 'The selector matches no pod or pod template', fix: 'Patch the selector'},
+	'service-selects-other-pods': {title: 'It also matches a workload without the port', fix: 'Add a component label'},
+	'service-target-port': {title: 'No selected pod declares the targetPort', fix: 'Patch the port'},
+	'load-balancer-pending': {title: 'A LoadBalancer Service gets no address', fix: 'Resolve the quoted event'},
+	'network-policy-blocks-service': {
+		title: 'No NetworkPolicy allows any port of a Service',
+		fix: "Allow the pod's port",
+	},
+	'governing-service-missing': {
+		title: "A StatefulSet's missing serviceName was removed or is in use",
+		fix: 'Add the headless Service',
+	},
+	'backend-service-missing': {
+		title: 'An Ingress, Gateway API route or webhook names a missing Service',
+		fix: 'Patch the name, or apply the revision again',
+	},
+	'backend-port-missing': {title: 'The backend Service lacks the port', fix: 'Patch the port'},
+	'tls-secret-missing': {
+		title: 'The certificate of an Ingress or Gateway is missing',
+		fix: 'Create it, or check cert-manager',
+	},
+	'ingress-class-missing': {title: 'An Ingress has no address and no existing class', fix: 'Patch the class'},
+	'monitor-no-targets': {
+		title: "A ServiceMonitor misses the labels, namespace or port name of the release's Service",
+		fix: 'Correct the chart or values',
+	},
+	'gateway-missing': {title: 'A Gateway or GatewayClass does not exist', fix: 'Create it or correct the name'},
+	'route-not-accepted': {
+		title: 'No listener admits a route, or its controller reports an error',
+		fix: 'Resolve the quoted reason',
+	},
+	'autoscaler-target-missing': {title: 'scaleTargetRef cannot be resolved', fix: 'Patch the target'},
+	'autoscaler-request-missing': {title: 'A container lacks the measured request', fix: 'Set the request'},
+	'autoscaler-metrics-unavailable': {
+		title: 'The metrics API returns nothing',
+		fix: 'Repair metrics-server or the adapter',
+	},
+	'policy-selects-no-pods': {
+		title: 'A NetworkPolicy or PodDisruptionBudget matches no pod',
+		fix: 'Correct the selector',
+	},
+	'disruption-budget-blocks-evictions': {title: 'A budget requires all of several replicas', fix: 'Relax the budget'},
+	'cronjob-suspended': {title: 'A CronJob was suspended outside Helm', fix: 'Patch suspend'},
+};

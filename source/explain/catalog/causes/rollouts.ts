@@ -1,0 +1,62 @@
+import type {CauseEntries} from '../types.ts';
+
+export const rolloutCauses: CauseEntries = {
+	'pod-stuck-on-old-revision': {
+		title: 'An unready StatefulSet pod is left from an earlier template',
+		fix: 'Run helm-triage delete-pod',
+	},
+	'on-delete-pods-outdated': {
+		title: 'A StatefulSet or DaemonSet with OnDelete runs old pods',
+		fix: 'Run helm-triage delete-pod, one at a time',
+	},
+	'partition-holds-pods': {
+		title: 'A partition keeps pods on the old template. A healthy canary is only information',
+		fix: 'Patch the partition to 0',
+	},
+	'deployment-paused': {title: 'A paused Deployment has an unfinished rollout', fix: 'Run kubectl rollout resume'},
+	'rollout-deadlock': {
+		title: 'A new pod needs a port, node or volume that an old pod uses',
+		fix: 'Patch maxUnavailable',
+	},
+	'awaited-service-missing': {
+		title: 'An init container waits for a Service that does not exist',
+		fix: 'Correct the host',
+	},
+	'sidecar-blocks-job': {
+		title: "A Job's work is done, but a proxy or agent keeps its pod running",
+		fix: 'Disable it, or use a native sidecar',
+	},
+	'scaled-to-zero': {title: 'A workload was scaled to 0 outside Helm', fix: 'Patch the replicas'},
+	'daemonset-no-nodes': {title: 'Changed scheduling constraints match no node', fix: 'Correct the values'},
+	'config-not-reloaded': {
+		title: 'A revision changed a ConfigMap or Secret key after a container read it',
+		fix: 'Run helm-triage restart',
+	},
+	'field-not-in-crd': {
+		title: 'A custom resource sets a field that no known CRD defines',
+		fix: 'Correct the field, or update the CRD from its own chart',
+	},
+	'secret-regenerated': {
+		title: 'A random value changed while pods or volumes depend on the old one',
+		fix: 'Roll back, then pin the value',
+	},
+	'hook-deadlock': {
+		title: 'Pods wait for a post hook, which --wait runs only once they are ready',
+		fix: 'Run helm-triage upgrade --wait=hookOnly',
+	},
+	'duplicate-resource': {
+		title: 'A create failed because the chart renders the resource twice',
+		fix: 'Rename or disable one',
+	},
+	'namespace-missing': {
+		title: 'A resource is rendered into a namespace that was not found',
+		fix: 'Create it, or change the value',
+	},
+	'duplicate-env': {title: 'A repeated env name made an apply fail', fix: 'Remove the duplicate'},
+	'duplicate-env-erased': {title: 'Removing one duplicate deleted both', fix: 'Apply the revision again'},
+	'resource-deleted': {
+		title: 'A workload, Service or Ingress was deleted outside Helm',
+		fix: 'Apply the revision again',
+	},
+	'resource-not-ready': {title: 'A resource without pods reports an error', fix: 'Resolve the quoted status'},
+};

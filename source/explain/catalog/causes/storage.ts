@@ -1,0 +1,21 @@
+import type {CauseEntries} from '../types.ts';
+
+export const storageCauses: CauseEntries = {
+	'storage-class-missing': {
+		title: 'A Pending claim names a class that does not exist',
+		fix: 'Delete the unbound claim and its StatefulSet, then upgrade',
+	},
+	'storage-class-unset': {title: 'A Pending claim has no class', fix: 'Patch the class, or provide a default'},
+	'provisioning-failed': {title: 'The provisioner reports an error or does nothing', fix: 'Repair the CSI driver'},
+	'volume-unavailable': {
+		title: 'A static volume is missing or reserved',
+		fix: 'Create it, or patch a stale claimRef',
+	},
+	'claim-not-mounted': {
+		title: '--wait timed out on a WaitForFirstConsumer claim without a pod',
+		fix: 'Mount or remove it',
+	},
+	'volume-lost': {title: 'The volume of a bound claim was deleted', fix: 'Recreate the volume'},
+	'claim-terminating': {title: 'A mounted claim is being deleted', fix: 'Patch the volume to Retain'},
+	'volume-resize-failed': {title: 'An expansion failed', fix: 'Resolve the quoted error'},
+};
