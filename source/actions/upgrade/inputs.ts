@@ -4,12 +4,13 @@ import {isJsonEqual, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Session} from '../../session/types.ts';
 import type {UpgradeRequest} from './types.ts';
-import {applyValueChanges, parseValuesFile, readStoredValues, restoreMaskedValues} from './values.ts';
+import {applyValueChanges, parseValuesFile, restoreMaskedValues} from './values.ts';
+import {readStoredValues} from '../../values/paths.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {failStalePlan} from '../execute/verify.ts';
 import {findStoredRelease} from '../rollback/facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
-import {rebuildChart, unpackChart} from './chart.ts';
+import {rebuildChart, unpackChart} from '../../values/chart.ts';
 import {selectReadableRevision} from '../../session/load-history.ts';
 
 const maxValuesFileBytes = 16 * 1024 * 1024;

@@ -36,7 +36,7 @@ import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {isPending} from '../../release/history/status.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
 import {listDeclaredKinds} from '../../manifest/address.ts';
-import {listStoredDependencies} from './chart.ts';
+import {listStoredDependencies} from '../../values/chart.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';

@@ -16,19 +16,13 @@ import type {UpgradePreview, UpgradeRequest} from './types.ts';
 import {checkCanRender, checkStableRender, checkStoredManifest, checkSubcharts} from './preflight.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
 import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
-import {
-	createSecretCheck,
-	formatValuePath,
-	listLeaves,
-	maskQuotedSecrets,
-	readStoredValues,
-	type Assignment,
-} from './values.ts';
+import {createSecretCheck, maskQuotedSecrets} from '../../values/secrets.ts';
+import {formatValuePath, listLeaves, readStoredValues, type Assignment} from '../../values/paths.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
-import {pinChartRevision, shiftChartClock} from './chart.ts';
+import {pinChartRevision, shiftChartClock} from '../../values/chart.ts';
 import {readHookDocuments} from '../../manifest/objects.ts';
 
 type RenderContext = {readonly session: CachedSession; readonly facts: BaseRollbackFacts; readonly signal: AbortSignal};

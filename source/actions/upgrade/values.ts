@@ -1,37 +1,19 @@
 import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
-import type {Release} from '../../helm/types.ts';
+import {
+	formatValuePath,
+	listLeaves,
+	mergeValues,
+	parseValuePath,
+	removeEscapes,
+	replaceValue,
+	type Assignment,
+} from '../../values/paths.ts';
 import type {PlannedValue} from '../plan/types.ts';
 import {createRedactedLookup, type Redactor} from '../../redact/types.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {lookupField, lookupSegment} from '../../shared/field-path.ts';
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
-
-type ValuePath = ReadonlyArray<string | number>;
-
-export type Assignment = {readonly path: ValuePath; readonly value: JsonValue};
-
-/** Helm's own limit. */
-const maxListIndex = 65_536;
-
-const removeEscapes = (text: string): string => text.replaceAll(/\\(?<character>.)/gsv, '$<character>');
-
-/** Parses a key in the syntax of `--set`, such as `a.b[0].c`. */
-export const parseValuePath = (key: string): ValuePath | null => {
-	const matches = key.matchAll(/(?<name>(?:\\.|[^.\[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsvy).toArray();
-	const path = matches.flatMap(({groups}) => [
-		removeEscapes(groups!['name']!),
-		...(groups!['indexes']!.match(/\d+/gv) ?? []).map(Number),
-	]);
-	const isComplete = key !== '' && matches.map(([text]) => text).join('') === key;
-	return isComplete && path.every(part => typeof part === 'string' || part <= maxListIndex) ? path : null;
-};
-
-export const formatValuePath = (path: ValuePath): string =>
-	path
-		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=\[\\]/gv, String.raw`\$&`)}`))
-		.join('')
-		.slice(1);
 
 /** Follows Helm's `typedVal`, except that an integer beyond 2^53 stays a string so that it keeps its digits. */
 const parseScalar = (text: string): JsonValue => {
@@ -81,33 +63,6 @@ export const parseAssignments = ({set = [], setString = []}: SetFlags): Result<r
 	return ok(assignments);
 };
 
-/** Returns a copy with the value replaced, or removed if it is undefined. */
-export const replaceValue = (root: JsonValue, [key, ...rest]: ValuePath, value?: JsonValue): JsonValue => {
-	const child = rest.length === 0 ? value : replaceValue(lookupSegment(root, key!)?.value ?? null, rest, value);
-	if (typeof key === 'number') {
-		const list = isList(root) ? root : [];
-		const padded = Array.from({length: Math.max(list.length, key + 1)}, (_, index) => list[index] ?? null);
-		return child === undefined ? list.toSpliced(key, 1) : padded.with(key, child);
-	}
-
-	const mapping = isMapping(root) ? root : {};
-	// An emptied parent goes too, because templates treat an empty map differently from a missing one.
-	return child === undefined || (value === undefined && isJsonEqual(child, {}))
-		? Object.fromEntries(Object.entries(mapping).filter(([name]) => name !== key))
-		: {...mapping, [key!]: child};
-};
-
-/** Merges as Helm merges values files: maps recursively, while lists and nulls replace. */
-const mergeValues = (base: Mapping, overrides: Mapping): Mapping => ({
-	...base,
-	...Object.fromEntries(
-		Object.entries(overrides).map(([key, value]) => {
-			const previous = lookupSegment(base, key)?.value;
-			return [key, isMapping(previous) && isMapping(value) ? mergeValues(previous, value) : value];
-		}),
-	),
-});
-
 export const parseValuesFile = (text: string, name: string): Result<Mapping> => {
 	let values: Mapping = {};
 	let start = 0;
@@ -130,75 +85,6 @@ export const parseValuesFile = (text: string, name: string): Result<Mapping> => 
 	}
 
 	return ok(values);
-};
-
-/** Empty maps count as leaves, and so do lists unless `entersLists` is set. */
-export const listLeaves = (value: JsonValue, entersLists: boolean, path: ValuePath = []): readonly Assignment[] => {
-	const children = isMapping(value)
-		? Object.entries(value)
-		: entersLists && isList(value)
-			? [...value.entries()]
-			: [];
-	return children.length === 0 && path.length > 0
-		? [{path, value}]
-		: children.flatMap(([key, child]) => listLeaves(child, entersLists, [...path, key]));
-};
-
-/** As with `--set`, a stored integer that JavaScript would round becomes a string. */
-export const readStoredValues = (release: Pick<Release, 'config' | 'json'> | null): Mapping => {
-	const isLarge = (value: unknown): boolean => Number.isInteger(value) && !Number.isSafeInteger(value);
-	if (release === null || !listLeaves(release.config, true).some(({value}) => isLarge(value))) {
-		return release?.config ?? {};
-	}
-
-	const quoted = release.json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d+\-.Ee]+/gv, token =>
-		/^-?\d{16,}$/v.test(token) && String(Number(token)) !== token ? `"${token}"` : token,
-	);
-	const {config = release.config} = parseJson(quoted) as {config?: Mapping};
-	return config;
-};
-
-/** Before a render succeeds, a value with an ordinary name is known to be secret only if the one it replaces was. */
-export const createSecretCheck = (
-	redactor: Redactor,
-	...versions: readonly Mapping[]
-): ((path: ValuePath) => boolean) => {
-	const paths = new Set(
-		versions.flatMap(values => {
-			const redact = createRedactedLookup(redactor, values, ['config']);
-			return listLeaves(values, true)
-				.filter(({path, value}) => !isJsonEqual(redact(path, value), value))
-				.map(({path}) => formatValuePath(path));
-		}),
-	);
-	return path => paths.has(formatValuePath(path));
-};
-
-const minQuotedSecretLength = 4;
-
-/** Helm's errors quote rejected values. The redactor alone misses short secrets and plain words in free text. */
-export const maskQuotedSecrets = (
-	message: string,
-	redactor: Redactor,
-	values: Mapping,
-	previous: Mapping = {},
-): string => {
-	redactor.learnJson(values);
-	const isSecret = createSecretCheck(redactor, values, previous);
-	const secrets = listLeaves(values, true)
-		.flatMap(({path, value}) => (typeof value === 'string' && isSecret(path) ? [value] : []))
-		.filter(secret => secret.length >= minQuotedSecretLength)
-		.toSorted((a, b) => b.length - a.length);
-	let masked = message;
-	for (const secret of secrets) {
-		masked = masked.replaceAll(secret, (_match, start: number, text: string) =>
-			/[\w\/]/v.test(text.charAt(start - 1) + text.charAt(start + secret.length))
-				? secret
-				: redactor.fingerprint(secret),
-		);
-	}
-
-	return masked;
 };
 
 type ValueChanges = SetFlags & {

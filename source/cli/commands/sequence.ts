@@ -1,5 +1,5 @@
 import {readValuesFiles} from '../../actions/upgrade/inputs.ts';
-import {applyValueChanges, maskQuotedSecrets} from '../../actions/upgrade/values.ts';
+import {applyValueChanges} from '../../actions/upgrade/values.ts';
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {templateChart} from '../../helm/render.ts';
 import {splitManifest} from '../../manifest/split.ts';
@@ -15,6 +15,7 @@ import {decodeTextFile} from '../../shared/read-input.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {wrapText} from '../../shared/text-layout.ts';
+import {maskQuotedSecrets} from '../../values/secrets.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';

@@ -4,7 +4,7 @@ import {checkStoredManifest} from '../../../source/actions/upgrade/preflight.ts'
 import {compareDocuments, pairDocuments, resolveDocumentAddresses} from '../../../source/diff/documents.ts';
 import {parsePositionals} from '../../../source/actions/arguments.ts';
 import {readManifestDocuments} from '../../../source/manifest/objects.ts';
-import {shiftChartClock} from '../../../source/actions/upgrade/chart.ts';
+import {shiftChartClock} from '../../../source/values/chart.ts';
 import {upgrade} from '../../../source/actions/upgrade/action.ts';
 
 const {signal} = new AbortController();

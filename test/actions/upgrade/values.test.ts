@@ -2,15 +2,14 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {
 	applyValueChanges,
-	formatValuePath,
 	listValueChanges,
-	maskQuotedSecrets,
 	parseAssignments,
 	parseValuesFile,
-	readStoredValues,
 	restoreMaskedValues,
 } from '../../../source/actions/upgrade/values.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
+import {formatValuePath, readStoredValues} from '../../../source/values/paths.ts';
+import {maskQuotedSecrets} from '../../../source/values/secrets.ts';
 
 describe('value changes', () => {
 	it.each([

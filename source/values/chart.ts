@@ -1,12 +1,12 @@
 import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
-import {getObjectField, parseJson, type ApiObject, type Mapping} from '../../shared/json.ts';
-import type {ChartFiles, Release} from '../../helm/types.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
-import {getObjectList} from '../../kubernetes/object-fields.ts';
-import {listChartFiles} from '../../release/record/chart-files.ts';
-import {printYaml} from '../../shared/print-yaml.ts';
-import {readArchive} from '../../release/input/archive.ts';
+import {getObjectField, parseJson, type ApiObject, type Mapping} from '../shared/json.ts';
+import type {ChartFiles, Release} from '../helm/types.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import {getObjectList} from '../kubernetes/object-fields.ts';
+import {listChartFiles} from '../release/record/chart-files.ts';
+import {printYaml} from '../shared/print-yaml.ts';
+import {readArchive} from '../release/input/archive.ts';
 
 /** Helm's own limit for a decompressed chart. */
 const maxChartBytes = 100 * 1024 * 1024;
