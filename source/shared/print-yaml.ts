@@ -10,6 +10,12 @@ const documentMarkerPattern = /^(?:---|\.{3})/v;
 const unprintablePattern =
 	/[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gv;
 
+/**
+ * Helm rejects a block scalar that starts with a tab, and one cannot hold only whitespace or end in a blank line. For
+ * the last, `yaml` falls back to a quoted string over several lines, which it escapes incorrectly.
+ */
+const unsafeBlockPattern = /^\n*\t.*\n|^\n+\t|^\n* [\t\n ]*$|\n[\t ]+$/v;
+
 const quote = (text: string): string =>
 	JSON.stringify(text).replaceAll(
 		unprintablePattern,
@@ -18,6 +24,7 @@ const quote = (text: string): string =>
 
 const needsQuotes = (text: string): boolean =>
 	text.search(unprintablePattern) !== -1 ||
+	unsafeBlockPattern.test(text) ||
 	(!text.includes('\n') &&
 		(reservedScalarPattern.test(text) ||
 			documentMarkerPattern.test(text) ||

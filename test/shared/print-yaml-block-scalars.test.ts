@@ -1,15 +1,33 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {stringify} from 'yaml';
+import {parse} from 'yaml';
+import {parseHelmYaml} from '../../source/shared/go-yaml/read.ts';
 import {printYaml} from '../../source/shared/print-yaml.ts';
 
-const yamlOptions = {version: '1.1', lineWidth: 0} as const;
-
 const lines = fc
-	.array(fc.constantFrom('a', 'a: b', ' b', '', '\t', ' ', 'c ', '---', '--- d', '...', '%e', '# f', '- g'), {
-		minLength: 1,
-		maxLength: 8,
-	})
+	.array(
+		fc.constantFrom(
+			'a',
+			'a: b',
+			' b',
+			'',
+			'\t',
+			' ',
+			'c ',
+			'---',
+			'--- d',
+			'...',
+			'%e',
+			'# f',
+			'- g',
+			'\th',
+			'  ',
+			' \t',
+			'\\',
+			'long '.repeat(10),
+		),
+		{minLength: 1, maxLength: 8},
+	)
 	.map(parts => parts.join('\n'));
 
 describe('multiline strings', () => {
@@ -23,17 +41,14 @@ describe('multiline strings', () => {
 		expect(printYaml(text).split('\n', 1)).toEqual([header]);
 	});
 
-	it('matches the yaml library for top-level and nested strings', () => {
+	it('reads back unchanged as a value, a list item and a key', () => {
 		fc.assert(
 			fc.property(lines, text => {
-				if (!text.includes('\n')) {
-					return;
-				}
-
-				expect(printYaml({k: text})).toBe(stringify({k: text}, yamlOptions));
-				expect(printYaml(text)).toBe(stringify(text, yamlOptions));
+				const value = {nested: {list: [text, {text}], [text]: text}, text};
+				expect(parseHelmYaml(printYaml(value))).toHaveProperty('value', value);
+				expect(parse(printYaml(value))).toEqual(value);
 			}),
-			{numRuns: 2000},
+			{numRuns: 1000, seed: 1},
 		);
 	});
 });
