@@ -5,6 +5,8 @@ import {getObjectField, isApiObject, isMapping, parseJson, type JsonValue} from 
 export const sequencingKeys = {
 	group: 'helm.sh/resource-group',
 	groupDependencies: 'helm.sh/depends-on/resource-groups',
+	/** A proposed spelling that, unlike the one above, is a valid annotation key. */
+	validGroupDependencies: 'helm.sh/depends-on-resource-groups',
 	success: 'helm.sh/readiness-success',
 	failure: 'helm.sh/readiness-failure',
 	/** An annotation in Chart.yaml. */

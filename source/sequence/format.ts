@@ -78,7 +78,7 @@ const formatResource = (resource: ResourceStatus, batch: BatchStatus): readonly 
 	const isPlain = state === batch.state && reason === null;
 	const details = [
 		label,
-		batch.groups.length > 1 && `[${group}]`,
+		batch.groups.length > 1 && group !== null && `[${group}]`,
 		unsequenced !== null && `(${unsequenced})`,
 		!isPlain && `${state}${reason === null ? '' : `: ${reason}`}`,
 	];

@@ -7,19 +7,23 @@ type Member = {readonly resource: Resource; readonly dependencies: readonly stri
 const readMember = (resource: Resource, problems: LintProblem[]): Member => {
 	const {document, label, source} = resource;
 	const group = readAnnotation(document, sequencingKeys.group);
-	const dependencies = parseListAnnotation(readAnnotation(document, sequencingKeys.groupDependencies));
-	if (dependencies === null) {
-		const message = `${label}: ${describeMalformedList(sequencingKeys.groupDependencies)}.`;
+	const lists = [sequencingKeys.groupDependencies, sequencingKeys.validGroupDependencies].map(key => ({
+		key,
+		names: parseListAnnotation(readAnnotation(document, key)),
+	}));
+	const malformed = lists.find(({names}) => names === null);
+	if (malformed !== undefined) {
+		const message = `${label}: ${describeMalformedList(malformed.key)}.`;
 		problems.push({code: 'malformed-list', message, source});
 		return {resource: {...resource, unsequenced: 'its dependency list is malformed'}, dependencies: []};
 	}
 
 	if (typeof group === 'string') {
-		return {resource: {...resource, group}, dependencies};
+		return {resource: {...resource, group}, dependencies: [...new Set(lists.flatMap(({names}) => names!))]};
 	}
 
-	if (dependencies.length > 0) {
-		const message = `${label}: ${sequencingKeys.groupDependencies} is ignored without ${sequencingKeys.group}.`;
+	for (const {key} of lists.filter(({names}) => names!.length > 0)) {
+		const message = `${label}: ${key} is ignored without ${sequencingKeys.group}.`;
 		problems.push({code: 'ignored-annotation', message, source});
 	}
 

@@ -35,12 +35,12 @@ export const declaresSubchartOrder = (chart: ChartTree): boolean =>
 	listDependencies(chart).some(dependency => Object.hasOwn(dependency, sequencingKeys.dependsOn)) ||
 	(chart.subcharts ?? []).some(subchart => declaresSubchartOrder(subchart));
 
-/** Orders the direct subcharts of a chart. `rendered` names those that Helm rendered something from. */
+/** Sorts direct subcharts into levels of independent ones. `rendered` names those that Helm rendered something from. */
 const sortSubcharts = (
 	chart: ChartTree | null,
 	rendered: readonly string[],
 	report: (problem: Omit<LintProblem, 'source'>) => void,
-): readonly string[] => {
+): ReadonlyArray<readonly string[]> => {
 	if (chart === null) {
 		if (rendered.length > 1) {
 			report({
@@ -51,7 +51,7 @@ const sortSubcharts = (
 			});
 		}
 
-		return rendered;
+		return rendered.map(name => [name]);
 	}
 
 	// Only a stored chart says which subcharts Helm enabled. For a local chart, Helm's output does.
@@ -115,7 +115,7 @@ const sortSubcharts = (
 		});
 	}
 
-	return [...levels.flat(), ...blocked.toSorted(), ...undeclared];
+	return [...levels, blocked.toSorted(), undeclared];
 };
 
 const findSubchart = (chart: ChartTree | null, name: string): ChartTree | null => {
@@ -123,6 +123,20 @@ const findSubchart = (chart: ChartTree | null, name: string): ChartTree | null =
 	const candidates = chart?.subcharts?.filter(({metadata}) => metadata['name'] === (dependency?.['name'] ?? name));
 	return candidates?.find(({metadata}) => metadata['version'] === dependency?.['version']) ?? candidates?.[0] ?? null;
 };
+
+/** Independent subcharts advance together: their first batches become one batch, then their second ones. */
+const mergeBatches = (charts: ReadonlyArray<readonly Batch[]>): readonly Batch[] =>
+	Array.from({length: Math.max(0, ...charts.map(({length}) => length))}, (_, index) => {
+		const parts = charts.flatMap(batches => batches[index] ?? []);
+		return {
+			type: parts.some(({type}) => type === 'groups') ? 'groups' : 'unsequenced',
+			title: parts.map(({title}) => title).join('; '),
+			chart: parts.length === 1 ? parts[0]!.chart : null,
+			groups: [...new Set(parts.flatMap(({groups}) => groups))],
+			dependsOn: [...new Set(parts.flatMap(({dependsOn}) => dependsOn))],
+			objects: parts.flatMap(({objects}) => objects),
+		};
+	});
 
 /** Orders the subcharts at every depth, each chart before its parent. Hooks are left out. Appends to `problems`. */
 export const batchCharts = (
@@ -137,13 +151,17 @@ export const batchCharts = (
 	): readonly Batch[] => {
 		const bySubchart = Map.groupBy(resources, resource => getChartPath(resource)[path.length] ?? null);
 		const rendered = [...bySubchart.keys()].filter(name => name !== null).toSorted();
-		const order = sortSubcharts(chart, rendered, problem => {
+		const levels = sortSubcharts(chart, rendered, problem => {
 			problems.push({...problem, source: `${path.join('/charts/')}/Chart.yaml`});
 		});
 		const label = `subchart ${path.slice(1).join('/')}`;
 		const own = bySubchart.get(null)?.filter(({hook}) => hook === undefined) ?? [];
 		return [
-			...order.flatMap(name => visit(bySubchart.get(name) ?? [], findSubchart(chart, name), [...path, name])),
+			...levels.flatMap(level =>
+				mergeBatches(
+					level.map(name => visit(bySubchart.get(name) ?? [], findSubchart(chart, name), [...path, name])),
+				),
+			),
 			...batchResourceGroups(own, path.join('/') || null, problems).map(batch =>
 				path.length === 1
 					? batch

@@ -25,6 +25,14 @@ const hook = (name: string, event: string, weight = '0', more = {}) =>
 	render(name, {'helm.sh/hook': event, 'helm.sh/hook-weight': weight, ...more});
 
 describe('resource groups', () => {
+	it('reads and lints the spelling with one slash', () => {
+		const key = 'helm.sh/depends-on-resource-groups';
+		const withList = (list: string) =>
+			build(render('api', {...inGroup('api'), [key]: list}) + renderGroups({db: []}));
+		expect(withList('["db"]')).toMatchObject({order: ['db', 'api'], codes: []});
+		expect(withList('db').problems[0]!.message).toContain(`${key} must be`);
+	});
+
 	it('makes one batch of each level, sorted by name, and puts ungrouped resources last', () => {
 		expect(
 			build(render('loose') + renderGroups({front: ['api', 'db'], api: ['queue', 'db'], queue: [], db: []})),
@@ -103,7 +111,14 @@ describe('subcharts', () => {
 			build(render('own') + inCharts('aaa', 'api', 'db', 'db/p', 'db/q', 'cache'), {
 				chart: chart([needs('api', 'postgres'), {name: 'postgres', alias: 'db'}, {name: 'cache'}], [nested]),
 			}),
-		).toMatchObject({order: ['cache', 'q', 'p', 'db', 'api', 'aaa', 'own'], codes: ['undeclared-subchart']});
+		).toMatchObject({order: ['cache q', 'p', 'db', 'api', 'aaa', 'own'], codes: ['undeclared-subchart']});
+	});
+
+	it('puts independent subcharts in one batch', () => {
+		const parent = chart([{name: 'nginx'}, {name: 'rabbitmq'}, {name: 'bar', 'depends-on': ['nginx', 'rabbitmq']}]);
+		const {order, batches} = build(render('own') + inCharts('bar', 'nginx', 'rabbitmq'), {chart: parent});
+		expect(order).toEqual(['nginx rabbitmq', 'bar', 'own']);
+		expect(batches[0]).toMatchObject({title: 'subchart nginx; subchart rabbitmq', chart: null});
 	});
 
 	it('uses the enabled dependencies of a record and warns that nested order is lost', () => {
@@ -138,7 +153,7 @@ describe('subcharts', () => {
 	])('only validates the annotation %s of the parent', (list, codes) => {
 		const parent = chart([{name: 'b'}, {name: 'a'}], [], {annotations: {'helm.sh/depends-on/subcharts': list}});
 		expect(build(render('own') + inCharts('a', 'b'), {chart: parent})).toMatchObject({
-			order: ['a', 'b', 'own'],
+			order: ['a b', 'own'],
 			codes,
 		});
 	});
