@@ -4,11 +4,11 @@ import {isJsonEqual, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Session} from '../../session/types.ts';
 import type {UpgradeRequest} from './types.ts';
-import {applyValueChanges, parseValuesFile, restoreMaskedValues} from './values.ts';
+import {applyValueChanges, restoreMaskedValues} from './values.ts';
 import {readStoredValues} from '../../values/paths.ts';
-import {decodeTextFile} from '../../shared/read-input.ts';
+import {decodeValuesFile, parseValuesFile, type ValuesFile} from '../../values/file.ts';
 import {failStalePlan} from '../execute/verify.ts';
-import {findStoredRelease} from '../rollback/facts.ts';
+import {findStoredRelease, type BaseRollbackFacts} from '../rollback/facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {rebuildChart, unpackChart} from '../../values/chart.ts';
 import {selectReadableRevision} from '../../session/load-history.ts';
@@ -47,27 +47,25 @@ const editValues = async (
 	}
 
 	drafts.set(files, {original, text: edited.value});
-	const parsed = parseValuesFile(edited.value, 'the edited values');
-	return parsed.ok ? restoreMaskedValues(parsed.value, masked, values) : parsed;
+	// No pipeline reads this text, so all of its documents count, as in Helm 4.
+	const parsed = parseValuesFile(edited.value, 'the edited values', 4);
+	return parsed.ok ? restoreMaskedValues(parsed.value.values, masked, values) : parsed;
 };
 
 export const readValuesFiles = async (
 	{files}: {readonly files: Pick<Session['files'], 'readInput'>},
 	names: readonly string[],
+	helmMajor: number,
 	signal: AbortSignal,
-): Promise<Result<readonly Mapping[]>> => {
-	const contents: Mapping[] = [];
+): Promise<Result<readonly ValuesFile[]>> => {
+	const contents: ValuesFile[] = [];
 	for (const name of names) {
 		const bytes = await files.readInput(name, maxValuesFileBytes, signal);
 		if (!bytes.ok) {
 			return bytes;
 		}
 
-		const text = decodeTextFile(bytes.value);
-		const values =
-			text === null
-				? fail('usage', `${name} is not a text file.`, 'Pass a YAML or JSON values file.')
-				: parseValuesFile(text, name);
+		const values = decodeValuesFile(bytes.value, name, helmMajor);
 		if (!values.ok) {
 			return values;
 		}
@@ -80,15 +78,15 @@ export const readValuesFiles = async (
 
 export const resolveValues = async (
 	session: Session,
-	history: History,
+	{history, helm}: BaseRollbackFacts,
 	request: UpgradeRequest,
 	signal: AbortSignal,
-): Promise<Result<Mapping>> => {
+): Promise<Result<ValuesFile>> => {
 	const {resolved, valuesFrom = null, valueFiles = []} = request;
 	const {last} = history.believed;
 	if (resolved !== undefined) {
 		return resolved.revision === last
-			? ok(resolved.values)
+			? ok({values: resolved.values, warnings: []})
 			: failStalePlan([`the latest revision changed from ${resolved.revision ?? 'none'} to ${last ?? 'none'}.`]);
 	}
 
@@ -97,17 +95,18 @@ export const resolveValues = async (
 		return source;
 	}
 
-	const files = await readValuesFiles(session, valueFiles, signal);
+	const files = await readValuesFiles(session, valueFiles, helm?.major ?? 4, signal);
 	if (!files.ok) {
 		return files;
 	}
 
 	const values = applyValueChanges(readStoredValues(findStoredRelease(history, last)), {
 		...request,
-		files: files.value,
+		files: files.value.map(file => file.values),
 		restored: readStoredValues(source.value?.release ?? null),
 	});
-	return values.ok && request.edit === true ? editValues(session, history, values.value) : values;
+	const edited = values.ok && request.edit === true ? await editValues(session, history, values.value) : values;
+	return edited.ok ? ok({values: edited.value, warnings: files.value.flatMap(({warnings}) => warnings)}) : edited;
 };
 
 /** Loads the whole chart into memory, so that Helm deploys the same files that it rendered. */

@@ -246,7 +246,12 @@ export const assembleUpgradePlan = (
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
 		method: getRollbackApplyMethod(facts),
 		rollouts: pods.rollouts,
-		warnings: [...listWarnings(facts, preview, objects), ...listRecoveryWarnings(facts, objects), ...pods.warnings],
+		warnings: [
+			...preview.warnings,
+			...listWarnings(facts, preview, objects),
+			...listRecoveryWarnings(facts, objects),
+			...pods.warnings,
+		],
 		notes:
 			release === null
 				? ['The chart was not rendered, so there is no preview.']

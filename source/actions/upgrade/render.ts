@@ -238,23 +238,24 @@ export const previewUpgrade = async (
 			release: null,
 			flags,
 			blockers,
+			warnings: [],
 			repeated: [],
 			changes: [],
 		});
 	}
 
-	const values = await resolveValues(session, history, request, signal);
+	const values = await resolveValues(session, facts, request, signal);
 	if (!values.ok) {
 		return values;
 	}
 
-	session.redactor.learnJson(values.value);
+	session.redactor.learnJson(values.value.values);
 	const chart = await resolveChart(session, stored, request, signal);
 	if (!chart.ok) {
 		return chart;
 	}
 
-	const inputs = {chart: chart.value, values: values.value};
+	const inputs = {chart: chart.value, values: values.value.values};
 	const [first, second, mismatches] = await Promise.all([
 		renderKeepingIntegers(context, inputs, flags),
 		renderKeepingIntegers(context, {...inputs, chart: shiftChartClock(inputs.chart)}, flags),
@@ -288,6 +289,7 @@ export const previewUpgrade = async (
 		...first.value,
 		inputs,
 		repeated,
+		warnings: values.value.warnings,
 		blockers: [...mismatches, ...checkStableRender(repeated, getOperation(facts) === 'install')],
 		changes: await compareReleases(context, stored, release),
 	});

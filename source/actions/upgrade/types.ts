@@ -35,6 +35,7 @@ export type UpgradePreview = {
 	/** The flags that affect rendering. */
 	readonly flags: readonly string[];
 	readonly blockers: readonly Blocker[];
+	readonly warnings: readonly string[];
 	/** Compares two renders of the same inputs, resource by resource. */
 	readonly repeated: readonly ObjectDiff[];
 	/** Compares the latest revision with the new one. */

@@ -12,7 +12,6 @@ import type {PlannedValue} from '../plan/types.ts';
 import {createRedactedLookup, type Redactor} from '../../redact/types.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {lookupField, lookupSegment} from '../../shared/field-path.ts';
-import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 
 /** Follows Helm's `typedVal`, except that an integer beyond 2^53 stays a string so that it keeps its digits. */
@@ -61,30 +60,6 @@ export const parseAssignments = ({set = [], setString = []}: SetFlags): Result<r
 	}
 
 	return ok(assignments);
-};
-
-export const parseValuesFile = (text: string, name: string): Result<Mapping> => {
-	let values: Mapping = {};
-	let start = 0;
-	for (const document of text.split(/^(?=---\s)/mv)) {
-		const parsed = parseHelmYaml(document);
-		if (!parsed.ok || parsed.rounded.length > 0) {
-			const {offset, message} = parsed.ok
-				? {offset: parsed.rounded[0]!, message: 'this integer is too large to keep its digits; quote it'}
-				: parsed;
-			const line = text.slice(0, start + offset).split('\n').length;
-			return fail('usage', `Cannot parse ${name}, line ${line}: ${message}.`, 'Correct the YAML.');
-		}
-
-		if (parsed.value !== null && !isMapping(parsed.value)) {
-			return fail('usage', `Cannot use ${name}: values must be a YAML mapping.`, 'Write lines of KEY: VALUE.');
-		}
-
-		values = mergeValues(values, parsed.value ?? {});
-		start += document.length;
-	}
-
-	return ok(values);
 };
 
 type ValueChanges = SetFlags & {

@@ -1,7 +1,8 @@
 import {readValuesFiles} from '../../actions/upgrade/inputs.ts';
 import {applyValueChanges} from '../../actions/upgrade/values.ts';
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
-import {templateChart} from '../../helm/render.ts';
+import {parseHelmVersion} from '../../helm/binary.ts';
+import {captureHelm, templateChart} from '../../helm/render.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
 import {buildSequence} from '../../sequence/build.ts';
@@ -32,15 +33,25 @@ const valueFlags = ['values', 'set'];
 const renderChart = async (
 	path: string,
 	session: LocalSession,
-	{flags, options, signal}: CommandContext,
+	{flags, options, output, signal}: CommandContext,
 ): Promise<Result<LocalManifest>> => {
 	const chart = await readChartTree(path);
 	if (!chart.ok) {
 		return chart;
 	}
 
-	const files = await readValuesFiles(session, flags.list('values'), signal);
-	const values = files.ok ? applyValueChanges({}, {files: files.value, set: flags.list('set')}) : files;
+	const version = await captureHelm(options, ['version'], signal);
+	const helmMajor = parseHelmVersion(version.ok ? version.value : '')?.major ?? 4;
+	const files = await readValuesFiles(session, flags.list('values'), helmMajor, signal);
+	if (!files.ok) {
+		return files;
+	}
+
+	for (const warning of files.value.flatMap(({warnings}) => warnings)) {
+		output.remark(output.line(warning));
+	}
+
+	const values = applyValueChanges({}, {files: files.value.map(file => file.values), set: flags.list('set')});
 	if (!values.ok) {
 		return values;
 	}

@@ -4,7 +4,6 @@ import {
 	applyValueChanges,
 	listValueChanges,
 	parseAssignments,
-	parseValuesFile,
 	restoreMaskedValues,
 } from '../../../source/actions/upgrade/values.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
@@ -81,15 +80,6 @@ describe('value changes', () => {
 			'problem.hint',
 			'Did you mean memory?',
 		);
-	});
-
-	it('merges the documents of a file and locates errors', () => {
-		expect(parseValuesFile('# Top\n---\na: yes\n---\nb: 1\n', 'f')).toEqual({ok: true, value: {a: true, b: 1}});
-		expect(parseValuesFile('a: 1\n---\nb: c: d', 'f')).toHaveProperty(
-			'problem.message',
-			expect.stringContaining('f, line 3'),
-		);
-		expect(parseValuesFile('- a', 'f')).toHaveProperty('problem.message', expect.stringContaining('mapping'));
 	});
 });
 
