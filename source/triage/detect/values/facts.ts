@@ -1,0 +1,1 @@
+export type ValuesSubjectFacts = {readonly values?: never};
