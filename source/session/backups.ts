@@ -1,6 +1,6 @@
 import {Buffer} from 'node:buffer';
 import {createHash} from 'node:crypto';
-import {backupResourceFolder} from '../audit/types.ts';
+import {backupResourceFolder, type BackupFile} from '../audit/types.ts';
 import {parseStoredObject, type StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ClusterIdentity} from '../kubernetes/types.ts';
 import {getRecordPayload} from '../release/record/storage-object.ts';
@@ -14,16 +14,32 @@ export const backupPlanFileName = '_plan.json';
 /** The `format` in a new backup's plan file. It covers the whole folder. Backups without one are read the same way. */
 export const backupFormat = 'helm-triage/backup/v1';
 
-/**
- * `%` is a safe separator because resource names cannot contain it. Overlong names are truncated and given a hash
- * suffix.
- */
-export const getResourceBackupPath = (address: string): string => {
+const hashName = (name: string): string => createHash('sha256').update(name).digest('hex').slice(0, 16);
+
+/** `%` is a safe separator, because resource names cannot contain it. */
+const flattenAddress = (address: string): string => {
 	const name = address.replaceAll('/', '%');
-	return (
-		backupResourceFolder +
-		`${Buffer.byteLength(name) <= 200 ? name : `${name.slice(0, 150)}%${createHash('sha256').update(name).digest('hex').slice(0, 16)}`}.json`
-	);
+	return Buffer.byteLength(name) <= 200 ? name : `${name.slice(0, 150)}%${hashName(name)}`;
+};
+
+/**
+ * Returns a file name that is also valid on Windows, which forbids characters such as `:`, reserves device names and
+ * ignores case. RBAC resources can have such names. A hash keeps the result unique.
+ */
+export const getBackupFileName = (address: string): string => {
+	const portable = flattenAddress(address)
+		.replaceAll(/[^\w%\-.]/gv, '-')
+		.replace(/^(con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/iv, '$1-');
+	const isUnique = portable === flattenAddress(address) && !/[A-Z]/v.test(address.split('/').at(-1)!);
+	return `${portable}${isUnique ? '' : `%${hashName(address)}`}.json`;
+};
+
+export const getResourceBackupPath = (address: string): string => backupResourceFolder + getBackupFileName(address);
+
+/** Older backups used the address as it is. */
+const findResourceFile = (files: readonly BackupFile[], address: string): BackupFile | undefined => {
+	const paths = new Set([getResourceBackupPath(address), `${backupResourceFolder}${flattenAddress(address)}.json`]);
+	return files.find(({name}) => paths.has(name));
 };
 
 /** The part of a plan that is stored with its backup so that it can be undone. */
@@ -118,10 +134,7 @@ export const isRecordFile = ({name}: {readonly name: string}): boolean =>
 	!name.startsWith('_') && !name.startsWith(backupResourceFolder);
 
 /** Returns `input-unreadable` if the backup has no plan, as in older versions, or its files are corrupt. */
-export const parseBackup = (
-	id: string,
-	files: ReadonlyArray<{readonly name: string; readonly content: string}>,
-): Result<Backup> => {
+export const parseBackup = (id: string, files: readonly BackupFile[]): Result<Backup> => {
 	const stored = parseJson(files.find(({name}) => name === backupPlanFileName)?.content ?? '');
 	const format = isMapping(stored) ? stored['format'] : undefined;
 	if (format !== undefined && format !== backupFormat) {
@@ -148,13 +161,7 @@ export const parseBackup = (
 	const objects = new Map(
 		plan.writes
 			.filter(({subject}) => subject === 'object')
-			.map(
-				({object}) =>
-					[
-						object,
-						parseJson(files.find(({name}) => name === getResourceBackupPath(object))?.content ?? ''),
-					] as const,
-			),
+			.map(({object}) => [object, parseJson(findResourceFile(files, object)?.content ?? '')] as const),
 	);
 	const missingResource = objects.entries().find(([, value]) => !isMapping(value));
 	if (missingResource !== undefined) {

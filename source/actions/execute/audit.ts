@@ -2,7 +2,7 @@ import type {JournalEntry} from '../../audit/journal-format.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {History} from '../../release/history/types.ts';
-import {backupPlanFileName, getResourceBackupPath} from '../../session/backups.ts';
+import {backupPlanFileName, getBackupFileName, getResourceBackupPath} from '../../session/backups.ts';
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
@@ -146,7 +146,7 @@ export async function* backUpRelease(
 
 	const id = createBackupId(session.clock.now(), plan);
 	const saved = await session.files.backup(id, [
-		...records.map(({object, raw}) => ({name: `${object.name}.json`, content: raw})),
+		...records.map(({object, raw}) => ({name: getBackupFileName(object.name), content: raw})),
 		...[...targets]
 			.filter(([, live]) => live !== null)
 			.map(([address, live]) => ({
