@@ -116,10 +116,10 @@ const startAuditEntry = (
 const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEntry): boolean =>
 	auditEntry.ended === null && auditEntry.digest === digest && auditEntry.action === action;
 
-/** The backup ID is the last segment of a POSIX or Windows path. */
 /** Introduces an upgrade's value changes in `details`. Reports look for it in the journal. */
 export const commitReminder = 'Commit this to your repository, or the next pipeline run will revert it:';
 
+/** The backup ID is the last segment of a POSIX or Windows path. */
 const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
 const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry =>
@@ -140,6 +140,9 @@ const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
 	about: entry.step,
 });
 
+/** The `action` of an entry that records whether a revision worked. It belongs to no action. */
+export const observationAction = 'observe';
+
 /**
  * Groups journal entries into actions, oldest first.
  * An action opens with a `started` entry that has no step, and closes with the next entry that has the same digest and
@@ -148,7 +151,7 @@ const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
 export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly AuditEntry[] => {
 	const auditEntries: AuditEntry[] = [];
 	const clientDeadReasons = new Map<string | null, string | null>();
-	for (const entry of entries) {
+	for (const entry of entries.filter(({action}) => action !== observationAction)) {
 		const {action, digest, step, result, reason} = entry;
 		if (action === 'client-dead') {
 			clientDeadReasons.set(digest, reason);

@@ -7,6 +7,7 @@ import {mapConcurrently} from '../shared/concurrency.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import {forwardProgress, type AsyncTask, type ProgressStep, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import {markFailingRevisions} from './failing-revisions.ts';
 import {findRelease, type FoundRelease, type ReleaseQuery} from './find-release.ts';
 import type {Session} from './types.ts';
 
@@ -230,13 +231,14 @@ export async function* loadHistory(
 	const records = lacksNamespace
 		? all.filter(({decoded}) => [null, query.namespace].includes(decoded?.release?.namespace ?? null))
 		: all;
+	const {history, ...times} = loaded(records);
 	return records.length === 0 && all.length > 0
 		? fail(
 				'not-found',
 				`Release ${query.name} not found in namespace ${query.namespace}.`,
 				`The release records with this name belong to namespace ${joinWithAnd(listPayloadNamespaces(all))}.`,
 			)
-		: ok(loaded(records));
+		: ok({...times, history: await markFailingRevisions(session, history)});
 }
 
 /** Returns an empty history instead of `not-found`, because an action may have deleted the release's only record. */

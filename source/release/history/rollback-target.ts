@@ -75,6 +75,10 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 		return describeUnsuccessfulOutcome(revision);
 	}
 
+	if (revision.seenFailing !== undefined) {
+		return revision.seenFailing;
+	}
+
 	if (revision.completed === null) {
 		return 'its record does not show whether it succeeded';
 	}
@@ -180,7 +184,7 @@ export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis>
 	}
 
 	const context: TargetContext = {apis, last};
-	const decided = recommendFromLatestStatus(context, older);
+	const decided = last.seenFailing === undefined ? recommendFromLatestStatus(context, older) : null;
 	if (decided !== null) {
 		return decided;
 	}
@@ -199,6 +203,7 @@ export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis>
 	const unknown = older.findIndex(
 		revision =>
 			revision.completed === null &&
+			revision.seenFailing === undefined &&
 			revision.record.decoded !== null &&
 			!isMisplacedRecord(revision) &&
 			explainUnbuildable(revision, context) === null,

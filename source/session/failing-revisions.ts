@@ -1,0 +1,68 @@
+/** Remembers revisions that did not work. Without `--wait`, Helm records those as successful too. */
+import {filterJournalEntries, observationAction, type JournalScope} from '../audit/entries.ts';
+import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
+import type {History, Revision} from '../release/history/types.ts';
+import {formatUtcTime} from '../shared/time.ts';
+import {getCachedUsername} from './identity.ts';
+import type {Session} from './types.ts';
+
+/** The UID tells a revision from one with the same number after a reinstall. SQL records have only a time. */
+const identifyRevision = ({revision, record, created}: Revision): string =>
+	`revision ${revision} (${record.object.uid ?? created})`;
+
+const getScope = ({location}: Session, {release}: History): JournalScope => ({
+	context: location.context,
+	server: location.server,
+	namespace: release.namespace ?? location.namespace,
+	name: release.name,
+});
+
+/** Sets `seenFailing` on the revisions whose latest observation in the local journal was a failure. */
+export async function markFailingRevisions(session: Session, history: History): Promise<History> {
+	const journal = session.backend === 'folder' ? null : await session.files.readJournal();
+	const observations = filterJournalEntries(
+		journal?.ok ? journal.value.entries : [],
+		getScope(session, history),
+	).filter(({action}) => action === observationAction);
+	const revisions = history.revisions.map(revision => {
+		const entry = observations.findLast(({step}) => step === identifyRevision(revision));
+		return entry?.result === 'failing'
+			? {...revision, seenFailing: `it was seen failing at ${entry.time} (${entry.reason})`}
+			: revision;
+	});
+	return {...history, revisions};
+}
+
+/**
+ * Journals that the deployed revision fails, or that it works again if `failure` is null. The same holds for the
+ * revisions just before it that have the same manifest. Only changes are written.
+ */
+export async function recordObservation(session: Session, history: History, failure: string | null): Promise<void> {
+	const revisions = getRevisionsVisibleToHelm(history);
+	if (session.readOnly || session.backend === 'folder' || revisions[0]?.status !== 'deployed') {
+		return;
+	}
+
+	const {context, server, namespace, name} = getScope(session, history);
+	for (const revision of revisions) {
+		if (revision.record.decoded?.release?.manifest !== revisions[0].record.decoded?.release?.manifest) {
+			return;
+		}
+
+		if ((revision.seenFailing === undefined) !== (failure === null)) {
+			// A diagnosis must not fail because the state directory is read-only.
+			await session.files.journal({
+				time: formatUtcTime(session.clock.now()),
+				context,
+				server,
+				person: getCachedUsername(session),
+				release: `${namespace}/${name}`,
+				action: observationAction,
+				digest: null,
+				step: identifyRevision(revision),
+				result: failure === null ? 'working' : 'failing',
+				reason: failure === null ? null : session.redactor.text(failure).replace(/\.$/v, ''),
+			});
+		}
+	}
+}
