@@ -1,0 +1,44 @@
+import type {CauseEntries} from '../types.ts';
+
+export const gitOpsCauses: CauseEntries = {
+	'flux-values-missing': {
+		title: 'Flux cannot read the values',
+		meaning: 'A Secret, ConfigMap or key in spec.valuesFrom is missing or invalid.',
+		fix: 'Provide it in the namespace of the HelmRelease',
+		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
+		rules: ['object-invalid'],
+		pattern: /chart values reference/iv,
+	},
+	'flux-no-rollback-target': {
+		title: 'Flux is stalled with no successful release to roll back to',
+		meaning: 'The upgrade failed and Flux cannot remediate it, so it has stopped retrying.',
+		fix: 'Fix the error in the Released condition, then reconcile the HelmRelease with --force',
+		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
+		rules: ['no-deployed-release'],
+		pattern: /missing target release|MissingRollbackTarget/iv,
+	},
+	'flux-retries-exhausted': {
+		title: 'Flux has stopped retrying',
+		meaning: 'The HelmRelease used all its retries. This message does not say why they failed.',
+		fix: 'Fix the error in the Released condition, then reconcile the HelmRelease with --reset',
+		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
+		rules: ['failed-but-serving'],
+		pattern: /retries|attempt\(s\)/iv,
+	},
+	'flux-dependency': {
+		title: 'Flux is waiting for a dependency',
+		meaning: 'An entry in spec.dependsOn is not ready, so Helm has not run.',
+		fix: 'Triage the dependency that the message names',
+		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
+		rules: ['not-ready'],
+		pattern: /dependency \S+ is not ready/iv,
+	},
+	'flux-source': {
+		title: 'Flux cannot fetch the chart',
+		meaning: 'The source has no artifact, so Helm has not run.',
+		fix: 'Check the chart name, version and repository credentials',
+		check: ['flux', 'get', 'sources', 'all', '--all-namespaces'],
+		rules: ['not-ready'],
+		pattern: /(?:HelmChart|OCIRepository) \S+ is not ready/iv,
+	},
+};

@@ -1,0 +1,1 @@
+export type GitOpsSubjectFacts = {readonly gitops?: never};

@@ -1,0 +1,3 @@
+import type {Subject} from '../types.ts';
+
+export const gitops: Subject = {detectors: []};
