@@ -3,6 +3,7 @@ import type {Release} from '../../helm/types.ts';
 import type {StoredObject, StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {createDecodeError} from './decode-errors.ts';
 import {decodePayload, type DecodedPayload, type DecodeLimits} from './decode-payload.ts';
+import {isStoredByFlux} from './flux-origin.ts';
 import {isHelm2Record, parseRecordName, parseTillerName, readHelm2Metadata} from './storage-object.ts';
 import type {DecodedRecord, DecodeError, RecordMismatch} from './types.ts';
 
@@ -25,10 +26,18 @@ const findRecordMismatches = (object: StoredObject, release: Release | null): re
 	const isTiller = labels['OWNER'] === 'TILLER';
 	const parsed = isTiller ? parseTillerName(object.name) : parseRecordName(object.name);
 	const label = (key: string): string | null => labels[isTiller ? key.toUpperCase() : key] ?? null;
+	// Tiller and Flux choose where to store records; only the body has the release's namespace.
+	const isStoredApart =
+		isTiller ||
+		(release !== null && release.namespace !== object.namespace && isStoredByFlux(object, release.manifest));
 	const fields: readonly RecordMismatch[] = [
 		{field: 'name', body: release?.name ?? null, label: label('name'), object: parsed?.release ?? null},
-		// Tiller stores records in its own namespace; only the body has the release's namespace.
-		{field: 'namespace', body: release?.namespace ?? null, label: null, object: isTiller ? null : object.namespace},
+		{
+			field: 'namespace',
+			body: release?.namespace ?? null,
+			label: null,
+			object: isStoredApart ? null : object.namespace,
+		},
 		{field: 'status', body: release?.status ?? null, label: label('status'), object: null},
 		{
 			field: 'version',

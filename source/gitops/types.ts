@@ -1,0 +1,44 @@
+import type {ApiObject, Mapping} from '../shared/json.ts';
+import type {HelmRelease} from './helm-release.ts';
+
+export type LiveHelmRelease = HelmRelease & {readonly live: Mapping};
+
+export type FluxReference = {readonly kind: string; readonly namespace: string; readonly name: string};
+
+/** An object that a HelmRelease waits for. `isTransient` means that it is still being reconciled. */
+export type FailingObject = FluxReference & {readonly message: string; readonly isTransient: boolean};
+
+/** An entry of `spec.valuesFrom`. `text` is empty if the object or key is missing, and null if it is unreadable. */
+export type ValuesSource = FluxReference & {
+	readonly key: string;
+	readonly targetPath: string | null;
+	readonly text: string | null;
+};
+
+export type FluxFacts = {
+	readonly helmRelease: LiveHelmRelease;
+	/** The failing dependencies and sources, each referenced by the one before. The last one is the root cause. */
+	readonly failing: readonly FailingObject[];
+	/** The HelmChart or OCIRepository. */
+	readonly source: ApiObject | null;
+	readonly valuesFrom: readonly ValuesSource[];
+	/** The Kustomization that applies the HelmRelease. `live` is null if it was not read. */
+	readonly kustomization: (FluxReference & {readonly live: ApiObject | null}) | null;
+};
+
+export type ArgoApplication = {
+	readonly name: string;
+	readonly namespace: string;
+	readonly workloads: readonly ApiObject[];
+	/** The Application, or null if it could not be read. */
+	readonly live: ApiObject | null;
+};
+
+export type GitOpsFacts = {
+	readonly flux: FluxFacts | null;
+	/** Collected only for a name that has no release records. */
+	readonly argo: readonly ArgoApplication[];
+	readonly notChecked: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
+};
+
+export const noGitOps: GitOpsFacts = {flux: null, argo: [], notChecked: []};
