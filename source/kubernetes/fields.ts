@@ -49,7 +49,9 @@ export const getAllContainers = (pod: ApiObject): readonly ApiObject[] => [
 	...getObjectList(getSpec(pod), 'initContainers'),
 ];
 
-export const isPodReady = (pod: ApiObject): boolean => findConditionWithStatus(pod, 'Ready', 'True') !== null;
+/** A terminating pod keeps its Ready condition for a while, but receives no new traffic. */
+export const isPodReady = (pod: ApiObject): boolean =>
+	!isTerminating(pod) && findConditionWithStatus(pod, 'Ready', 'True') !== null;
 
 export const isPodActive = (pod: ApiObject): boolean =>
 	!isTerminating(pod) && !['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? '');
