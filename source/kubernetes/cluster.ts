@@ -161,6 +161,10 @@ const fetchPermissions = async (
 /** The API's `limitBytes` drops the newest lines, so it is set high and only guards against extremely long lines. */
 const maxLogResponseBytes = 4 * 1024 * 1024;
 
+/** The kubelet sends status 200 before it opens the log, so its own errors arrive as the body. */
+const kubeletLogErrorPattern =
+	/^(?:unable to retrieve container logs for |failed to (?:try resolving symlinks in path|open log file) "\/var\/log\/pods)/v;
+
 /** A trailing newline does not produce an empty last line. */
 const splitLogLines = (text: string): readonly string[] =>
 	text === ''
@@ -180,7 +184,7 @@ const splitLogLines = (text: string): readonly string[] =>
  */
 const fetchPodLog = async (
 	connection: Connection,
-	{namespace, pod, container, previous, lines, bytes}: LogQuery,
+	{namespace, pod, container, previous, lines, bytes, timestamps = false, fromStart = false}: LogQuery,
 	signal: AbortSignal,
 ): Promise<Result<readonly string[] | null>> => {
 	if (![namespace, pod].every(isPathSegment)) {
@@ -198,8 +202,9 @@ const fetchPodLog = async (
 		const query = new URLSearchParams({
 			container,
 			previous: String(previous),
-			tailLines: String(tail),
-			limitBytes: String(maxLogResponseBytes),
+			...(timestamps && {timestamps: 'true'}),
+			...(!fromStart && {tailLines: String(tail)}),
+			limitBytes: String(fromStart ? bytes : maxLogResponseBytes),
 		});
 		const response = await connection.get(
 			`/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?${query.toString()}`,
@@ -221,6 +226,15 @@ const fetchPodLog = async (
 		const apiError = checkResponseStatus(response.value, requestInfo, connection.server);
 		if (apiError !== null) {
 			return {ok: false, problem: apiError};
+		}
+
+		if (text.length < 1000 && kubeletLogErrorPattern.test(text)) {
+			return ok(null);
+		}
+
+		if (fromStart) {
+			// The byte limit can cut the last line, and a secret in it would then not be recognized.
+			return ok(splitLogLines(text.slice(0, text.lastIndexOf('\n') + 1)).slice(0, lines));
 		}
 
 		if (tail <= 1 || Buffer.byteLength(text) < maxLogResponseBytes) {

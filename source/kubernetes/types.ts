@@ -35,6 +35,7 @@ export type ServedKind = {
 	readonly kind: string;
 	readonly plural: string;
 	readonly namespaced: boolean;
+	readonly shortNames?: readonly string[];
 };
 
 /** The result of API discovery. Kinds in a group that did not respond are unknown, not removed. */
@@ -118,6 +119,10 @@ export type LogQuery = {
 	readonly previous: boolean;
 	readonly lines: number;
 	readonly bytes: number;
+	/** Starts each line with the time at which it was written, if that is known. */
+	readonly timestamps?: boolean;
+	/** Reads the oldest lines that the node still has, instead of the newest. */
+	readonly fromStart?: boolean;
 };
 
 /**

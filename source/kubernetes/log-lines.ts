@@ -1,0 +1,22 @@
+import {takeLastLinesByBytes} from '../shared/format.ts';
+import type {LogQuery} from './types.ts';
+
+/** The kubelet always prints nine decimals, which sets its timestamps apart from those of most applications. */
+const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+\-]\d\d:\d\d)(?: |$)/v;
+
+/** `time` is in milliseconds since the epoch, or null if the log was saved without timestamps. */
+export type LogLine = {readonly time: number | null; readonly text: string};
+
+export function parseLogLine(line: string): LogLine {
+	const prefix = kubeletTimestampPattern.exec(line)?.[0] ?? '';
+	return {time: prefix === '' ? null : Date.parse(prefix.trim()), text: line.slice(prefix.length)};
+}
+
+/** Answers a query from a saved log, whose lines may have timestamps. */
+export function selectLogLines(
+	log: readonly string[],
+	{lines, bytes, timestamps, fromStart}: LogQuery,
+): readonly string[] {
+	const selected = fromStart === true ? log.slice(0, lines) : log.slice(-lines);
+	return takeLastLinesByBytes(timestamps === true ? selected : selected.map(line => parseLogLine(line).text), bytes);
+}
