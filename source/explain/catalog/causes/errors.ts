@@ -1,0 +1,191 @@
+import type {CauseEntries} from '../types.ts';
+
+export const errorCauses: CauseEntries = {
+	'secret-key-missing': {
+		title: 'The live Secret lacks a key that the chart needs',
+		meaning:
+			'The chart reads the existing Secret while rendering and refuses to continue. Nothing was applied and ' +
+			'no revision was written.',
+		fix: 'Add the key to the Secret, or pass its value to the chart',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /secret "[^"]+" does not contain the key/iv,
+	},
+	'password-required': {
+		title: 'The chart requires the current passwords',
+		meaning:
+			'The chart refuses to generate new passwords during an upgrade. Nothing was applied and no revision was ' +
+			'written.',
+		fix: 'Pass the passwords from the live Secret, or point the chart at an existing Secret',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /PASSWORDS ERROR/iv,
+	},
+	'chart-check-failed': {
+		title: 'The chart rejected its values',
+		meaning:
+			'A template called required or fail. The message comes from the chart author. Nothing was applied and ' +
+			'no revision was written.',
+		fix: 'Set or correct the value that the message names, and read the upgrade notes of the chart',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /execution error at|error calling (?:required|fail)/iv,
+	},
+	'values-schema': {
+		title: 'The values do not match the chart schema',
+		meaning: 'Helm validates values against values.schema.json. Nothing was applied and no revision was written.',
+		fix: 'Correct each listed value, and drop --reuse-values if the chart version changed',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /specifications of the schema/iv,
+	},
+	'template-value-missing': {
+		title: 'A template reads a value that is not set',
+		meaning:
+			'The value is missing or misspelled, or --reuse-values hid a new chart default. Nothing was applied and ' +
+			'no revision was written.',
+		fix: 'Set the value, or replace --reuse-values with --reset-then-reuse-values',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /nil pointer evaluating|map has no entry for key/iv,
+	},
+	'template-yaml': {
+		title: 'A template renders invalid YAML',
+		meaning: 'The line number refers to the rendered output. Nothing was applied and no revision was written.',
+		fix: 'Check indentation and quoting in the output of helm template --debug',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /YAML parse error on/iv,
+	},
+	'template-error': {
+		title: 'A template fails to render',
+		meaning:
+			'The template has an error, received a value of the wrong type, or needs a newer Helm or library chart. ' +
+			'Nothing was applied and no revision was written.',
+		fix: 'Reproduce it with helm template --debug, and fix the last template or value in the message',
+		rules: ['values-lost', 'object-invalid'],
+		pattern: /parse error (?:at|in)|render error in|executing "[^"]+" at <|error calling/iv,
+	},
+	'kube-version': {
+		title: 'The chart does not support this Kubernetes version',
+		meaning:
+			'The cluster is outside the kubeVersion range in Chart.yaml. Nothing was applied and no revision was ' +
+			'written.',
+		fix: 'Use a compatible chart version, or end the constraint in -0 if the cluster version has a vendor suffix',
+		rules: ['object-invalid'],
+		pattern: /chart requires kube/iv,
+	},
+	'duplicate-key': {
+		title: 'A list has a duplicate entry',
+		meaning:
+			'Kubernetes merges lists such as env and ports by key, so an entry that occurs twice breaks the update.',
+		fix: 'Remove the duplicate from the chart or values, then check that the live resource kept the other entry',
+		rules: ['object-invalid'],
+		pattern: /order in patch list|duplicate entries for key/iv,
+	},
+	'crd-outdated': {
+		title: 'The installed CRD is probably older than the chart',
+		meaning: 'The CRD does not declare a field that the chart sets. Helm never upgrades the CRDs in crds/.',
+		fix:
+			'Apply the CRDs of the new chart version with kubectl apply --server-side; if they are current, check ' +
+			'the spelling of the field',
+		rules: ['object-invalid'],
+		pattern:
+			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iv,
+	},
+	'api-service-unavailable': {
+		title: 'An aggregated APIService is unavailable',
+		meaning: 'API discovery fails for the group in the message, which can block Helm for every release.',
+		fix:
+			'Restore the Service and pods behind the APIService, or delete the APIService if its server was ' +
+			'uninstalled',
+		check: ['kubectl', 'get', 'apiservices'],
+		rules: ['cluster-blocks'],
+		pattern: /complete list of server APIs/iv,
+	},
+	'credentials-rejected': {
+		title: 'The cluster credentials are missing or expired',
+		meaning: 'The API server rejected the login, or the credential plugin in the kubeconfig failed.',
+		fix: 'Log in again or update the credential plugin, then retry',
+		check: ['kubectl', 'auth', 'whoami'],
+		rules: ['cluster-blocks', 'forbidden'],
+		pattern: /provide credentials|getting credentials|exec plugin|must be logged in|: Unauthorized/iv,
+	},
+	'certificate-untrusted': {
+		title: 'The API server certificate is not trusted',
+		meaning: 'The certificate has expired, names another host or is not signed by the CA in the kubeconfig.',
+		fix: 'Fetch a current kubeconfig, and check the clock and any TLS proxy',
+		rules: ['cluster-blocks'],
+		pattern: /x509:/iv,
+	},
+	'kubeconfig-missing': {
+		title: 'The cluster is unreachable because no kubeconfig was loaded',
+		meaning: 'Without a kubeconfig, clients fall back to localhost:8080.',
+		fix: 'Set KUBECONFIG or the provider configuration for the user that runs Helm',
+		check: ['kubectl', 'config', 'get-contexts'],
+		rules: ['cluster-blocks'],
+		pattern: /no configuration has been provided|(?:localhost|127\.0\.0\.1):8080\b/iv,
+	},
+	'etcd-full': {
+		title: 'The etcd database is full',
+		meaning: 'The cluster rejects all writes.',
+		fix: 'Have the cluster administrator compact and defragment etcd and clear its alarm',
+		rules: ['cluster-blocks'],
+		pattern: /database space exceeded/iv,
+	},
+	'control-plane-transient': {
+		title: 'The control plane was temporarily unavailable',
+		meaning:
+			'The API server or etcd dropped a request. The chart is not at fault, but the operation may have ' +
+			'stopped partway.',
+		fix: 'Retry once the API server is ready; if the release is left pending, run triage first',
+		check: ['kubectl', 'get', '--raw=/readyz?verbose'],
+		rules: ['cluster-blocks'],
+		pattern:
+			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iv,
+	},
+	'cluster-unreachable': {
+		title: 'The cluster is unreachable',
+		meaning: 'Helm could not connect or log in to the API server.',
+		fix: 'Check the kube context, the network or VPN, and whether the credentials have expired',
+		check: ['kubectl', 'cluster-info'],
+		rules: ['cluster-blocks'],
+		pattern:
+			/cluster unreachable|reachability check|unable to connect to the server|right host or port|dial tcp|handshake timeout/iv,
+	},
+	'tiller-unavailable': {
+		title: 'Helm 2 cannot use Tiller',
+		meaning: 'Tiller is missing, not ready or older than the client.',
+		fix: 'Check which helm is on PATH; for Helm 2, check the Tiller namespace and version',
+		rules: ['cluster-blocks'],
+		pattern: /find (?:a ready )?tiller|incompatible versions client/iv,
+	},
+	'release-not-found': {
+		title: 'The release was not found',
+		meaning:
+			'Helm has no such release or revision here. It is not installed, or the name, namespace or kube context ' +
+			'is wrong.',
+		fix: 'Check the name, --namespace, --kube-context and HELM_DRIVER, or install the release',
+		check: ['helm-triage', 'list', '--all-namespaces'],
+		rules: ['history-hole'],
+		pattern: /release:? (?:"[^"]+" )?not found/iv,
+	},
+	'resource-not-in-manifest': {
+		title: 'A live resource is missing from the current manifest',
+		meaning:
+			'The resource is in the cluster and the target revision, but not in the manifest that Helm compares ' +
+			'with. A keep policy or failed upgrade left it behind.',
+		fix: 'Run the rollback again or use a newer Helm; for an upgrade, back up and delete the resource first',
+		rules: ['mixed-writers'],
+		pattern: /no \w+ with the name "[^"]+" found/iv,
+	},
+	'service-account-missing': {
+		title: 'The ServiceAccount does not exist',
+		meaning: 'The controller cannot create pods. Pre-install hooks run before ordinary chart resources exist.',
+		fix: 'Create the ServiceAccount or correct serviceAccountName; for a hook, make it an earlier hook',
+		rules: ['mixed-writers'],
+		pattern: /error looking up service account/iv,
+	},
+	'not-recognized': {
+		title: 'The cause of the failure is not recognized',
+		meaning: 'Helm tried to undo a failed operation, but the original error is not a known one.',
+		fix: 'Read the original error at the end of the message',
+		rules: ['wait-timed-out'],
+		pattern:
+			/^(?!.*(?:timed? ?out|deadline|not ready|rate limiter|funnel|stalled)).*(?:being set|rolling back the release)/iv,
+	},
+};
