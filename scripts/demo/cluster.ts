@@ -5,7 +5,7 @@ import https from 'node:https';
 import path from 'node:path';
 import {json} from 'node:stream/consumers';
 import {setTimeout} from 'node:timers/promises';
-import {isPodReady} from '../../source/actions/pods/workloads.ts';
+import {isPodReady} from '../../source/kubernetes/fields.ts';
 import {buildPodStatus, findBehavior, type KubernetesObject, type Pod} from '../../source/offline/memory/kubelet.ts';
 import {formatServerTimestamp} from '../../source/offline/memory/objects.ts';
 import type {ContainerBehavior} from '../../source/offline/memory/simulation.ts';

@@ -1,7 +1,7 @@
 /** The shipped demo: every incident has a clear diagnosis, and following the advice heals it. */
 import {setImmediate} from 'node:timers/promises';
 import {describe, expect, it} from 'vitest';
-import {isPodReady} from '../../source/actions/pods/workloads.ts';
+import {isPodReady} from '../../source/kubernetes/fields.ts';
 import {getObjectList} from '../../source/kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../source/kubernetes/resource-name.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';

@@ -12,6 +12,7 @@ import {compareText} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {RollbackFacts} from '../rollback/facts.ts';
+import {listLostData} from './consequences.ts';
 import {
 	getPlanVerdict,
 	type PinnedRecord,
@@ -33,7 +34,7 @@ export const getContextToConfirm = ({
 	protectedContext ? (cluster.context ?? cluster.server) : null;
 
 /** The parts of a plan that must not change between preview and execution. */
-type DigestInput = Pick<Plan, 'checksums'> & {
+type DigestInput = Pick<Plan, 'checksums' | 'consequences'> & {
 	readonly action: PlanAction;
 	readonly cluster: ClusterIdentity;
 	readonly records: readonly PinnedRecord[];
@@ -109,7 +110,15 @@ const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => 
  * Messages, acknowledgments, backup names and timestamps are excluded, so the same action on the same state always has
  * the same digest.
  */
-const computePlanDigest = ({action, cluster, records, steps, objects, checksums = {}}: DigestInput): string =>
+const computePlanDigest = ({
+	action,
+	cluster,
+	records,
+	steps,
+	objects,
+	checksums = {},
+	consequences,
+}: DigestInput): string =>
 	createHash('sha256')
 		.update(
 			JSON.stringify([
@@ -121,6 +130,7 @@ const computePlanDigest = ({action, cluster, records, steps, objects, checksums 
 				objects.toSorted((a, b) => compareText(a.address, b.address)).map(object => serializeResource(object)),
 				steps.map(step => serializeStep(step)),
 				...Object.entries(checksums),
+				...listLostData(consequences),
 			]),
 		)
 		.digest('hex');
@@ -152,7 +162,7 @@ export type PlanContext = {
 	readonly readOnly: boolean;
 };
 
-type PlanContents = Pick<Plan, 'checksums'> & {
+type PlanContents = Pick<Plan, 'checksums' | 'consequences'> & {
 	readonly reasons: readonly PlanBlocker[];
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
@@ -168,6 +178,7 @@ type BasePlan = Pick<
 	| 'reasons'
 	| 'steps'
 	| 'objects'
+	| 'consequences'
 	| 'protectedContext'
 	| 'where'
 	| 'records'
@@ -212,7 +223,7 @@ export const buildBasePlan = <A extends PlanAction>(
 	action: A,
 	release: ReleaseReference,
 	planContext: PlanContext,
-	{reasons, steps, objects, checksums = {}}: PlanContents,
+	{reasons, steps, objects, checksums = {}, consequences = []}: PlanContents,
 ): BasePlan & {readonly action: A} => {
 	const {history, cluster, protection} = planContext;
 	const records = pinRecords(history);
@@ -220,7 +231,8 @@ export const buildBasePlan = <A extends PlanAction>(
 		action,
 		release,
 		cluster,
-		digest: computePlanDigest({action, cluster, records, steps, objects, checksums}),
+		digest: computePlanDigest({action, cluster, records, steps, objects, checksums, consequences}),
+		consequences,
 		verdict: getPlanVerdict(reasons),
 		reasons,
 		steps,

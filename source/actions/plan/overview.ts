@@ -52,7 +52,7 @@ const formatValueChange = ({path, change, from, to}: PlannedValue, isFull: boole
 
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
-	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = []} = plan;
+	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = [], consequences = []} = plan;
 	const limit = (items: readonly string[]): readonly string[] =>
 		isFull ? items : limitItems(items, maxOverviewItems);
 	const join = (items: readonly string[], fallback = ''): readonly string[] => [
@@ -68,13 +68,24 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	}
 
 	const pods = steps.flatMap(({patch}) => (isPodDeletion(patch) ? [shortenAddress(patch.object)] : []));
+	const lost = consequences.filter(({isDeleted}) => isDeleted).map(({object}) => object);
+	const deleted = [
+		...new Set([...lost, ...objects.filter(({change}) => change === 'delete').map(({address}) => address)]),
+	];
+	const isUncertain = consequences.some(({impact}) => impact === 'unknown');
 	const restarts = rollouts.map(
 		({workload: {kind, name}, pods: count, strategy}) =>
 			`${kind}/${name} (${formatCount(count, 'pod')}, ${strategy})`,
 	);
 	return [
 		...warningRows,
-		...toOverviewRows('Deletes', join([...listResources('delete'), ...pods], 'nothing')),
+		...toOverviewRows(
+			'Deletes',
+			join(
+				[...deleted.map(address => shortenAddress(address)), ...pods],
+				isUncertain ? 'not fully checked' : 'nothing',
+			),
+		),
 		...toOverviewRows('Keeps', join(listResources('keep'))),
 		...toOverviewRows(
 			'Chart',

@@ -2,6 +2,7 @@ import {quoteCommand} from '../../helm/command.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual} from '../../shared/json.ts';
+import {listLostData} from './consequences.ts';
 import type {PinnedRecord, Plan, PlannedObject} from './types.ts';
 
 type RecordIdentity = Pick<PinnedRecord, 'name' | 'uid' | 'resourceVersion'>;
@@ -88,6 +89,13 @@ const diffPlannedResources = (planned: Plan, latest: Plan): readonly string[] =>
 	];
 };
 
+const diffLostData = (planned: Plan, latest: Plan): readonly string[] => {
+	const [before, after] = [new Set(listLostData(planned.consequences)), new Set(listLostData(latest.consequences))];
+	return [...before.symmetricDifference(after)].map(
+		address => `${address} would ${after.has(address) ? 'now' : 'no longer'} be deleted.`,
+	);
+};
+
 const formatPlanCommand = ({steps}: Plan): string => quoteCommand(steps.find(({id}) => id === 'run')?.command ?? []);
 
 /** Compares the planned patches to live resources. `diffPinnedRecords` covers release records. */
@@ -122,6 +130,7 @@ export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
 					.filter(([name, checksum]) => latest.checksums?.[name] !== checksum)
 					.map(([name]) => `The ${name} changed.`),
 				...diffPlannedResources(planned, latest),
+				...diffLostData(planned, latest),
 				...(planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : []),
 				...(formatPlanCommand(planned) === formatPlanCommand(latest)
 					? []

@@ -1,4 +1,5 @@
 import type {Policy} from '../../config/policy.ts';
+import type {Consequence} from '../../consequences/types.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
@@ -134,6 +135,8 @@ export type Plan = {
 	readonly notes: readonly string[];
 	/** Effects that do not block the plan but are shown before everything else. */
 	readonly warnings?: readonly string[];
+	/** What the plan destroys, including through controllers. Each is also a blocker or a warning. */
+	readonly consequences?: readonly Consequence[];
 	readonly rollouts?: readonly PlannedRollout[];
 	/** The chart's name and version before and after. */
 	readonly chart?: {readonly from: string; readonly to: string};

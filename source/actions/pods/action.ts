@@ -1,3 +1,6 @@
+import {collectRelated} from '../../consequences/collect.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
+import {isRolloutKind, listWorkloadPods} from '../../kubernetes/workloads.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
 import type {History} from '../../release/history/types.ts';
@@ -11,6 +14,7 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, PlanTarget} from '../action.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
+import {toConsequenceBlockers, toConsequenceWarnings} from '../plan/consequences.ts';
 import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {finishPlanning} from '../preflight/collect.ts';
@@ -21,7 +25,6 @@ import {executeWrites} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
 import {buildWritePlan} from '../writes/plan.ts';
 import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
-import {isRolloutKind, listWorkloadPods} from './workloads.ts';
 
 type PodRequest<Kind = 'delete-pod' | 'restart'> = {readonly kind: Kind; readonly targets: readonly string[]};
 
@@ -107,7 +110,9 @@ async function* planPodAction(
 		return changes;
 	}
 
-	const {steps, blockers, warnings, rollouts} = changes.value;
+	const {steps, writes, blockers, warnings, rollouts} = changes.value;
+	const related = await collectRelated(session.cluster, lookup => predictConsequences(writes, lookup), signal);
+	const consequences = predictConsequences(writes, related);
 	const context = {history, cluster: cluster.value, protection: config.protection, backend, readOnly, acknowledge};
 	const check = {
 		...createCheckStep('wait for the new pods, then triage again', 'all writes have completed'),
@@ -117,10 +122,11 @@ async function* planPodAction(
 		...buildWritePlan(kind, context, {
 			from: history.believed.last,
 			steps: [createHistoryBackupStep(history), ...steps, check],
-			blockers: [...blockers, ...denied],
+			blockers: [...toConsequenceBlockers(consequences), ...blockers, ...denied],
 			notes: [],
 		}),
-		warnings,
+		consequences,
+		warnings: [...warnings, ...toConsequenceWarnings(consequences)],
 		rollouts,
 	});
 	return finishPlanning(await addPermissionBlockers(session, build([]), build, signal), signal);
@@ -154,7 +160,8 @@ export const deletePod: Action<PodRequest<'delete-pod'>> = {
 	examples: ['delete-pod shop/db db-0'],
 	notes: [
 		'The pod must belong to a Deployment, StatefulSet or DaemonSet of the release. ' +
-			'Deleting a ready pod is blocked unless all other pods of its workload stay ready.',
+			'Deleting a ready pod is blocked unless all other pods of its workload stay ready ' +
+			'and its PodDisruptionBudget allows it.',
 		waitNote,
 	],
 	flags: [],

@@ -1,7 +1,15 @@
+import {isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
 import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {
+	countRolledOutPods,
+	getDesiredPods,
+	isObserved,
+	isPodOutdated,
+	listWorkloadPods,
+} from '../../kubernetes/workloads.ts';
 import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
@@ -12,15 +20,6 @@ import type {Plan, PlannedObject} from '../plan/types.ts';
 import {listPodInputs} from '../rollback/pods.ts';
 import {writeResource} from '../writes/apply.ts';
 import {isPodDeletion} from './steps.ts';
-import {
-	countRolledOutPods,
-	getDesiredPods,
-	isObserved,
-	isPodOutdated,
-	isPodReady,
-	isTerminating,
-	listWorkloadPods,
-} from './workloads.ts';
 
 const readLive = async (
 	{cluster}: Session,

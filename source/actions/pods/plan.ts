@@ -1,28 +1,29 @@
+import type {ResourceChange} from '../../consequences/types.ts';
 import {limitItems} from '../../diff/condense.ts';
+import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {
+	findRolloutObstacle,
+	formatWorkload,
+	getDesiredPods,
+	isBelowPartition,
+	waitsForUnreadyPods,
+} from '../../kubernetes/workloads.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {PlannedRollout, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from './steps.ts';
-import {
-	findRolloutObstacle,
-	formatWorkload,
-	getDesiredPods,
-	getName,
-	isBelowPartition,
-	isPodReady,
-	isTerminating,
-	waitsForUnreadyPods,
-} from './workloads.ts';
 
 export type LiveWorkload = {readonly live: Mapping; readonly pods: readonly Mapping[]};
 
 /** The part of a plan that replaces pods. */
 export type PodChanges = {
 	readonly steps: readonly PlanStep[];
+	/** The same steps as input for `predictConsequences`. */
+	readonly writes: readonly ResourceChange[];
 	readonly blockers: readonly Blocker[];
 	readonly warnings: readonly string[];
 	readonly rollouts: readonly PlannedRollout[];
@@ -30,6 +31,7 @@ export type PodChanges = {
 
 export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): PodChanges => ({
 	steps: changes.flatMap(({steps = []}) => steps),
+	writes: changes.flatMap(({writes = []}) => writes),
 	blockers: changes.flatMap(({blockers = []}) => blockers),
 	warnings: changes.flatMap(({warnings = []}) => warnings),
 	rollouts: changes.flatMap(({rollouts = []}) => rollouts),
@@ -98,8 +100,7 @@ const planWorkloadDeletions = ({live, pods}: LiveWorkload, selected: readonly Ma
 		blockers.push({
 			code: 'reduces-availability',
 			message:
-				`This leaves ${ready - lost} of ${formatCount(getDesiredPods(live), 'pod')} ready, regardless ` +
-				'of any PodDisruptionBudget. ' +
+				`This leaves ${ready - lost} of ${formatCount(getDesiredPods(live), 'pod')} ready. ` +
 				'Delete one ready pod at a time, while all others are ready.',
 			object: workload,
 		});
@@ -107,6 +108,7 @@ const planWorkloadDeletions = ({live, pods}: LiveWorkload, selected: readonly Ma
 
 	return {
 		steps: selected.map(pod => createPodDeletionStep(pod, live)),
+		writes: selected.map(before => ({before, after: null})),
 		blockers,
 		warnings: [
 			...(lost > 0 && lost === ready ? [`${workload} will be down until a new pod is ready.`] : []),
@@ -170,6 +172,7 @@ export const planRestarts = (
 			const object = formatWorkload(live);
 			return {
 				steps: [createRestartStep(live, now)],
+				writes: [{before: live, after: live, restarts: true}],
 				blockers:
 					obstacle === null
 						? []

@@ -1,6 +1,7 @@
-import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
+import {getName} from '../../kubernetes/fields.ts';
 import type {ObjectPatch, PinnedResource} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {formatWorkload, getDesiredPods, getPartition, getStrategyType} from '../../kubernetes/workloads.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
 import {restartAnnotation} from '../plan/build.ts';
@@ -12,7 +13,6 @@ import {
 	createWriteStep,
 	pinResource,
 } from '../writes/plan.ts';
-import {formatWorkload, getDesiredPods, getName, getPartition, getStrategyType} from './workloads.ts';
 
 export const isPodDeletion = (patch: PlannedPatch | null): patch is ObjectPatch & {readonly operation: 'delete'} =>
 	patch?.subject === 'object' && patch.operation === 'delete' && patch.target.kind === 'Pod';
@@ -22,17 +22,13 @@ const pin = (live: Mapping): PinnedResource =>
 	pinResource(getLiveObjectName(live), live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
 
 /** `condition` continues the title. */
-export const createPodDeletionStep = (pod: Mapping, workload: ApiObject, condition = ''): PlanStep => {
-	const hasLocalData = getObjectList(getSpec(pod), 'volumes').some(
-		volume => 'emptyDir' in volume || 'ephemeral' in volume,
-	);
-	return createWriteStep(buildResourceDeletion(pin(pod), 'Background'), {
+export const createPodDeletionStep = (pod: Mapping, workload: ApiObject, condition = ''): PlanStep =>
+	createWriteStep(buildResourceDeletion(pin(pod), 'Background'), {
 		title: `delete pod ${getName(pod)}${condition}`,
-		effect: `${formatWorkload(workload)} replaces it; its logs${hasLocalData ? ' and emptyDir or ephemeral volumes' : ''} are lost`,
+		effect: `${formatWorkload(workload)} replaces it; its logs are lost`,
 		precondition: 'the pod still has the planned UID',
 		reverse: 'none; the controller creates a new pod',
 	});
-};
 
 export const createRestartStep = (workload: Mapping, now: number): PlanStep => {
 	const change = buildFieldChange(

@@ -105,6 +105,7 @@ export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<Blo
 	'unstable-render',
 	'leftover-fields',
 	'owned-elsewhere',
+	'deletes-data',
 	'deletes-data-absent',
 	'prunes-fields',
 	'pod-stuck',

@@ -1,5 +1,7 @@
 import type {PolicyFlags} from '../../config/policy.ts';
 import {resolvePolicy} from '../../config/resolve-policy.ts';
+import {collectRelated} from '../../consequences/collect.ts';
+import type {RelatedLookup} from '../../consequences/types.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import {indexAutoscalers} from '../../drift/related-objects.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
@@ -9,14 +11,12 @@ import {createCachedSession} from '../../session/cache.ts';
 import {identifyCluster} from '../../session/identity.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {isMapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
 import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
 import {triage} from '../../triage/evaluate.ts';
 import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
-import {isRolloutKind, listWorkloadPods} from '../pods/workloads.ts';
 import {
 	dryRunResources,
 	findHelmForPlan,
@@ -26,7 +26,8 @@ import {
 } from '../preflight/collect.ts';
 import {addPermissionBlockers, findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
-import {listNarrowedSchemas} from './crd-pruning.ts';
+import {predictApplyConsequences} from './consequences.ts';
+import {checkCrdPruning} from './crd-pruning.ts';
 import {
 	findStoredRelease,
 	getBaseRevision,
@@ -64,31 +65,6 @@ const readRunningImages = async (
 		: toUnknown(replicaSets.problem);
 };
 
-/** Reads what a rollback affects outside the manifest: pods, and the objects of CRDs that lose fields. */
-const readDependents = async (
-	cluster: Cluster,
-	objects: readonly PlannedObject[],
-	signal: AbortSignal,
-): Promise<Pick<RollbackFacts, 'pods' | 'customResources'>> => {
-	const toEntry = async <T>(key: string, request: Promise<Result<T>>): Promise<readonly [string, MaybeKnown<T>]> => {
-		const result = await request;
-		return [key, result.ok ? toKnown(result.value) : toUnknown(result.problem)];
-	};
-
-	const pods = objects.flatMap(object =>
-		isRolloutKind(object) && isMapping(object.live)
-			? [toEntry(object.address, listWorkloadPods(cluster, object.live, signal))]
-			: [],
-	);
-	const everywhere = {namespace: null, labelSelector: null, fieldSelector: null, limit: null};
-	const customResources = objects
-		.flatMap(object => listNarrowedSchemas(object))
-		.map(async ({apiVersion, kind}) =>
-			toEntry(`${apiVersion}/${kind}`, cluster.list({apiVersion, kind, ...everywhere}, signal)),
-		);
-	return {pods: new Map(await Promise.all(pods)), customResources: new Map(await Promise.all(customResources))};
-};
-
 export type RollbackInput = {
 	/** Null means the current namespace. */
 	readonly namespace: string | null;
@@ -121,7 +97,7 @@ const readRollbackManifests = async (
 
 const emptyRollbackClusterFacts: Pick<
 	RollbackFacts,
-	'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'
+	'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running' | 'related'
 > = {
 	live: new Map(),
 	dryRunResult: new Map(),
@@ -129,6 +105,7 @@ const emptyRollbackClusterFacts: Pick<
 	denied: [],
 	clusterContext: emptyDriftClusterContext,
 	running: notRequested,
+	related: () => null,
 };
 
 /**
@@ -150,7 +127,7 @@ export async function* collectRollbackFacts(
 	yield createProgressStep('discovering API resources');
 	const discovery = await cluster.discover(signal);
 	const served: RollbackFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
-	const {created, changed, same, dropped} = compareRollbackManifests({...manifests, served, cluster: facts.cluster});
+	const {created, changed, same, dropped} = compareRollbackManifests({...facts, ...manifests, served});
 	const objects = [...created, ...changed, ...same, ...dropped];
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	const namespace = facts.release.targetNamespace ?? facts.cluster.namespace;
@@ -206,17 +183,28 @@ const listRollbackOperations = (objects: readonly PlannedObject[]): readonly Res
  * Returns null if aborted.
  */
 export async function* runPreflight<P extends Plan>(
-	{cluster, backend}: Session,
+	session: Session,
 	facts: RollbackFacts,
 	assemble: (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => P,
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, P | null, void> {
+	const {cluster, backend} = createCachedSession(session);
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
-	const dependents = cluster === null ? Promise.resolve({}) : readDependents(cluster, predicted, signal);
+	const readRelated = async (objects: readonly PlannedObject[]): Promise<RelatedLookup> =>
+		collectRelated(
+			cluster,
+			related => [
+				predictApplyConsequences({...facts, related}, changes, objects),
+				checkCrdPruning({...facts, related}, changes, objects),
+			],
+			signal,
+		);
+	// Runs alongside the dry runs, which rarely change what has to be read.
+	const predictedRelated = readRelated(predicted);
 	if (cluster === null || backend === 'folder') {
-		return assemble({...facts, ...(await dependents)}, changes, predicted);
+		return assemble({...facts, related: await predictedRelated}, changes, predicted);
 	}
 
 	const denied = findMissingHelmPermissions(
@@ -232,8 +220,8 @@ export async function* runPreflight<P extends Plan>(
 	);
 	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
 	yield createProgressStep('checking permissions');
-	const preflightFacts = {...facts, ...(await dependents), denied: await denied, dryRunResult};
-	const verified = planRollbackResources(preflightFacts, changes);
+	const verified = planRollbackResources({...facts, dryRunResult}, changes);
+	const preflightFacts = {...facts, related: await readRelated(verified), denied: await denied, dryRunResult};
 	if (signal.aborted) {
 		return null;
 	}

@@ -110,7 +110,7 @@ export const listNarrowedSchemas = ({kind, change, live, wanted}: PlannedObject)
 };
 
 /** The API server hides fields that the schema lacks, and drops them for good on the object's next write. */
-export const checkCrdPruning: RollbackCheck = ({customResources, to}, _changes, objects) =>
+export const checkCrdPruning: RollbackCheck = ({related, to}, _changes, objects) =>
 	objects.flatMap(object =>
 		listNarrowedSchemas(object).flatMap(({apiVersion, kind, current, target}): Blocker[] => {
 			const block = (detail: string): Blocker[] => [
@@ -120,15 +120,15 @@ export const checkCrdPruning: RollbackCheck = ({customResources, to}, _changes, 
 					object: object.address,
 				},
 			];
-			const resources = customResources?.get(`${apiVersion}/${kind}`);
-			if (resources?.known !== true) {
+			const resources = related({apiVersion, kind, namespace: null});
+			if (resources === null) {
 				return block(
 					'Its objects could not be listed in all namespaces; any that use a removed field lose it.',
 				);
 			}
 
-			const losses = resources.value.flatMap(resource => {
-				const fields = [...new Set(findPrunedFields(resource, current, target))];
+			const losses = resources.flatMap(resource => {
+				const fields = [...new Set(findPrunedFields(resource as JsonValue, current, target))];
 				const {namespace, name} = getLiveObjectName(resource);
 				return fields.length === 0
 					? []

@@ -1,5 +1,6 @@
 import type {Policy, ReleasePolicies} from '../../config/policy.ts';
 import type {ProtectionConfig} from '../../config/protected.ts';
+import type {RelatedLookup} from '../../consequences/types.ts';
 import type {DriftClusterContext} from '../../drift/normalize/types.ts';
 import {predictApplyMethods, type HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {getPodSpecPath} from '../../drift/predict/documents.ts';
@@ -12,7 +13,7 @@ import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {History, Lock, ReleaseReference, Revision} from '../../release/history/types.ts';
 import {lookupField, lookupSegment} from '../../shared/field-path.ts';
-import {isList, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {isList, type JsonValue} from '../../shared/json.ts';
 import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
@@ -109,14 +110,12 @@ export type RollbackFacts = {
 	readonly clusterContext: DriftClusterContext;
 	/** Container images in use in the release namespace. */
 	readonly running: MaybeKnown<RunningImages>;
-	/** The pods of each workload, keyed by its address. */
-	readonly pods?: ReadonlyMap<string, MaybeKnown<readonly Mapping[]>>;
+	/** Resources outside the manifests, such as pods, claims and the objects of a CRD. */
+	readonly related: RelatedLookup;
 	/** Leaves pod deletions and restarts out of the plan. */
 	readonly keepPods?: boolean;
 	/** The addresses of pods and workloads that the user may not delete or restart. */
 	readonly deniedPodWrites?: ReadonlyArray<string | null>;
-	/** The objects of CRDs whose schema becomes narrower, keyed by `GROUP/VERSION/KIND`. */
-	readonly customResources?: ReadonlyMap<string, MaybeKnown<readonly JsonValue[]>>;
 	readonly policy: Policy;
 	/** The config file settings from which `policy` was resolved. */
 	readonly policies: ReleasePolicies;
@@ -212,4 +211,5 @@ export type BaseRollbackFacts = Omit<
 	| 'denied'
 	| 'clusterContext'
 	| 'running'
+	| 'related'
 >;

@@ -15,10 +15,12 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
+import {toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
+import {predictApplyConsequences} from './consequences.ts';
 import {
 	findImageUsage,
 	findStoredRevision,
@@ -352,10 +354,11 @@ export function assembleRollbackPlan(
 	const hooks = listPlannedHookLabels(facts);
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);
 	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps);
-	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects});
+	const consequences = predictApplyConsequences(facts, changes, objects);
+	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects, consequences});
 	return {
 		...basePlan,
-		warnings: pods.warnings,
+		warnings: [...pods.warnings, ...toConsequenceWarnings(consequences)],
 		rollouts: pods.rollouts,
 		keepPods: facts.keepPods ?? false,
 		chart: {from: formatChart(facts, history.believed.last), to: formatChart(facts, to)},

@@ -1,26 +1,25 @@
+import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
+import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {getObjectList, getResourceStatus, getSpec, getTimestampField} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import {isPathPrefix} from '../../shared/field-path.ts';
-import {joinWithAnd} from '../../shared/format.ts';
-import {getObjectField, isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
-import type {PlannedObject} from '../plan/types.ts';
-import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
-import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
 import {
 	findRolloutObstacle,
 	formatWorkload,
 	getDesiredPods,
-	getName,
 	getPartition,
 	getStrategyType,
 	isBelowPartition,
 	isPodOutdated,
-	isPodReady,
 	isRolloutKind,
-	isTerminating,
 	waitsForUnreadyPods,
-} from '../pods/workloads.ts';
+} from '../../kubernetes/workloads.ts';
+import {isPathPrefix, lookupField} from '../../shared/field-path.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {getObjectField, isMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
+import type {PlannedObject} from '../plan/types.ts';
+import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
+import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
 import type {RollbackFacts} from './facts.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
@@ -28,18 +27,26 @@ const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): bo
 		({path, outcome}) => outcome === 'restored' && (isPathPrefix(prefix, path) || isPathPrefix(path, prefix)),
 	);
 
-const changesPodTemplate = (object: PlannedObject): boolean => changesField(object, 'spec', 'template');
+export const changesPodTemplate = (object: PlannedObject): boolean => changesField(object, 'spec', 'template');
 
-/** Returns the live workload with the rollout settings that it has after the rollback. */
-const predictWorkload = (object: PlannedObject, live: Mapping): Mapping => {
-	const desired = isMapping(object.wanted) ? getSpec(object.wanted) : {};
-	const changed = ['paused', 'replicas', 'strategy', 'updateStrategy'].filter(key =>
-		changesField(object, 'spec', key),
-	);
-	return {
-		...live,
-		spec: {...getSpec(live), ...Object.fromEntries(changed.map(key => [key, desired[key] ?? null]))} as Mapping,
+/** Returns the live resource with the spec that Helm leaves it with. A list that changes is taken from the manifest. */
+export const predictResource = (object: PlannedObject, live: Mapping): Mapping => {
+	const merge = (current: JsonValue, wanted: JsonValue, path: readonly string[]): JsonValue => {
+		if (!changesField(object, ...path)) {
+			return current;
+		}
+
+		return isMapping(current) && isMapping(wanted)
+			? Object.fromEntries(
+					Object.keys({...current, ...wanted}).map(key => [
+						key,
+						merge(current[key] ?? null, wanted[key] ?? null, [...path, key]),
+					]),
+				)
+			: wanted;
 	};
+
+	return {...live, spec: merge(live['spec'] ?? null, lookupField(object.wanted, ['spec'])?.value ?? null, ['spec'])};
 };
 
 /** `key` is set if only one key is used. The kubelet refreshes mounted files, but not env or subPath mounts. */
@@ -119,7 +126,11 @@ const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly M
 		createPodDeletionStep(pod, workload, ' once the template is updated, if it is still stuck'),
 	);
 	if (canWrite(facts, {steps})) {
-		return {steps, warnings: [`${problem}, so this plan deletes them.`]};
+		return {
+			steps,
+			writes: pods.map(before => ({before, after: null})),
+			warnings: [`${problem}, so this plan deletes them.`],
+		};
 	}
 
 	const message = `${problem}. They must be deleted once the template is updated, or the rollout never finishes.`;
@@ -165,6 +176,7 @@ const planConfigRestart = (
 	return findRolloutObstacle(workload) === null && canWrite(facts, {steps})
 		? {
 				steps,
+				writes: [{before: workload, after: workload, restarts: true}],
 				rollouts: [describeRollout(workload)],
 				warnings: [
 					`${label} reads ${sources} only at startup, so this plan restarts it.`,
@@ -179,13 +191,13 @@ const planWorkloadPods = (
 	object: PlannedObject,
 	objects: readonly PlannedObject[],
 ): ReadonlyArray<Partial<PodChanges>> => {
-	const workload = isMapping(object.live) ? predictWorkload(object, object.live) : null;
+	const workload = isMapping(object.live) ? predictResource(object, object.live) : null;
 	if (workload === null || getDesiredPods(workload) === 0) {
 		return [];
 	}
 
-	const listed = facts.pods?.get(object.address);
-	const pods = listed?.known === true ? listed.value.filter(pod => !isTerminating(pod)) : [];
+	const listed = listOwnedPods(facts.related, workload) as readonly Mapping[] | null;
+	const pods = (listed ?? []).filter(pod => !isTerminating(pod));
 	const isChanged = changesPodTemplate(object);
 	const config = isChanged ? [] : findChangedConfig(workload, objects);
 	const canGetStuck =
@@ -219,7 +231,7 @@ const planWorkloadPods = (
 		);
 	}
 
-	if (listed?.known === false && (canGetStuck || config.length > 0)) {
+	if (listed === null && (canGetStuck || config.length > 0)) {
 		changes.push({
 			warnings: [
 				`Not checked: whether pods of ${formatWorkload(workload)} are stuck or need a restart. They could not be listed.`,

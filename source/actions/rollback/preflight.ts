@@ -1,4 +1,5 @@
-import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {toStoredResource} from '../../consequences/changes.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
@@ -6,6 +7,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
 import {checkTargetNamespace} from '../flux/preflight.ts';
+import {toConsequenceBlockers} from '../plan/consequences.ts';
 import {formatHookLabel, listRollbackHooks} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
@@ -31,6 +33,7 @@ import {
 	checkTargetCompleted,
 } from '../preflight/records.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
+import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {findStoredRevision, getOperation, isSequencedRollback, type RollbackFacts} from './facts.ts';
 
@@ -64,44 +67,28 @@ const liveKeepPolicyHint =
 	'To keep it, set helm.sh/resource-policy: keep on the live resource (helm-triage adopt NAME OBJECT --keep, ' +
 	'where NAME is the owning release) and plan again.';
 
-const selectRemovedResources = (
-	objects: readonly PlannedObject[],
-	dropped: ReadonlyArray<{readonly address: string}>,
-): readonly PlannedObject[] => {
-	const addresses = new Set(dropped.map(({address}) => address));
-	return objects.filter(({address}) => addresses.has(address));
+/** Deleting a namespace or a CRD reaches beyond the release, so only a keep policy lifts that blocker. */
+const checkConsequences: RollbackCheck = (facts, changes, objects) =>
+	toConsequenceBlockers(predictApplyConsequences(facts, changes, objects), ({code, message, object}) => ({
+		code: 'deletes-data',
+		message: `${message} ${liveKeepPolicyHint}`,
+		object,
+		isFatal: code !== 'loses-claim',
+	}));
+
+const checkAbsentData: RollbackCheck = (facts, {dropped}) => {
+	const absent = dropped.filter(({address}) => {
+		const live = facts.live.get(address);
+		return live?.known === true && live.value === null;
+	});
+	return predictConsequences(absent.map(object => ({before: toStoredResource(object), after: null})))
+		.filter(({isDirect}) => isDirect)
+		.map(({object}) => ({
+			code: 'deletes-data-absent',
+			message: `This resource does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,
+			object,
+		}));
 };
-
-const hasDataLossRisk = ({apiVersion, kind}: PlannedObject): boolean =>
-	['/PersistentVolumeClaim', '/Namespace', 'apiextensions.k8s.io/CustomResourceDefinition'].includes(
-		`${getApiGroup(apiVersion)}/${kind}`,
-	);
-
-const dataLossByKind: Readonly<Record<string, string>> = {
-	PersistentVolumeClaim: 'the data on its volume is deleted too',
-	Namespace: 'everything in it is deleted too',
-	CustomResourceDefinition: 'all of its custom resources are deleted too, in every namespace',
-};
-
-/**
- * Helm deletes resources that are in the latest manifest but not in the target, including PVCs, namespaces and CRDs.
- */
-const checkRollbackDataLoss: RollbackCheck = (facts, {dropped}, objects) =>
-	selectRemovedResources(objects, dropped)
-		.filter(object => hasDataLossRisk(object) && object.change !== 'keep')
-		.map((object): Blocker =>
-			object.change === 'same'
-				? {
-						code: 'deletes-data-absent',
-						message: `This ${object.kind} does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,
-						object: object.address,
-					}
-				: {
-						code: 'deletes-data',
-						message: `Helm will delete this ${object.kind}: ${dataLossByKind[object.kind]!}. ${liveKeepPolicyHint}`,
-						object: object.address,
-					},
-		);
 
 const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObject): boolean =>
 	owner === `${release.targetNamespace ?? cluster.namespace}/${release.name}`;
@@ -109,13 +96,7 @@ const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObj
 /** A rollback deletes by name without checking ownership (verified on Helm 3.22.0 and 4.3.1). */
 const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) =>
 	objects
-		.filter(
-			object =>
-				object.change === 'delete' &&
-				object.live !== null &&
-				!belongsToRelease(facts, object) &&
-				(object.owner !== null || !hasDataLossRisk(object)),
-		)
+		.filter(object => object.change === 'delete' && object.live !== null && !belongsToRelease(facts, object))
 		.map(({address, owner}): Blocker =>
 			owner === null
 				? {
@@ -365,7 +346,8 @@ const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 
 /** These apply to upgrades too. */
 export const resourceChecks: readonly RollbackCheck[] = [
-	checkRollbackDataLoss,
+	checkConsequences,
+	checkAbsentData,
 	checkCrdPruning,
 	checkUnownedRollbackDeletions,
 	checkForceConflictsSupported,

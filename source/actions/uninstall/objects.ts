@@ -1,9 +1,11 @@
 import {Buffer} from 'node:buffer';
+import {listHookChanges, toStoredResource} from '../../consequences/changes.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
+import type {Consequence} from '../../consequences/types.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook, Release} from '../../helm/types.ts';
-import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
-import {formatResourceAddress, type KindScope} from '../../manifest/address.ts';
+import type {KindScope} from '../../manifest/address.ts';
 import {
 	getUninstallPolicy,
 	isKeptAtUninstall,
@@ -11,15 +13,7 @@ import {
 	type ManifestObject,
 } from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	isApiObject,
-	isList,
-	isMapping,
-	type JsonValue,
-} from '../../shared/json.ts';
+import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
 import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
@@ -30,7 +24,6 @@ import {
 	getRevisionToUninstall,
 	isAlreadyUninstalled,
 	skipsUnownedResources,
-	type StatefulSetPvc,
 	type UninstallFacts,
 } from './types.ts';
 
@@ -115,46 +108,6 @@ export const listRetainedUninstallHooks = (facts: UninstallFacts): readonly Reta
  */
 export const getUninstallHookMethod = ({helm}: Pick<UninstallFacts, 'helm'>): HelmApplyMethod =>
 	helm?.major === 4 ? 'ssa' : 'csa';
-
-/**
- * Finds a StatefulSet's PVCs by the controller's naming scheme, `TEMPLATE-NAME-ORDINAL`. They outlive the StatefulSet
- * unless `whenDeleted` is `Delete`.
- */
-export const findStatefulSetPvcs = (
-	{address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>,
-	live: JsonValue,
-	pvcs: readonly JsonValue[],
-): readonly StatefulSetPvc[] => {
-	if (!isApiObject(live)) {
-		return [];
-	}
-
-	const spec = getSpec(live);
-	const prefixes = getObjectList(spec, 'volumeClaimTemplates').flatMap(template => {
-		const claimName = getNonEmptyStringField(getObjectField(template, 'metadata'), 'name');
-		return claimName === null ? [] : [`${claimName}-${name}-`];
-	});
-	const deleted =
-		getStringField(getObjectField(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenDeleted') === 'Delete';
-	return pvcs.flatMap(pvc => {
-		const claimName = isApiObject(pvc) ? getNonEmptyStringField(getObjectField(pvc, 'metadata'), 'name') : null;
-		return claimName !== null &&
-			prefixes.some(prefix => claimName.startsWith(prefix) && /^\d+$/v.test(claimName.slice(prefix.length)))
-			? [
-					{
-						address: formatResourceAddress({
-							apiVersion: 'v1',
-							kind: 'PersistentVolumeClaim',
-							namespace,
-							name: claimName,
-						}),
-						statefulSet: address,
-						deleted,
-					},
-				]
-			: [];
-	});
-};
 
 type DeletionPrediction = Pick<PlannedObject, 'change' | 'why'>;
 
@@ -266,3 +219,19 @@ export const planUninstallResources = (facts: UninstallFacts): readonly PlannedO
 		.values()
 		.toArray()
 		.toSorted((a, b) => uninstallChangeOrder.indexOf(a.change) - uninstallChangeOrder.indexOf(b.change));
+
+export const predictUninstallConsequences = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly Consequence[] => {
+	const stored = new Map(listUninstallResources(facts).map(object => [object.address, object]));
+	const running = new Set(listUninstallHooks(facts).map(({hook}) => hook));
+	const hooks = resolveHookResources(facts).flatMap(resolved => (running.has(resolved.hook) ? resolved.objects : []));
+	const deletions = objects
+		.filter(({change}) => change === 'delete')
+		.map(({address, live}) => ({
+			before: isMapping(live) ? live : toStoredResource(stored.get(address)!),
+			after: null,
+		}));
+	return predictConsequences([...deletions, ...listHookChanges(hooks, facts.related)], facts.related);
+};

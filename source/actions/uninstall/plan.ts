@@ -11,12 +11,19 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
+import {toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
 import {describeHandledFinalizers} from './finalizers.ts';
-import {isUninstallHook, listUninstallHooks, planUninstallResources, resolveHookResources} from './objects.ts';
+import {
+	isUninstallHook,
+	listUninstallHooks,
+	planUninstallResources,
+	predictUninstallConsequences,
+	resolveHookResources,
+} from './objects.ts';
 import {findUninstallBlockers} from './preflight.ts';
 import {
 	getRevisionToUninstall,
@@ -87,37 +94,9 @@ const describeRemainingCrds = ({crds}: UninstallFacts): readonly string[] =>
 				`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`,
 			];
 
-const describeRemainingPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
-	const deletedAddresses = new Set(objects.filter(({change}) => change === 'delete').map(({address}) => address));
-	const statefulSets = objects.filter(({kind, change}) => kind === 'StatefulSet' && change === 'delete');
-	if (!facts.statefulSetPvcs.known) {
-		return statefulSets.length === 0
-			? []
-			: [
-					'Could not list the PVCs created by ' +
-						`${formatTruncatedList(statefulSets.map(({address}) => address))}. ` +
-						'They are retained by default.',
-				];
-	}
-
-	const remaining = facts.statefulSetPvcs.value
-		.filter(({deleted, statefulSet}) => !deleted && deletedAddresses.has(statefulSet))
-		.map(({address}) => address);
-	return remaining.length === 0
-		? []
-		: [
-				`${formatCount(remaining.length, 'PVC')} from StatefulSet volumeClaimTemplates ` +
-					`${remaining.length === 1 ? 'remains with its' : 'remain with their'} data: ` +
-					`${formatTruncatedList(remaining)}.`,
-			];
-};
-
-const describeIgnoredKeepPolicy = (
-	objects: readonly PlannedObject[],
-	isKept: (object: PlannedObject) => boolean,
-): readonly string[] => {
+const describeIgnoredKeepPolicy = (objects: readonly PlannedObject[]): readonly string[] => {
 	const annotatedAddresses = objects
-		.filter(object => object.change === 'delete' && isKept(object))
+		.filter(object => object.change === 'delete' && hasLiveKeepPolicy(object.live))
 		.map(({address}) => address);
 	return annotatedAddresses.length === 0
 		? []
@@ -158,16 +137,11 @@ const describeOrphanedResources = ({history}: UninstallFacts): readonly string[]
 		: [];
 };
 
-const buildUninstallNotes = (
-	facts: UninstallFacts,
-	objects: readonly PlannedObject[],
-	isKept: (object: PlannedObject) => boolean,
-): readonly string[] => [
+const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => [
 	describeHistoryRetention(facts),
 	...describeOrphanedResources(facts),
 	...describeRemainingCrds(facts),
-	...describeRemainingPvcs(facts, objects),
-	...describeIgnoredKeepPolicy(objects, isKept),
+	...describeIgnoredKeepPolicy(objects),
 	...describeHandledFinalizers(facts, objects),
 	...describeRemainingHooks(facts),
 	...describeSkippedHooks(facts),
@@ -255,13 +229,16 @@ const buildUninstallSteps = (
 export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 	const {history, acknowledge, policy, keepHistory} = facts;
 	const objects = planUninstallResources(facts);
+	const consequences = predictUninstallConsequences(facts, objects);
 	const hooks = listUninstallHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
 	return {
 		...buildBasePlan('uninstall', history.release, facts, {
 			reasons: findUninstallBlockers(facts, objects).map(blocker => toPlanBlocker(blocker, acknowledge)),
 			steps: buildUninstallSteps(facts, objects, hooks.length),
 			objects,
+			consequences,
 		}),
+		warnings: toConsequenceWarnings(consequences),
 		from: history.believed.last,
 		to: null,
 		hooks,
@@ -274,6 +251,6 @@ export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 		images: [],
 		policy,
 		keepHistory,
-		notes: buildUninstallNotes(facts, objects, ({live}) => hasLiveKeepPolicy(live)),
+		notes: buildUninstallNotes(facts, objects),
 	};
 };

@@ -19,7 +19,6 @@ import {findNewestRecord} from '../rollback/facts.ts';
 import {checkUnhandledFinalizers} from './finalizers.ts';
 import {getUninstallHookMethod, isUninstallHook, listRetainedUninstallHooks, listUninstallHooks} from './objects.ts';
 import {
-	checkStatefulSetPvcs,
 	checkTerminatingNamespace,
 	checkUninstallDataLoss,
 	checkUninstallPermissions,
@@ -286,7 +285,6 @@ const uninstallChecks: readonly UninstallCheck[] = [
 	checkUnownedUninstallDeletions,
 	checkUninstallPermissions,
 	checkUninstallDataLoss,
-	checkStatefulSetPvcs,
 	checkUnhandledFinalizers,
 	checkTerminatingNamespace,
 	checkFailedUninstallHooks,

@@ -1,141 +1,26 @@
-import {getObjectList} from '../../kubernetes/object-fields.ts';
-import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
+import {collectRelated} from '../../consequences/collect.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {getRecordReleaseName} from '../../release/history/identity.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	isApiObject,
-	type JsonValue,
-} from '../../shared/json.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import {createProgressStep, drainSteps, forwardProgress, type ProgressStep} from '../../shared/progress.ts';
-import {notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
+import {notRequested, toKnown, toUnknown} from '../../shared/result.ts';
 import {dryRunExistingHooks, readResourcesByAddress} from '../preflight/collect.ts';
 import {listThirdPartyFinalizers, type ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 import {findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
 import {findFinalizerController} from '../repair/collect.ts';
 import {
-	findStatefulSetPvcs,
 	getUninstallHookMethod,
 	listChartCrds,
 	listRetainedUninstallHooks,
 	listUninstallHooks,
 	listUninstallResources,
 	planUninstallResources,
+	predictUninstallConsequences,
 } from './objects.ts';
-import {
-	getFinalizerKey,
-	getReleaseToUninstall,
-	type BoundVolume,
-	type StatefulSetPvc,
-	type UninstallFacts,
-} from './types.ts';
-
-type UninstallLiveResources = UninstallFacts['live'];
-
-const maxPvcsPerNamespace = 1000;
-
-/** The PVCs created from `volumeClaimTemplates`, and their live state by address. */
-type StatefulSetPvcLookup = {
-	readonly made: MaybeKnown<readonly StatefulSetPvc[]>;
-	readonly claims: ReadonlyMap<string, JsonValue>;
-};
-
-/**
- * Finds the PVCs created by a release's StatefulSets. The result is unknown if PVCs cannot be listed in one of their
- * namespaces.
- */
-const readStatefulSetPvcs = async (
-	cluster: Cluster,
-	objects: readonly ManifestObject[],
-	live: UninstallLiveResources,
-	signal: AbortSignal,
-): Promise<StatefulSetPvcLookup> => {
-	const statefulSets = objects.filter(({kind, namespace}) => kind === 'StatefulSet' && namespace !== null);
-	const createdPvcs: StatefulSetPvc[] = [];
-	const pvcs = new Map<string, JsonValue>();
-	for (const namespace of new Set(statefulSets.map(statefulSet => statefulSet.namespace!))) {
-		const listed = await cluster.list(
-			{
-				apiVersion: 'v1',
-				kind: 'PersistentVolumeClaim',
-				namespace,
-				labelSelector: null,
-				fieldSelector: null,
-				limit: maxPvcsPerNamespace,
-			},
-			signal,
-		);
-		if (!listed.ok) {
-			return {made: toUnknown(listed.problem, 'list persistentvolumeclaims'), claims: pvcs};
-		}
-
-		const inNamespace = statefulSets.filter(candidate => candidate.namespace === namespace);
-		for (const statefulSet of inNamespace) {
-			const found = live.get(statefulSet.address);
-			const ownedPvcs =
-				found?.known === true && found.value !== null
-					? findStatefulSetPvcs(statefulSet, found.value, listed.value)
-					: [];
-			createdPvcs.push(...ownedPvcs);
-			for (const {address} of ownedPvcs) {
-				pvcs.set(
-					address,
-					listed.value.find(
-						pvc =>
-							isApiObject(pvc) &&
-							getStringField(getObjectField(pvc, 'metadata'), 'name') === address.split('/').at(-1),
-					) ?? null,
-				);
-			}
-		}
-	}
-
-	return {made: toKnown(createdPvcs), claims: pvcs};
-};
-
-const getBoundVolumeName = (pvc: JsonValue): string | null =>
-	isApiObject(pvc) ? getNonEmptyStringField(getObjectField(pvc, 'spec'), 'volumeName') : null;
-
-const getReclaimPolicy = (response: Result<ResourceLookup> | undefined): string | null =>
-	response?.ok === true && response.value.found === 'here' && isApiObject(response.value.value)
-		? getNonEmptyStringField(getObjectField(response.value.value, 'spec'), 'persistentVolumeReclaimPolicy')
-		: null;
-
-/**
- * Reads the PersistentVolume and reclaim policy for each PVC. The volume is unknown if the PVC was unreadable, and the
- * policy is null if the volume was.
- */
-const readBoundVolumes = async (
-	cluster: Cluster,
-	pvcs: ReadonlyMap<string, MaybeKnown<JsonValue>>,
-	signal: AbortSignal,
-): Promise<ReadonlyMap<string, MaybeKnown<BoundVolume | null>>> => {
-	const bindings = pvcs
-		.entries()
-		.map(([address, pvc]) => ({address, claim: pvc, volume: pvc.known ? getBoundVolumeName(pvc.value) : null}))
-		.toArray();
-	const volumeNames = [...new Set(bindings.flatMap(({volume}) => volume ?? []))];
-	const responses = await cluster.read(
-		volumeNames.map(name => ({apiVersion: 'v1', kind: 'PersistentVolume', namespace: null, name})),
-		signal,
-	);
-	return new Map(
-		bindings.map(({address, claim: pvc, volume}) => {
-			const found: MaybeKnown<BoundVolume | null> = pvc.known
-				? toKnown(
-						volume === null
-							? null
-							: {name: volume, reclaim: getReclaimPolicy(responses[volumeNames.indexOf(volume)])},
-					)
-				: pvc;
-			return [address, found] as const;
-		}),
-	);
-};
+import {getFinalizerKey, getReleaseToUninstall, type UninstallFacts} from './types.ts';
 
 /** The facts available before manifests and live resources are read. */
 type BaseUninstallFacts = Omit<
@@ -146,46 +31,11 @@ type BaseUninstallFacts = Omit<
 const emptyUninstallClusterFacts = {
 	live: new Map(),
 	hookDryRuns: new Map(),
-	volumes: new Map(),
-	statefulSetPvcs: notRequested,
-	ofKinds: new Map(),
+	related: () => null,
 	releasesIn: new Map(),
 	controllers: new Map(),
 	denied: [],
-} satisfies Pick<
-	UninstallFacts,
-	'live' | 'hookDryRuns' | 'volumes' | 'statefulSetPvcs' | 'ofKinds' | 'releasesIn' | 'controllers' | 'denied'
->;
-
-const maxCountedCustomResources = 1000;
-
-const countCustomResources = async (
-	cluster: Cluster,
-	crd: JsonValue,
-	signal: AbortSignal,
-): Promise<MaybeKnown<number>> => {
-	const spec = isApiObject(crd) ? getObjectField(crd, 'spec') : {};
-	const group = getNonEmptyStringField(spec, 'group');
-	const kind = getNonEmptyStringField(getObjectField(spec, 'names'), 'kind');
-	const version = getObjectList(spec, 'versions').find(({served}) => served === true);
-	const name = version === undefined ? null : getStringField(version, 'name');
-	if (group === null || kind === null || name === null) {
-		return notRequested;
-	}
-
-	const listed = await cluster.list(
-		{
-			apiVersion: `${group}/${name}`,
-			kind,
-			namespace: null,
-			labelSelector: null,
-			fieldSelector: null,
-			limit: maxCountedCustomResources,
-		},
-		signal,
-	);
-	return listed.ok ? toKnown(listed.value.length) : toUnknown(listed.problem);
-};
+} satisfies Partial<UninstallFacts>;
 
 /** Lists the releases in a namespace, except the one being uninstalled. */
 const listOtherReleasesInNamespace = async (
@@ -204,7 +54,7 @@ const getKnownLiveResource = (live: UninstallFacts['live'], address: string): Js
 	return found?.known === true ? found.value : null;
 };
 
-type CascadeFacts = Pick<UninstallFacts, 'volumes' | 'statefulSetPvcs' | 'ofKinds' | 'releasesIn' | 'controllers'>;
+type CascadeFacts = Pick<UninstallFacts, 'related' | 'releasesIn' | 'controllers'>;
 
 /**
  * Finds the likely controller for each finalizer on the resources to delete. Workloads are listed at most once, and
@@ -241,24 +91,7 @@ const readCascadeFacts = async (
 	signal: AbortSignal,
 ): Promise<CascadeFacts> => {
 	const cluster = cachedSession.cluster!;
-	const {made: statefulSetPvcs, claims: pvcs} = await readStatefulSetPvcs(
-		cluster,
-		resourcesToDelete,
-		facts.live,
-		signal,
-	);
-	const manifestPvcs = resourcesToDelete
-		.filter(({kind, apiVersion}) => kind === 'PersistentVolumeClaim' && apiVersion === 'v1')
-		.map(({address}) => [address, facts.live.get(address) ?? notRequested] as const);
-	const customResourceCounts = new Map<string, MaybeKnown<number>>();
-	const crds = resourcesToDelete.filter(({kind}) => kind === 'CustomResourceDefinition');
-	for (const {address} of crds) {
-		customResourceCounts.set(
-			address,
-			await countCustomResources(cluster, getKnownLiveResource(facts.live, address), signal),
-		);
-	}
-
+	const objects = planUninstallResources(facts);
 	const releasesByNamespace = new Map<string, readonly string[]>();
 	const namespaces = resourcesToDelete.filter(({kind, apiVersion}) => kind === 'Namespace' && apiVersion === 'v1');
 	for (const {name} of namespaces) {
@@ -266,13 +99,11 @@ const readCascadeFacts = async (
 	}
 
 	return {
-		statefulSetPvcs,
-		volumes: await readBoundVolumes(
+		related: await collectRelated(
 			cluster,
-			new Map([...manifestPvcs, ...pvcs.entries().map(([address, pvc]) => [address, toKnown(pvc)] as const)]),
+			related => predictUninstallConsequences({...facts, related}, objects),
 			signal,
 		),
-		ofKinds: customResourceCounts,
 		releasesIn: releasesByNamespace,
 		controllers: await findFinalizerControllers(cluster, resourcesToDelete, facts.live, signal),
 	};

@@ -1,9 +1,9 @@
-import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {toConsequenceBlockers} from '../plan/consequences.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
-import {listUninstallHooks} from './objects.ts';
+import {listUninstallHooks, predictUninstallConsequences} from './objects.ts';
 import {skipsUnownedResources, type UninstallFacts} from './types.ts';
 
 const storedKeepPolicyHint =
@@ -13,115 +13,19 @@ const storedKeepPolicyHint =
 const selectDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
 	objects.filter(({change}) => change === 'delete');
 
-const getGroupKind = ({apiVersion, kind}: PlannedObject): string => `${getApiGroup(apiVersion)}/${kind}`;
-
-const describeVolumeImpact = ({volumes}: UninstallFacts, address: string): string => {
-	const volume = volumes.get(address);
-	if (volume?.known !== true) {
-		return 'its volume could not be read, so the data may be lost';
-	}
-
-	if (volume.value === null) {
-		return 'it has no volume yet';
-	}
-
-	const {name, reclaim} = volume.value;
-	switch (reclaim) {
-		case 'Delete': {
-			return `its volume ${name} and the data are deleted too (reclaim policy Delete)`;
-		}
-
-		case 'Retain': {
-			return `its volume ${name} becomes Released and keeps the data (reclaim policy Retain), but a new PVC gets a different volume`;
-		}
-
-		default: {
-			return reclaim === null
-				? `the reclaim policy of its volume ${name} could not be read, so the data may be lost`
-				: `its volume ${name} has the reclaim policy ${reclaim}`;
-		}
-	}
+const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: string): string => {
+	const lost = [
+		...(releasesIn.get(namespace) ?? []).map(name => `release ${name}`),
+		...(namespace === cluster.namespace ? ['the records of this release'] : []),
+	];
+	return lost.length === 0 ? '' : ` That includes ${joinWithAnd(lost)}.`;
 };
 
-const describeCrdImpact = ({ofKinds: customResourceCounts}: UninstallFacts, address: string): string => {
-	const count = customResourceCounts.get(address);
-	return count?.known === true
-		? count.value === 0
-			? 'it currently has no custom resources'
-			: `its ${formatCount(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`
-		: 'all of its custom resources are deleted too, in every namespace';
-};
-
-const describeNamespaceImpact = ({releasesIn, cluster}: UninstallFacts, address: string): string => {
-	const name = address.split('/').at(-1)!;
-	const others = releasesIn.get(name) ?? [];
-	return (
-		'everything in it is deleted ' +
-		`too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinWithAnd(others)}`}` +
-		(name === cluster.namespace ? ', along with the records of this release' : '')
-	);
-};
-
-/**
- * Helm deletes the PVCs, namespaces and CRDs in the manifest along with their contents (verified on Helm 3.22.0 and
- * 4.3.1). Each kind must be acknowledged separately.
- */
 export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] =>
-	selectDeletedResources(objects).flatMap((object): Blocker[] => {
-		const {address} = object;
-		switch (getGroupKind(object)) {
-			case '/PersistentVolumeClaim': {
-				return [
-					{
-						code: 'loses-claim',
-						message: `Helm will delete this PersistentVolumeClaim: ${describeVolumeImpact(facts, address)}. ${storedKeepPolicyHint}`,
-						object: address,
-					},
-				];
-			}
-
-			case '/Namespace': {
-				return [
-					{
-						code: 'loses-namespace',
-						message: `Helm will delete this namespace: ${describeNamespaceImpact(facts, address)}. ${storedKeepPolicyHint}`,
-						object: address,
-					},
-				];
-			}
-
-			case 'apiextensions.k8s.io/CustomResourceDefinition': {
-				return [
-					{
-						code: 'loses-kind',
-						message: `Helm will delete this CRD: ${describeCrdImpact(facts, address)}. ${storedKeepPolicyHint}`,
-						object: address,
-					},
-				];
-			}
-
-			default: {
-				return [];
-			}
-		}
+	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object}) => {
+		const releases = code === 'loses-namespace' ? describeReleasesIn(facts, object!.split('/')[1]!) : '';
+		return {code, message: `${message}${releases} ${storedKeepPolicyHint}`, object};
 	});
-
-/** PVCs from volumeClaimTemplates are retained unless the StatefulSet's retention policy deletes them. */
-export const checkStatefulSetPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
-	const deletedAddresses = new Set(selectDeletedResources(objects).map(({address}) => address));
-	return facts.statefulSetPvcs.known
-		? facts.statefulSetPvcs.value
-				.filter(({deleted, statefulSet}) => deleted && deletedAddresses.has(statefulSet))
-				.map(({address, statefulSet}) => ({
-					code: 'loses-claim',
-					message:
-						`Deleting ${statefulSet} also deletes this PVC ` +
-						'(persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ' +
-						`${describeVolumeImpact(facts, address)}.`,
-					object: address,
-				}))
-		: [];
-};
 
 /** Before 4.3, Helm deletes by name without checking ownership (verified on 3.22.0 and 4.3.1). */
 export const checkUnownedUninstallDeletions = (

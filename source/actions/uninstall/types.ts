@@ -1,4 +1,5 @@
 import type {Policy, ReleasePolicies} from '../../config/policy.ts';
+import type {RelatedLookup} from '../../consequences/types.ts';
 import {validateCommandTarget} from '../../helm/command.ts';
 import type {HelmBinary, Release} from '../../helm/types.ts';
 import type {KindScope} from '../../manifest/address.ts';
@@ -18,15 +19,6 @@ import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts'
 
 /** An RBAC permission that the user lacks. A null `address` refers to the release records. */
 type DeniedUninstallPermission = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
-
-/** The PersistentVolume bound to a PVC. `reclaim` is its reclaim policy, or null if that could not be read. */
-export type BoundVolume = {readonly name: string; readonly reclaim: string | null};
-
-/**
- * A PVC created from a StatefulSet's volumeClaimTemplates. `deleted` is true if
- * `persistentVolumeClaimRetentionPolicy.whenDeleted` is `Delete`.
- */
-export type StatefulSetPvc = {readonly address: string; readonly statefulSet: string; readonly deleted: boolean};
 
 /** The inputs to an uninstall plan. Data that could not be read is treated as unknown, never as absent. */
 export type UninstallFacts = PlanContext & {
@@ -58,12 +50,8 @@ export type UninstallFacts = PlanContext & {
 	 * apply.
 	 */
 	readonly hookDryRuns: ReadonlyMap<string, DryRunResult>;
-	/** The volumes of the PVCs to be deleted, keyed by PVC address. Null for an unbound PVC. */
-	readonly volumes: ReadonlyMap<string, MaybeKnown<BoundVolume | null>>;
-	/** PVCs created by the release's StatefulSets. */
-	readonly statefulSetPvcs: MaybeKnown<readonly StatefulSetPvc[]>;
-	/** The number of custom resources for each CRD to be deleted, keyed by CRD address. */
-	readonly ofKinds: ReadonlyMap<string, MaybeKnown<number>>;
+	/** Resources outside the manifest, such as claims and the objects of a CRD. */
+	readonly related: RelatedLookup;
 	/** Other releases in each namespace to be deleted, keyed by namespace. */
 	readonly releasesIn: ReadonlyMap<string, readonly string[]>;
 	/** Likely controllers for the third-party finalizers on resources to be deleted, keyed by `getFinalizerKey`. */

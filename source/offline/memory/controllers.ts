@@ -1,9 +1,10 @@
 /** Simulates the Deployment, StatefulSet and EndpointSlice controllers, so that a fix in the demo replaces pods. */
 import {createHash} from 'node:crypto';
-import {countRolledOutPods, getDesiredPods, isObserved, isPodReady} from '../../actions/pods/workloads.ts';
+import {isPodReady} from '../../kubernetes/fields.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {LogQuery} from '../../kubernetes/types.ts';
+import {countRolledOutPods, getDesiredPods, isObserved} from '../../kubernetes/workloads.ts';
 import type {Clock} from '../../shared/clock.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {getPodTemplate} from './deployment.ts';

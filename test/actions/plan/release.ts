@@ -241,6 +241,7 @@ export const buildRollbackFacts = (
 		denied: [],
 		clusterContext: emptyDriftClusterContext,
 		running: notRequested,
+		related: () => [],
 		policy: buildRollbackPolicy({}),
 		policies: emptyReleasePolicies,
 		protection: defaultProtection,

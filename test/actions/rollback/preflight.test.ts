@@ -384,10 +384,11 @@ describe('resources that the rollback deletes', () => {
 		],
 	])('blocks deleting %s, whether or not the live resource was read', (_, manifest, object) => {
 		expect(buildPlan(withExtraResource(manifest), 1).reasons).toMatchObject([
-			{code: 'deletes-data', object, acknowledge: null},
+			{code: 'deletes-data', object, acknowledge: object === address ? 'deletes-data' : null},
 		]);
 		expect(buildPlan(withExtraResource(manifest), 1, live(object, {})).reasons).toMatchObject([
 			{code: 'deletes-data', object},
+			{code: 'deletes-unmarked', object},
 		]);
 	});
 
@@ -397,7 +398,7 @@ describe('resources that the rollback deletes', () => {
 		);
 		expect(
 			findBlockerCodes(withExtraResource(pvc), 1, live(address, {'helm.sh/resource-policy': ' Keep '})),
-		).toEqual(['deletes-data']);
+		).toEqual(['deletes-data', 'deletes-unmarked']);
 	});
 
 	it('ignores a keep policy that is only in the manifest, as Helm does', () => {
@@ -407,7 +408,7 @@ describe('resources that the rollback deletes', () => {
 				1,
 				live(address, {}),
 			),
-		).toEqual(['deletes-data']);
+		).toEqual(['deletes-data', 'deletes-unmarked']);
 	});
 
 	it('allows acknowledging the deletion of a PVC that no longer exists', () => {

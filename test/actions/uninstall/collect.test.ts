@@ -104,7 +104,7 @@ const revisionsWithPvc: readonly RevisionSpec[] = [
 
 describe('planUninstall', () => {
 	it.each([
-		['Delete', 'and the data are deleted too'],
+		['Delete', 'is deleted too (reclaim policy Delete)'],
 		['Retain', 'and keeps the data'],
 	])("reports the effect of reclaim policy %s on a PVC's data", async (policy, text) => {
 		const plan = await getPlan(createTestSession(revisionsWithPvc, [pvc, volume(policy)]));
@@ -175,8 +175,8 @@ describe('planUninstall', () => {
 			),
 		);
 		expect(getBlockerCodes(plan)).toEqual(['loses-kind', 'loses-namespace']);
-		expect(plan.reasons[0]?.message).toContain('its 2 custom resources are deleted too');
-		expect(plan.reasons[1]?.message).toContain('including release cart');
+		expect(plan.reasons[0]?.message).toContain('deletes 2 custom resources');
+		expect(plan.reasons[1]?.message).toContain('includes release cart');
 	});
 
 	it("searches all namespaces for a finalizer's controller", async () => {

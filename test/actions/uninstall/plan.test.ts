@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
+import {createLookup} from '../../../source/consequences/lookup.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {
 	absentEntry,
@@ -157,19 +158,9 @@ describe('kept resources', () => {
 				liveEntry('Job.batch/shop/migrate'),
 				absentEntry('Job.batch/shop/bye'),
 			]),
-			statefulSetPvcs: toKnown([
-				{
-					address: 'PersistentVolumeClaim/shop/data-db-0',
-					statefulSet: 'StatefulSet.apps/shop/db',
-					deleted: false,
-				},
-			]),
 		}).notes.join('\n');
 		expect(notes).toContain(
 			"CRDs from the chart's crds/ directory remain, with all their custom resources: widgets.example.test.",
-		);
-		expect(notes).toContain(
-			'1 PVC from StatefulSet volumeClaimTemplates remains with its data: PersistentVolumeClaim/shop/data-db-0.',
 		);
 		expect(notes).toContain('One hook resource remains: Job.batch/shop/migrate.');
 	});
@@ -222,42 +213,32 @@ describe('resources that the release does not own', () => {
 });
 
 describe('data loss', () => {
-	const live = new Map([liveEntry('PersistentVolumeClaim/shop/data')]);
-	const message = (volume: {readonly name: string; readonly reclaim: string | null} | null): string =>
-		getBlockerMessage(
-			buildTestUninstallPlan(deployed(pvc), {
-				live,
-				volumes: new Map([['PersistentVolumeClaim/shop/data', toKnown(volume)]]),
-			}),
-			'loses-claim',
-		);
-
-	it('requires acknowledgment to delete a PVC and explains its reclaim policy', () => {
-		expect(message({name: 'pv-1', reclaim: 'Delete'})).toContain(
-			'its volume pv-1 and the data are deleted too (reclaim policy Delete)',
-		);
-		expect(message({name: 'pv-1', reclaim: 'Retain'})).toContain(
-			'its volume pv-1 becomes Released and keeps the data (reclaim policy Retain)',
-		);
-		expect(message({name: 'pv-1', reclaim: 'Recycle'})).toContain('has the reclaim policy Recycle');
-		expect(message({name: 'pv-1', reclaim: null})).toContain('could not be read');
-		expect(message(null)).toContain('it has no volume yet');
+	it('requires acknowledgment to delete a PVC', () => {
+		const live = new Map([liveEntry('PersistentVolumeClaim/shop/data')]);
 		expect(buildTestUninstallPlan(deployed(pvc), {live}).verdict).toBe('stop');
 		expect(buildTestUninstallPlan(deployed(pvc), {live, acknowledge: ['loses-claim']}).verdict).toBe('go');
 	});
 
-	it('blocks when deleting a StatefulSet also deletes its PVCs', () => {
+	it.each([
+		['Delete', ['loses-claim PersistentVolumeClaim/shop/data-db-0'], []],
+		['Retain', [], ['StatefulSet/db stops mounting 1 claim, whose data remains: data-db-0.']],
+	])('reports the claims of a StatefulSet with whenDeleted: %s', (whenDeleted, blockers, warnings) => {
+		const spec = {
+			volumeClaimTemplates: [{metadata: {name: 'data'}}],
+			persistentVolumeClaimRetentionPolicy: {whenDeleted},
+		};
 		const plan = buildTestUninstallPlan(deployed(buildManifestDocument('apps/v1', 'StatefulSet', 'db')), {
-			live: new Map([liveEntry('StatefulSet.apps/shop/db')]),
-			statefulSetPvcs: toKnown([
+			live: new Map([liveEntry('StatefulSet.apps/shop/db', ownershipAnnotations, {spec})]),
+			related: createLookup([
 				{
-					address: 'PersistentVolumeClaim/shop/data-db-0',
-					statefulSet: 'StatefulSet.apps/shop/db',
-					deleted: true,
+					apiVersion: 'v1',
+					kind: 'PersistentVolumeClaim',
+					metadata: {namespace: 'shop', name: 'data-db-0'},
+					spec: {},
 				},
 			]),
 		});
-		expect(listBlockers(plan)).toEqual(['loses-claim PersistentVolumeClaim/shop/data-db-0']);
+		expect([listBlockers(plan), plan.warnings]).toEqual([blockers, warnings]);
 	});
 
 	it('blocks deleting a namespace or CRD and lists what is deleted with it', () => {
@@ -268,16 +249,15 @@ describe('data loss', () => {
 				liveEntry('CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test'),
 			]),
 			releasesIn: new Map([['shop', ['cart', 'web2']]]),
-			ofKinds: new Map([['CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test', toKnown(3)]]),
 		});
 		expect(listBlockers(plan)).toEqual([
 			'loses-namespace Namespace/shop',
 			'loses-kind CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test',
 		]);
 		expect(getBlockerMessage(plan, 'loses-namespace')).toContain(
-			'including releases cart and web2, along with the records of this release',
+			'includes release cart, release web2 and the records of this release',
 		);
-		expect(getBlockerMessage(plan, 'loses-kind')).toContain('its 3 custom resources are deleted too');
+		expect(getBlockerMessage(plan, 'loses-kind')).toContain('deletes its custom resources');
 	});
 });
 

@@ -1,8 +1,7 @@
 import {Buffer} from 'node:buffer';
 import {describe, expect, it} from 'vitest';
 import {listThirdPartyFinalizers} from '../../../source/actions/preflight/finalizer-controller.ts';
-import {findStatefulSetPvcs, listChartCrds} from '../../../source/actions/uninstall/objects.ts';
-import type {JsonValue} from '../../../source/shared/json.ts';
+import {listChartCrds} from '../../../source/actions/uninstall/objects.ts';
 
 const crdManifest = (name: string): string =>
 	`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: ${name}\n`;
@@ -30,50 +29,6 @@ describe('listChartCrds', () => {
 		expect(listChartCrds(buildRelease(null))).toEqual([]);
 		expect(listChartCrds(buildRelease({files: 'crds/'}))).toEqual([]);
 		expect(listChartCrds(buildRelease({files: [{name: 'crds/a.yaml'}, 'crds/b.yaml', null]}))).toEqual([]);
-	});
-});
-
-describe('findStatefulSetPvcs', () => {
-	const statefulSet = {address: 'StatefulSet.apps/shop/db', namespace: 'shop', name: 'db'};
-	const live = (policy: Readonly<Record<string, JsonValue>> = {}): JsonValue => ({
-		spec: {volumeClaimTemplates: [{metadata: {name: 'data'}}, {metadata: {name: 'wal'}}, null], ...policy},
-	});
-	const pvcs = ['data-db-0', 'data-db-10', 'wal-db-0', 'data-db-x', 'data-db2-0', 'other'].map(name => ({
-		metadata: {name},
-	}));
-
-	it('matches PVCs by template name, StatefulSet name and ordinal', () => {
-		expect(
-			findStatefulSetPvcs(statefulSet, live(), [...pvcs, null, 'x']).map(({address, deleted}) => [
-				address,
-				deleted,
-			]),
-		).toEqual([
-			['PersistentVolumeClaim/shop/data-db-0', false],
-			['PersistentVolumeClaim/shop/data-db-10', false],
-			['PersistentVolumeClaim/shop/wal-db-0', false],
-		]);
-	});
-
-	it('predicts PVC deletion from whenDeleted but not from whenScaled', () => {
-		expect(
-			findStatefulSetPvcs(
-				statefulSet,
-				live({persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}),
-				pvcs,
-			).every(({deleted}) => deleted),
-		).toBe(true);
-		expect(
-			findStatefulSetPvcs(
-				statefulSet,
-				live({persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'}}),
-				pvcs,
-			).some(({deleted}) => deleted),
-		).toBe(false);
-	});
-
-	it('returns no PVCs when the StatefulSet was not read', () => {
-		expect(findStatefulSetPvcs(statefulSet, null, pvcs)).toEqual([]);
 	});
 });
 

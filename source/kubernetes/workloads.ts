@@ -1,12 +1,7 @@
-import {
-	findConditionWithStatus,
-	getIntegerField,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-} from '../../kubernetes/object-fields.ts';
-import {getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
-import type {Cluster} from '../../kubernetes/types.ts';
+import {getName} from './fields.ts';
+import {getIntegerField, getObjectList, getResourceStatus, getSpec} from './object-fields.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
+import type {Cluster} from './types.ts';
 import {
 	getObjectField,
 	getStringField,
@@ -14,24 +9,16 @@ import {
 	isMapping,
 	type ApiObject,
 	type Mapping,
-} from '../../shared/json.ts';
-import {ok, type Result} from '../../shared/result.ts';
+} from '../shared/json.ts';
+import {ok, type Result} from '../shared/result.ts';
 
 /** Whether the kind has a controller that recreates deleted pods and rolls out template changes. */
 export const isRolloutKind = ({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): boolean =>
 	getApiGroup(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 
-export const getName = (object: ApiObject): string => getLiveObjectName(object).name;
-
 /** Example: `Deployment/web`. */
 export const formatWorkload = (workload: ApiObject): string =>
 	`${getLiveObjectName(workload).kind}/${getName(workload)}`;
-
-export const isTerminating = (object: ApiObject): boolean =>
-	getStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
-
-export const isPodReady = (pod: ApiObject): boolean =>
-	!isTerminating(pod) && findConditionWithStatus(pod, 'Ready', 'True') !== null;
 
 /** Whether a StatefulSet's pod was created from another template than the current one. */
 export const isPodOutdated = (pod: ApiObject, statefulSet: ApiObject): boolean => {
@@ -51,10 +38,14 @@ export const getStrategyType = (workload: ApiObject): string =>
 export const getPartition = (workload: ApiObject): number =>
 	getIntegerField(getObjectField(getUpdateStrategy(workload), 'rollingUpdate'), 'partition') ?? 0;
 
+/** The ordinal in the name of a StatefulSet's pod or claim. */
+export const getOrdinal = (member: ApiObject): number => Number(getName(member).split('-').at(-1));
+
+export const getFirstOrdinal = (statefulSet: ApiObject): number =>
+	getIntegerField(getObjectField(getSpec(statefulSet), 'ordinals'), 'start') ?? 0;
+
 export const isBelowPartition = (pod: ApiObject, workload: ApiObject): boolean =>
-	Number(getName(pod).split('-').at(-1)) -
-		(getIntegerField(getObjectField(getSpec(workload), 'ordinals'), 'start') ?? 0) <
-	getPartition(workload);
+	getOrdinal(pod) - getFirstOrdinal(workload) < getPartition(workload);
 
 export const getDesiredPods = (workload: ApiObject): number =>
 	workload['kind'] === 'DaemonSet'
@@ -97,7 +88,7 @@ export const countRolledOutPods = (workload: ApiObject): number => {
 };
 
 /** A Deployment names each ReplicaSet after itself and the template hash, so ReplicaSets need not be readable. */
-const isControlledBy = (pod: ApiObject, workload: ApiObject): boolean => {
+export const isControlledBy = (pod: ApiObject, workload: ApiObject): boolean => {
 	const {kind, name} = getLiveObjectName(workload);
 	const metadata = getObjectField(pod, 'metadata');
 	const hash = getStringMapField(metadata, 'labels')['pod-template-hash'] ?? '';

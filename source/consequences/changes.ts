@@ -1,0 +1,75 @@
+/** Turns Helm operations into the resource changes that `predictConsequences` takes. */
+import {getAnnotations, objectAt} from '../kubernetes/fields.ts';
+import {getSpec} from '../kubernetes/object-fields.ts';
+import {getUninstallPolicy, hasKeepPolicy, type ManifestObject} from '../manifest/objects.ts';
+import {isApiObject, isJsonEqual, type ApiObject, type Mapping} from '../shared/json.ts';
+import {canHoldData} from './deletions.ts';
+import type {RelatedLookup, ResourceChange} from './types.ts';
+
+/** Returns null if the resource does not exist, and undefined if it was not read. */
+type LiveGetter = (object: ManifestObject) => ApiObject | null | undefined;
+
+/** Returns the stored document with its resolved namespace. */
+export const toStoredResource = ({document: {value}, namespace}: ManifestObject): ApiObject => {
+	const resource = isApiObject(value) ? value : {};
+	return {...resource, metadata: {...objectAt(resource, 'metadata'), namespace}};
+};
+
+const getCurrent = (object: ManifestObject, getLive?: LiveGetter): ApiObject | null => {
+	const live = getLive?.(object);
+	return live === undefined ? toStoredResource(object) : live;
+};
+
+const getTemplate = (resource: ApiObject): Mapping => objectAt(resource, 'spec.template') as Mapping;
+
+/** Estimates an upgrade or rollback from its two manifests, without comparing live fields. */
+export const listManifestChanges = (
+	from: readonly ManifestObject[],
+	to: readonly ManifestObject[],
+	getLive?: LiveGetter,
+): readonly ResourceChange[] => {
+	const targets = new Map(to.map(object => [object.address, toStoredResource(object)]));
+	const existing = new Set(from.map(({address}) => address));
+	return [
+		...from.flatMap((object): ResourceChange[] => {
+			const before = getCurrent(object, getLive);
+			const target = targets.get(object.address);
+			if (target === undefined) {
+				return before === null || hasKeepPolicy(getAnnotations(before)) ? [] : [{before, after: null}];
+			}
+
+			const stored = toStoredResource(object);
+			// Helm leaves a live field alone if neither manifest sets it, such as an autoscaled replica count.
+			const unmanaged = Object.entries(objectAt(before, 'spec')).filter(([key]) => !(key in getSpec(stored)));
+			const after = {...target, spec: {...Object.fromEntries(unmanaged), ...getSpec(target)}};
+			return [{before, after, restarts: !isJsonEqual(getTemplate(stored), getTemplate(target))}];
+		}),
+		...to
+			.filter(({address}) => !existing.has(address))
+			.map(object => ({before: null, after: toStoredResource(object)})),
+	];
+};
+
+/** An uninstall skips every document that has a resource policy, whatever its value. */
+export const listUninstallChanges = (
+	objects: readonly ManifestObject[],
+	getLive?: LiveGetter,
+): readonly ResourceChange[] =>
+	objects
+		.filter(({document}) => getUninstallPolicy(document) === null)
+		.map(object => ({before: getCurrent(object, getLive), after: null}));
+
+/**
+ * Lists what running these hooks deletes. Unless its only delete policy is `hook-failed`, Helm deletes a hook's
+ * resource before or after the run, regardless of any resource policy. It never deletes a CRD hook.
+ */
+export const listHookChanges = (hooks: readonly ManifestObject[], lookup: RelatedLookup): readonly ResourceChange[] =>
+	hooks
+		.filter(
+			hook =>
+				hook.kind !== 'CustomResourceDefinition' &&
+				hook.document.annotations['helm.sh/hook-delete-policy']?.trim() !== 'hook-failed' &&
+				canHoldData(toStoredResource(hook)),
+		)
+		.flatMap(hook => lookup(hook) ?? [toStoredResource(hook)])
+		.map(before => ({before, after: null, isHook: true}));

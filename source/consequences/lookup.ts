@@ -1,0 +1,71 @@
+import {listAt, textAt} from '../kubernetes/fields.ts';
+import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import {isControlledBy} from '../kubernetes/workloads.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
+import type {ApiObject} from '../shared/json.ts';
+import type {Consequence, RelatedLookup, RelatedQuery} from './types.ts';
+
+export const claimType = {apiVersion: 'v1', kind: 'PersistentVolumeClaim'};
+
+export const getAddress = (object: ApiObject): string => formatResourceAddress(getLiveObjectName(object));
+
+/** Example: `StatefulSet.apps`, or `Pod` for the core group. */
+export const getGroupKind = (object: ApiObject): string => getAddress(object).split('/')[0]!;
+
+export const getNamespace = (object: ApiObject): string | null => textAt(object, 'metadata.namespace');
+
+/** Answers from resources that were already read. Everything else is unknown, never absent. */
+export const createLookup =
+	(objects: readonly ApiObject[]): RelatedLookup =>
+	query => {
+		const matches = objects.filter(object => {
+			const {apiVersion, kind, namespace, name} = getLiveObjectName(object);
+			return (
+				kind === query.kind &&
+				getApiGroup(apiVersion) === getApiGroup(query.apiVersion) &&
+				namespace === (query.namespace ?? namespace) &&
+				name === (query.name ?? name)
+			);
+		});
+		return matches.length === 0 ? null : matches;
+	};
+
+/** Falls back to a resource that has only a name, so that one that cannot be read is still reported. */
+export const getOrAssume = (lookup: RelatedLookup, query: RelatedQuery): readonly ApiObject[] => {
+	const {apiVersion, kind, namespace, name} = query;
+	return lookup(query) ?? [{apiVersion, kind, metadata: {namespace, name}}];
+};
+
+export const getOwner = (
+	lookup: RelatedLookup,
+	object: ApiObject,
+	{apiVersion, kind, name, uid}: ApiObject,
+): readonly ApiObject[] | null =>
+	lookup({
+		apiVersion: String(apiVersion),
+		kind: String(kind),
+		namespace: getNamespace(object),
+		name: String(name),
+	})?.filter(owner => textAt(owner, 'metadata.uid') === uid) ?? null;
+
+export const listPods = (lookup: RelatedLookup, namespace: string | null): readonly ApiObject[] | null =>
+	lookup({apiVersion: 'v1', kind: 'Pod', namespace});
+
+export const listOwnedPods = (lookup: RelatedLookup, workload: ApiObject): readonly ApiObject[] | null =>
+	listPods(lookup, getNamespace(workload))?.filter(pod => isControlledBy(pod, workload)) ?? null;
+
+export const listCustomResources = (lookup: RelatedLookup, crd: ApiObject): readonly ApiObject[] | null => {
+	const served = listAt(crd, 'spec.versions').find(version => version['served'] === true);
+	const [group, version, kind] = [textAt(crd, 'spec.group'), textAt(served, 'name'), textAt(crd, 'spec.names.kind')];
+	return group === null || version === null || kind === null
+		? null
+		: lookup({apiVersion: `${group}/${version}`, kind, namespace: null});
+};
+
+/** Describes an effect on a resource that continues to exist. */
+export const describeEffect = (
+	object: ApiObject,
+	kind: Consequence['kind'],
+	impact: Consequence['impact'],
+	message: string,
+): Consequence => ({kind, impact, object: getAddress(object), isDeleted: false, isDirect: false, message});

@@ -1,0 +1,69 @@
+import {getName, listAt, textAt} from '../kubernetes/fields.ts';
+import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
+import {getDesiredPods, getFirstOrdinal, getOrdinal} from '../kubernetes/workloads.ts';
+import type {ApiObject} from '../shared/json.ts';
+import {claimType, getAddress, getGroupKind, getNamespace, getOrAssume} from './lookup.ts';
+import type {RelatedLookup, ResourceChange} from './types.ts';
+
+const maxAssumedReplicas = 100;
+
+export const isStatefulSet = (object: ApiObject): boolean => getGroupKind(object) === 'StatefulSet.apps';
+
+export const deletesClaims = (statefulSet: ApiObject, event: 'whenDeleted' | 'whenScaled'): boolean =>
+	textAt(statefulSet, `spec.persistentVolumeClaimRetentionPolicy.${event}`) === 'Delete';
+
+/** Whether the StatefulSet runs the replica that this pod or claim belongs to. */
+export const hasReplica = (statefulSet: ApiObject, member: ApiObject): boolean => {
+	const index = getOrdinal(member) - getFirstOrdinal(statefulSet);
+	return index >= 0 && index < getDesiredPods(statefulSet);
+};
+
+/** The controller names a claim `TEMPLATE-STATEFULSET-ORDINAL`. */
+export const listClaimPrefixes = (statefulSet: ApiObject): readonly string[] =>
+	listAt(statefulSet, 'spec.volumeClaimTemplates').map(template => `${getName(template)}-${getName(statefulSet)}-`);
+
+/** If claims cannot be listed, assumes one per template and replica. */
+export const listTemplateClaims = (
+	lookup: RelatedLookup,
+	statefulSet: ApiObject,
+	prefixes = listClaimPrefixes(statefulSet),
+): readonly ApiObject[] => {
+	const query = {...claimType, namespace: getNamespace(statefulSet)};
+	const ordinals = Array.from(
+		{length: Math.min(getDesiredPods(statefulSet), maxAssumedReplicas)},
+		(_, index) => getFirstOrdinal(statefulSet) + index,
+	);
+	return prefixes.flatMap(
+		prefix =>
+			lookup(query)?.filter(claim => getName(claim) === `${prefix}${getOrdinal(claim)}`) ??
+			ordinals.flatMap(ordinal => getOrAssume(lookup, {...query, name: `${prefix}${ordinal}`})),
+	);
+};
+
+/** An autoscaler at once scales its StatefulSet down to a lower `maxReplicas`. */
+export const listAutoscalerChanges = (
+	changes: readonly ResourceChange[],
+	lookup: RelatedLookup,
+): readonly ResourceChange[] =>
+	changes.flatMap(({after: autoscaler}) => {
+		const name = textAt(autoscaler, 'spec.scaleTargetRef.name');
+		const kind = textAt(autoscaler, 'spec.scaleTargetRef.kind');
+		if (autoscaler?.['kind'] !== 'HorizontalPodAutoscaler' || kind !== 'StatefulSet' || name === null) {
+			return [];
+		}
+
+		const replicas = getIntegerField(getSpec(autoscaler), 'maxReplicas') ?? Infinity;
+		return getOrAssume(lookup, {apiVersion: 'apps/v1', kind, namespace: getNamespace(autoscaler), name})
+			.map(
+				target =>
+					changes.find(({before}) => before !== null && getAddress(before) === getAddress(target)) ?? {
+						before: target,
+						after: target,
+					},
+			)
+			.flatMap(({before, after}) =>
+				after !== null && getDesiredPods(after) > replicas
+					? [{before, after: {...after, spec: {...getSpec(after), replicas}}}]
+					: [],
+			);
+	});

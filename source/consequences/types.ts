@@ -1,0 +1,42 @@
+import type {ObjectName} from '../kubernetes/resource-name.ts';
+import type {ApiObject} from '../shared/json.ts';
+
+/** One write to the cluster, by Helm, kubectl or helm-triage. */
+export type ResourceChange = {
+	/** The live resource, or the stored one if it was not read. Null for a creation. */
+	readonly before: ApiObject | null;
+	/** Null for a deletion. */
+	readonly after: ApiObject | null;
+	/** The pod template changes, or the workload is restarted. */
+	readonly restarts?: boolean;
+	/** The deletion uses `--cascade=orphan`. */
+	readonly orphans?: boolean;
+	/** The resource is a hook that its delete policy removes. */
+	readonly isHook?: boolean;
+};
+
+/** Without a name, selects every resource of the kind. A null namespace then stands for all namespaces. */
+export type RelatedQuery = Omit<ObjectName, 'name'> & {readonly name?: string; readonly fieldSelector?: string};
+
+/** Returns the matching resources, or null if they are unknown. */
+export type RelatedLookup = (query: RelatedQuery) => readonly ApiObject[] | null;
+
+export type Consequence = {
+	readonly kind:
+		| 'claim'
+		| 'volume'
+		| 'namespace'
+		| 'custom-resources'
+		| 'dependent'
+		| 'unmounted-claim'
+		| 'pod-storage'
+		| 'availability';
+	/** `unknown` means that something could not be checked. */
+	readonly impact: 'data-loss' | 'outage' | 'note' | 'unknown';
+	/** The address of the affected resource. */
+	readonly object: string;
+	readonly isDeleted: boolean;
+	/** The action deletes the resource itself, instead of a controller or a hook's delete policy. */
+	readonly isDirect: boolean;
+	readonly message: string;
+};
