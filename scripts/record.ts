@@ -1,6 +1,6 @@
 /**
  * `npm run record NAME…` reproduces incidents on a real cluster with each applicable Helm version and writes them to
- * `fixtures/scenarios/`. `--all` records every incident except those that would take megabytes.
+ * `fixtures/scenarios/`. `--all` skips incidents that would take megabytes, and adds no Helm 3 recordings.
  */
 import path from 'node:path';
 import process from 'node:process';
@@ -13,6 +13,7 @@ import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {openTrial, type Major} from '../test/cluster/harness/trial.ts';
 import {incidents} from '../test/cluster/incidents/all.ts';
 import type {Incident} from '../test/cluster/incidents/incident.ts';
+import {findRecording} from '../test/support/builders/recording.ts';
 
 const log = (line: string): void => {
 	process.stderr.write(`${line}\n`);
@@ -66,6 +67,13 @@ if (selectedIncidents.length === 0) {
 		const session = await openClusterSession(kubeconfig);
 		for (const incident of selectedIncidents) {
 			for (const major of incident.majors) {
+				if (
+					!requestedNames.has(incident.name) &&
+					!findRecording(incident.name, major).endsWith(String(major))
+				) {
+					continue;
+				}
+
 				const startedAt = performance.now();
 				const name = await recordIncident(incident, major, programs, {kubeconfig, cluster: session.cluster!});
 				log(`recorded ${name} in ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);

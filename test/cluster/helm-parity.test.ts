@@ -3,6 +3,7 @@ import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {describe, expect, inject, it} from 'vitest';
+import {findRecording} from '../support/builders/recording.ts';
 import {runCli} from '../cli/host.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from './harness/trial.ts';
@@ -142,7 +143,7 @@ const expectMatchesRecording = async (trial: Trial, major: Major, {name, release
 	}
 
 	const text = await readFile(
-		path.join(import.meta.dirname, '../../fixtures/scenarios', `${name}-helm${major}`, 'expected.json'),
+		path.join(import.meta.dirname, '../../fixtures/scenarios', findRecording(name, major), 'expected.json'),
 		'utf8',
 	);
 	const {

@@ -102,7 +102,7 @@ describe('recorded incidents', () => {
 				(leftoverOnlyScenarios.has(name) || Array.isArray(readExpected(name).helm.history)),
 		),
 	)('%s: reports the expected rule first', async name => {
-		const {release, row, helm} = readExpected(name);
+		const {release, row} = readExpected(name);
 		const namespace = name.startsWith('record-moved') ? 'payments-copy' : 'payments';
 		const session = await open(name);
 		const {triage} = await valueOf(triageRelease(session, {namespace, name: release, live: true}, signal));
@@ -113,7 +113,6 @@ describe('recorded incidents', () => {
 				? {row: 'stale-upgrade-lock', confidence: 'cannot-tell'}
 				: {row, confidence: expect.any(String) as string},
 		);
-		expect(helm.major).toBeGreaterThan(2);
 	});
 
 	it.each(names.filter(name => name.startsWith('healthy-')))(

@@ -1,6 +1,7 @@
 /** Checks the recommendation and rollback target for interrupted and failed operations on Helm 3 and 4. */
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
+import {findRecording} from '../support/builders/recording.ts';
 import type {LockVerdict} from '../../source/release/history/types.ts';
 import {triageRelease} from '../../source/triage/collect/facts.ts';
 import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
@@ -127,11 +128,11 @@ const expected: Readonly<Record<string, Expected>> = {
 	},
 };
 
-describe.each(['helm3', 'helm4'])('recorded with %s', major => {
-	it.each(Object.entries(expected))(
+describe.each([3, 4])('recorded with Helm %i', major => {
+	it.each(Object.entries(expected).filter(([name]) => findRecording(name, major).endsWith(String(major))))(
 		'selects the expected action and rollback target for %s',
 		async (name, {row, verdict = 'none', recommended, back: rollbackRisk, target, not: skipped = []}) => {
-			const triage = await triageScenario(`${name}-${major}`);
+			const triage = await triageScenario(findRecording(name, major));
 			const [first] = triage.findings;
 			expect({
 				row: first?.row ?? null,
@@ -165,7 +166,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 			'rollback-hook-failed',
 			'removed-api',
 		]) {
-			const {findings} = await triageScenario(`${name}-${major}`);
+			const {findings} = await triageScenario(findRecording(name, major));
 			const offered = findings[0]?.options.map(({id}) => id) ?? [];
 			expect([name, offered.includes('complete')]).toEqual([name, false]);
 			expect([name, name !== 'install-killed-with-claims' || !offered.includes('uninstall')]).toEqual([
@@ -176,7 +177,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 	});
 
 	it('offers only to wait while the lock is recent by server time', async () => {
-		const {session} = await demoSession({}, scenario => scenario, `upgrade-under-way-${major}`);
+		const {session} = await demoSession({}, scenario => scenario, findRecording('upgrade-under-way', major));
 		const {triage} = await valueOf(triageRelease(session, query, signal));
 		expect(triage).toMatchObject({
 			verdict: 'held',
@@ -187,7 +188,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 	});
 
 	it('compares live images with both revisions', async () => {
-		const {match, findings} = await triageScenario(`upgrade-killed-${major}`);
+		const {match, findings} = await triageScenario(findRecording('upgrade-killed', major));
 		expect(match.map(({revision, status}) => [revision, status])).toEqual([
 			[2, 'pending-upgrade'],
 			[1, 'deployed'],

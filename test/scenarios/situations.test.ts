@@ -2,6 +2,7 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
+import {findRecording} from '../support/builders/recording.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
@@ -55,7 +56,7 @@ describe('incident catalog', () => {
 		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')));
 		const missing = incidents
 			.filter(({bulky}) => !bulky)
-			.flatMap(({name, majors: versions}) => versions.map(major => `${name}-helm${major}`))
+			.flatMap(({name, majors: versions}) => versions.map(major => findRecording(name, major)))
 			.filter(name => !recorded.has(name));
 		expect(missing).toEqual([]);
 	});

@@ -14,7 +14,13 @@ export type Item = {
 	kind: string;
 	apiVersion: string;
 	type?: string;
-	metadata: {name: string; uid: string; resourceVersion: string; labels?: Record<string, string>};
+	metadata: {
+		name: string;
+		uid: string;
+		resourceVersion: string;
+		labels?: Record<string, string>;
+		ownerReferences?: unknown[];
+	};
 	data?: Record<string, string>;
 };
 
@@ -90,7 +96,10 @@ export const stabilizeItem = (item: Item, stable: Stabilizer): string => {
 					...item.data,
 					release: Buffer.from(stable.payload(Buffer.from(payload, 'base64').toString())).toString('base64'),
 				};
-	return stable.text(JSON.stringify({...item, ...(data !== undefined && {data})}));
+	// Field managers matter only for resources that can be in a manifest.
+	const isGenerated = ['Pod', 'ReplicaSet'].includes(item.kind) && item.metadata.ownerReferences !== undefined;
+	const metadata = isGenerated ? {...item.metadata, managedFields: undefined} : item.metadata;
+	return stable.text(JSON.stringify({...item, metadata, ...(data !== undefined && {data})}));
 };
 
 const shouldRecord = (item: Item): boolean => {
@@ -103,6 +112,8 @@ const shouldRecord = (item: Item): boolean => {
 /** Sorts by resourceVersion, so that identifiers are numbered in a stable order. */
 const byAge = (one: Item, other: Item): number =>
 	Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion);
+
+const breaksInListEntries = /\n\t{3,}|\n\t\t(?=\})/gv;
 
 export type RecordingOptions = {
 	readonly folder: string;
@@ -196,7 +207,7 @@ export const writeRecording = async (
 			},
 			undefined,
 			'\t',
-		)}\n`,
+		).replaceAll(breaksInListEntries, '')}\n`,
 	);
 	await writeFile(
 		path.join(folder, 'expected.json'),

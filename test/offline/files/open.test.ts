@@ -451,6 +451,7 @@ describe('a directory with scenario.json', () => {
 			json({...facts, listed: [{apiVersion: 'v1', kind: 'Secret'}]}),
 			'missing or invalid fields: listed',
 		],
+		['a missing kindsFrom file', json({...facts, kindsFrom: 'gone.json'}), 'the file in kindsFrom'],
 		['an incomplete log', json({...facts, logs: [{pod: 'api-1'}]}), 'missing or invalid fields: logs'],
 	])('rejects a scenario.json with %s', async (_what, content, message) => {
 		await put('scenario.json', content);
