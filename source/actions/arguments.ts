@@ -2,6 +2,7 @@ import {splitCommand} from '../helm/command.ts';
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseDuration} from '../shared/time.ts';
+import type {OptionRequest} from '../triage/types.ts';
 import type {Action, ActionRequest, PlanTarget} from './action.ts';
 import {findAction} from './registry.ts';
 
@@ -52,6 +53,18 @@ export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): 
 		: ok(request.value);
 };
 
+/** Turns a triage option into the request that its command would make. Null if it plans nothing or reads a file. */
+export const parseOptionRequest = ({action: name, arguments: argv}: OptionRequest): ActionRequest | null => {
+	const action = findAction(name);
+	const flags = readFlags(argv);
+	if (action === null || action.flags.some(flag => flag.value === 'FILE' && flags.given(flag.name))) {
+		return null;
+	}
+
+	const request = action.parse({positionals: argv.filter(argument => !isFlag(argument)), revision: null, flags});
+	return request.ok ? request.value : null;
+};
+
 /**
  * Turns a command that the runbook suggests into the request that running it would make.
  *
@@ -62,19 +75,11 @@ export const parseSuggestedCommand = (
 	release: Pick<PlanTarget, 'namespace' | 'name'>,
 ): ActionRequest | null => {
 	const [program, name = '', ...argv] = (typeof command === 'string' ? splitCommand(command) : command) ?? [];
-	const [releaseName, ...positionals] = argv.filter(argument => !isFlag(argument));
-	const flags = readFlags(argv);
-	const action = program === 'helm-triage' ? findAction(name) : null;
+	const index = argv.findIndex(argument => !isFlag(argument));
 	const isSameRelease =
-		releaseName === release.name && (release.namespace === null || flags.text('namespace') === release.namespace);
-	if (
-		action === null ||
-		!isSameRelease ||
-		action.flags.some(flag => flag.value === 'FILE' && flags.given(flag.name))
-	) {
-		return null;
-	}
-
-	const request = action.parse({positionals, revision: null, flags});
-	return request.ok ? request.value : null;
+		argv[index] === release.name &&
+		(release.namespace === null || readFlags(argv).text('namespace') === release.namespace);
+	return program === 'helm-triage' && isSameRelease
+		? parseOptionRequest({action: name, arguments: argv.toSpliced(index, 1)})
+		: null;
 };
