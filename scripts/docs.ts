@@ -27,8 +27,13 @@ const captureConsoleBlock = (arguments_: readonly string[]): string => {
 			stdio: ['ignore', 'pipe', 'inherit'],
 		});
 	} catch (error) {
-		// A command that finds a problem exits with a nonzero code but still prints its output.
-		text = (error as {stdout: string}).stdout;
+		const {status, stdout} = error as {status: number; stdout: string};
+		// Exit code 3 means that a problem was found, or that a plan is blocked.
+		if (status !== 3 || arguments_.includes('--dry-run')) {
+			throw error;
+		}
+
+		text = stdout;
 	}
 
 	return `\`\`\`console\n$ helm-triage ${arguments_.join(' ')}\n${text.trimEnd()}\n\`\`\``;
@@ -74,8 +79,10 @@ const maskSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv
 
 for (const file of ['readme.md', ...globSync('docs/*/*.md')]) {
 	const before = readFileSync(file, 'utf8');
-	const after = before.replaceAll(/<!-- (\w+) -->\n.*?<!-- end -->/gsv, (_match, name: string) => {
-		const render = sections[name];
+	const after = before.replaceAll(/<!-- ([^\n>]+) -->\n.*?<!-- end -->/gsv, (_match, name: string) => {
+		// The marker `demo ARGUMENTS` stands for the output of that command.
+		const [first, ...rest] = name.split(' ');
+		const render = first === 'demo' ? () => captureConsoleBlock([...rest, '--demo']) : sections[name];
 		if (render === undefined) {
 			throw new Error(`${file}: unknown section "${name}". Use one of: ${Object.keys(sections).join(', ')}.`);
 		}
