@@ -3,7 +3,7 @@ import {readdir, readFile, stat} from 'node:fs/promises';
 import path from 'node:path';
 import {execa} from 'execa';
 import {fail, ok, type AppErrorCode, type Result} from '../shared/result.ts';
-import type {ChartRequest, HelmKubeconfig, RenderRequest} from './types.ts';
+import type {ChartFiles, ChartRequest, HelmKubeconfig, RenderRequest, TemplateRequest} from './types.ts';
 import {describeFileError} from '../shared/files.ts';
 import {locateHelm} from './binary.ts';
 import {withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
@@ -41,6 +41,8 @@ export const captureHelm = async (
 		stdin: 'ignore',
 		reject: false,
 		cancelSignal: signal,
+		// Helm catches SIGTERM and finishes the render first.
+		killSignal: arguments_[0] === 'template' ? 'SIGKILL' : 'SIGTERM',
 	});
 	if (result.isCanceled) {
 		return fail('interrupted', 'Interrupted. Nothing was changed.');
@@ -56,21 +58,16 @@ export const captureHelm = async (
 	return fail(classifyHelmError(message), `Helm failed: ${message.trim()}`);
 };
 
-/** Runs `helm template` on a local chart, without a cluster. */
+/** Runs `helm template` on a chart's path or files, without a cluster. */
 export const templateChart = async (
-	{
-		chart,
-		release,
-		namespace,
-		flags,
-		values,
-		...helm
-	}: LocalHelm & Pick<RenderRequest, 'release' | 'namespace' | 'flags' | 'values'> & {readonly chart: string},
+	helm: LocalHelm,
+	{chart, release, namespace, flags, values}: Omit<TemplateRequest, 'chart'> & {readonly chart: string | ChartFiles},
 	signal: AbortSignal,
 ): Promise<Result<string>> =>
-	withWorkspace({values}, async workspace => {
+	withWorkspace(typeof chart === 'string' ? {values} : {chart, values}, async workspace => {
 		const options = [`--namespace=${namespace}`, `--values=${workspace.values}`, ...flags];
-		return captureHelm(helm, ['template', ...options, '--', release, path.resolve(chart)], signal);
+		const location = typeof chart === 'string' ? path.resolve(chart) : workspace.chart;
+		return captureHelm(helm, ['template', ...options, '--', release, location], signal);
 	});
 
 export const renderRelease = async (

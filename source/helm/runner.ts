@@ -16,7 +16,7 @@ import {
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import type {HelmBinary, HelmExit, HelmKubeconfig, HelmRunner} from './types.ts';
 import {createWorkspace, replacePlaceholders, type Workspace} from './workspace.ts';
-import {captureHelm, fetchChart, renderRelease} from './render.ts';
+import {captureHelm, fetchChart, renderRelease, templateChart} from './render.ts';
 
 const signalGracePeriodMs = 10_000;
 
@@ -281,6 +281,7 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 			const text = await captureHelm(options, [subcommand, '--help'], signal);
 			return text.ok ? text.value : '';
 		},
+		template: async (request, signal) => templateChart(options, request, signal),
 		fetchChart: async (request, signal) => fetchChart(options, request, signal),
 	};
 };

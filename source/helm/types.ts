@@ -95,6 +95,8 @@ export type RenderRequest = HelmInputs & {
 	readonly flags: readonly string[];
 };
 
+export type TemplateRequest = Omit<RenderRequest, 'operation'>;
+
 export type ChartRequest = {
 	/** A path, a chart reference, or a chart whose dependencies are to be fetched. */
 	readonly source: string | ChartFiles;
@@ -122,6 +124,8 @@ export type HelmRunner = {
 	) => AsyncGenerator<string, Result<HelmExit>, void>;
 	/** Runs a server-side dry run and returns the release as JSON. Errors: `usage` with Helm's unredacted message. */
 	readonly render?: (request: RenderRequest, signal: AbortSignal) => Promise<Result<string>>;
+	/** Runs `helm template`, without a cluster, and returns the manifest with its hooks. Errors: as `render`. */
+	readonly template?: (request: TemplateRequest, signal: AbortSignal) => Promise<Result<string>>;
 	/** Returns the help text of a subcommand, or an empty string if Helm fails. */
 	readonly help?: (subcommand: string, signal: AbortSignal) => Promise<string>;
 	/** Packages or downloads a chart and returns the archive. */

@@ -1,5 +1,5 @@
 import {readValuesFiles} from '../../actions/upgrade/inputs.ts';
-import {applyValueChanges} from '../../actions/upgrade/values.ts';
+import {applyValueChanges} from '../../values/changes.ts';
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {parseHelmVersion} from '../../helm/binary.ts';
 import {captureHelm, templateChart} from '../../helm/render.ts';
@@ -57,9 +57,8 @@ const renderChart = async (
 	}
 
 	const rendered = await templateChart(
+		options,
 		{
-			helm: options.helm,
-			environment: options.environment,
 			chart: path,
 			release: 'release-name',
 			namespace: options.namespace ?? 'default',

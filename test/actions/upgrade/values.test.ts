@@ -1,12 +1,8 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {
-	applyValueChanges,
-	listValueChanges,
-	parseAssignments,
-	restoreMaskedValues,
-} from '../../../source/actions/upgrade/values.ts';
+import {listValueChanges, restoreMaskedValues} from '../../../source/actions/upgrade/values.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
+import {applyValueChanges, parseAssignments} from '../../../source/values/changes.ts';
 import {formatValuePath, readStoredValues} from '../../../source/values/paths.ts';
 import {maskQuotedSecrets} from '../../../source/values/secrets.ts';
 
