@@ -1,7 +1,8 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Workload} from '../types.ts';
-import {isPodActive, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {getCommandLine} from './addresses.ts';
+import {isPodActive, listAt, objectAt} from '../../kubernetes/fields.ts';
 
 /** Finds an init container that is still running. Sidecars are meant to. */
 export const findRunningInitContainer = ({pods}: Workload): ApiObject | undefined =>
@@ -16,21 +17,6 @@ export const findRunningInitContainer = ({pods}: Workload): ApiObject | undefine
 					),
 			),
 		)[0];
-
-/** Returns the command line of a container, with its literal environment variables expanded. */
-export const getCommandLine = (container: ApiObject): string =>
-	[container['command'], container['args']]
-		.flat()
-		.filter(part => typeof part === 'string')
-		.join(' ')
-		.replaceAll(
-			/\$[\(\{]?(\w+)[\)\}]?/gv,
-			(text, variable: string) =>
-				textAt(
-					listAt(container, 'env').find(({name}) => name === variable),
-					'value',
-				) ?? text,
-		);
 
 const serviceNamePattern = String.raw`(?<name>[a-z][\da-z\-]{0,62})`;
 

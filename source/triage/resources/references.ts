@@ -95,7 +95,7 @@ function listVolumeUses(
 		});
 }
 
-export function listConfigUses(pod: ApiObject, {kind, name}: ObjectName): readonly ConfigUse[] {
+export function listConfigUses(pod: ApiObject, {kind, name}: Pick<ObjectName, 'kind' | 'name'>): readonly ConfigUse[] {
 	const field = kind === 'Secret' ? 'secret' : 'configMap';
 	const volumes = new Map(listAt(pod, 'spec.volumes').map(volume => [volume['name'], volume]));
 	return getAllContainers(pod).flatMap(container =>

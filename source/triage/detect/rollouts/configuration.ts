@@ -5,6 +5,8 @@ import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject, JsonValue} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
+import {authenticationErrorPattern} from '../../blame/failure-kinds.ts';
+import {readConfigData} from '../../resources/addresses.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads} from '../pods/workloads.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
@@ -16,7 +18,6 @@ import {
 	getPodTemplate,
 	isPodActive,
 	isPodReady,
-	mapAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
 import {
@@ -31,20 +32,10 @@ import {listClaimNames, listConfigUses, type ConfigUse} from '../../resources/re
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
 
-function readData(config: ApiObject | null): ReadonlyMap<string, string> {
-	const [encoded, plain] = config?.['kind'] === 'Secret' ? ['data', 'stringData'] : ['binaryData', 'data'];
-	return new Map([
-		...Object.entries(mapAt(config, encoded)).map(
-			([key, value]) => [key, Buffer.from(value, 'base64').toString()] as const,
-		),
-		...Object.entries(mapAt(config, plain)),
-	]);
-}
-
 /** Lists the keys that Helm has changed since a revision. Manual edits are drift and do not count. */
 function listChangedKeys(facts: Facts, config: ReleaseResource, since: Revision): readonly string[] {
 	const stored = findStored(facts, config, since);
-	const [before, after, live] = [readData(stored), readData(config.desired), readData(config.live)];
+	const [before, after, live] = [readConfigData(stored), readConfigData(config.desired), readConfigData(config.live)];
 	return stored === null
 		? []
 		: [...new Set([...before.keys(), ...after.keys()])].filter(
@@ -116,7 +107,7 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 	const isRandom = randomFunctionPattern.test(template ?? '');
 	// Subcharts and library charts are not stored, so the shape of the value has to decide.
 	const mayBeRandom = template === undefined || /\b(?:include|template) /v.test(template);
-	const [before, after] = [readData(findStored(facts, secret, since)), readData(secret.desired)];
+	const [before, after] = [readConfigData(findStored(facts, secret, since)), readConfigData(secret.desired)];
 	return changed.filter(key => {
 		const [old = '', value = ''] = [before.get(key), after.get(key)];
 		const isSupplied = [JSON.stringify(value).slice(1, -1), Buffer.from(value).toString('base64')].some(text =>
@@ -147,9 +138,6 @@ const failsAfterStart = (facts: Facts, pod: ApiObject): boolean =>
 				textAt(status, 'state.terminated.reason') === 'Error' ||
 				(textAt(status, 'state.running.startedAt') !== null && isPastGracePeriod(facts, pod))),
 	);
-
-const authenticationErrorPattern =
-	/authentication fail|access[ _](?:denied|refused)|wrongpass|invalid (?:password|credentials)|unauthorized|decrypt/iv;
 
 function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
 	const last = getLastRevision(facts.history);

@@ -14,7 +14,8 @@ import {
 	objectAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
-import {findRunningInitContainer, getCommandLine, listAwaitedServices} from '../../resources/init-containers.ts';
+import {getCommandLine} from '../../resources/addresses.ts';
+import {findRunningInitContainer, listAwaitedServices} from '../../resources/init-containers.ts';
 import {
 	findLive,
 	findStored,

@@ -1,0 +1,193 @@
+/** Describes blamed changes, and traces each back to the Helm value that it was rendered from. */
+import {createValuesDiffRedactor} from '../../diff/format.ts';
+import type {DiffChange} from '../../diff/types.ts';
+import {compareValues} from '../../diff/values.ts';
+import type {Release} from '../../helm/types.ts';
+import {readChartFiles} from '../../release/record/chart-files.ts';
+import {computeReleaseValues} from '../../release/record/computed-values.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {formatAge, parseTimestamp} from '../../shared/time.ts';
+import {formatResource} from '../detect/cause.ts';
+import type {DecodedRevision} from '../revisions.ts';
+import type {Change, Facts, ResourceReference} from '../types.ts';
+import {findStoredDocument, flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
+import type {RankedChange} from './rank.ts';
+
+const maxInlineValueLength = 100;
+
+export type DescribedChanges = {
+	readonly changes: readonly Change[];
+	/** The Helm values behind the changes. Empty unless they account for all of them. */
+	readonly values: ReadonlyArray<readonly string[]>;
+};
+
+function formatEdit({before, after, line}: FieldChange['edit']): string {
+	const verb =
+		before === null && after !== null ? 'added' : after === null && before !== null ? 'removed' : 'changed';
+	const sides = [before, after].map(side => (side === '' ? '""' : (side ?? '(unset)')));
+	if (before === after || sides.some(side => side.length > maxInlineValueLength || side.includes('\n'))) {
+		return line === null ? verb : `line ${line} ${verb}`;
+	}
+
+	if (line === null) {
+		return sides.join(' → ');
+	}
+
+	return verb === 'changed' ? `line ${line}: ${sides.join(' → ')}` : `line ${line} ${verb}: ${after ?? before}`;
+}
+
+/** Reduces multi-line values, such as configuration files, to the first line that differs. */
+export const formatTransition = (before: JsonValue, after: JsonValue): string =>
+	formatEdit(splitIntoEdits(formatValue(before), formatValue(after))[0]!);
+
+export const formatField = (resource: ResourceReference, path: FieldPath): string =>
+	(
+		`${formatResource(resource)} ` +
+		formatFieldPath(path).replace(
+			/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v,
+			'',
+		)
+	).trim();
+
+export const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): string =>
+	now === null || nowIsFloor || time === null ? '' : `, ${formatAge(parseTimestamp(time), now, 'sentence')}`;
+
+function appearsIn(part: JsonValue, whole: JsonValue): boolean {
+	const normalize = (text: JsonValue): string =>
+		` ${(formatValue(text) ?? '').replaceAll(/[^\w.\-]+/gv, ' ').trim()} `;
+	return part === null || part === '' || normalize(whole).includes(normalize(part));
+}
+
+/** Whether a value's old and new contents appear in the old and new field, or the value contains the changed line. */
+function isRenderedInto(value: DiffChange, field: FieldChange): boolean {
+	const {before, after} = field.edit.line !== null || field.suspect.resource.kind === 'Secret' ? field.edit : field;
+	const matches = ([oldValue, newValue]: readonly [JsonValue, JsonValue]): boolean =>
+		(appearsIn(oldValue, before) && appearsIn(newValue, after)) ||
+		(field.edit.line !== null && appearsIn(before, oldValue) && appearsIn(after, newValue));
+	return matches([value.before, value.after]) && !matches([value.after, value.before]);
+}
+
+/** A switch such as `metrics.enabled` does not appear in what it adds or removes, but its name does. */
+function isSwitchFor({path, after}: DiffChange, field: FieldChange): boolean {
+	const feature = path.at(-2);
+	return (
+		typeof feature === 'string' &&
+		path.at(-1) === 'enabled' &&
+		field.change === (after === true ? 'added' : 'removed') &&
+		(formatFieldPath(field.path) || field.suspect.resource.name).split(/\W/v).includes(feature)
+	);
+}
+
+/** An ambiguous match is dropped. */
+function findSourceValue(field: FieldChange, values: readonly DiffChange[]): DiffChange | null {
+	const names = new Set([field.suspect.resource.name, ...field.path]);
+	const [best, second] = values
+		.filter(value => isRenderedInto(value, field) || isSwitchFor(value, field))
+		.map(value => ({value, score: value.path.filter(segment => names.has(segment)).length}))
+		.toSorted((a, b) => b.score - a.score);
+	return best === undefined || best.score === second?.score ? null : best.value;
+}
+
+/** Helm replaces lists as a whole, so a path ends at the first one. */
+function toValueKeys({path}: DiffChange): readonly string[] {
+	const end = path.findIndex(key => typeof key !== 'string');
+	return path.slice(0, end === -1 ? undefined : end).filter(key => typeof key === 'string');
+}
+
+/** A new mapping whose values are all blamed is named itself, so that removing them leaves no empty mapping. */
+function listBlamedValues(
+	blamed: readonly DiffChange[],
+	all: readonly DiffChange[],
+	before: JsonValue,
+): DescribedChanges['values'] {
+	const paths = blamed.map(change => {
+		const keys = toValueKeys(change);
+		return (
+			keys
+				.map((_, index) => keys.slice(0, index + 1))
+				.find(
+					parent =>
+						lookupField(before, parent) === null &&
+						all.every(
+							other => blamed.includes(other) || parent.some((key, index) => other.path[index] !== key),
+						),
+				) ?? keys
+		);
+	});
+	return [...new Map(paths.map(path => [JSON.stringify(path), path])).values()];
+}
+
+const hasSameTemplates = (a: Release, b: Release): boolean =>
+	isJsonEqual(
+		readChartFiles(a, () => true),
+		readChartFiles(b, () => true),
+	);
+
+/** `revisions` are those after the baseline, newest first. */
+export function describeRevisionChanges(
+	facts: Facts,
+	fields: readonly RankedChange[],
+	baseline: DecodedRevision,
+	revisions: readonly DecodedRevision[],
+): DescribedChanges {
+	const values = {
+		before: computeReleaseValues(baseline.release),
+		after: computeReleaseValues(revisions[0]!.release),
+		computed: true,
+	};
+	const valueChanges = [...compareValues(values.before, values.after, null)].flatMap(change => flattenChange(change));
+	const redactValue = createValuesDiffRedactor(facts.redactor, values);
+	const sources = fields.map(field => findSourceValue(field, valueChanges));
+	// A value that leaves no trace in what it renders is still to blame if nothing else changed.
+	const blamed = sources.every(source => source !== null)
+		? sources
+		: valueChanges.length === 1 && hasSameTemplates(baseline.release, revisions[0]!.release)
+			? valueChanges
+			: [];
+	const changes = fields.map((field, index) => {
+		const {kind, namespace, name} = field.suspect.resource;
+		const resource = {kind, namespace, name};
+		const hasChange = ({release}: DecodedRevision): boolean => {
+			const document = findStoredDocument(release, resource);
+			return field.path.length === 0
+				? (document === null) === (field.change === 'removed')
+				: isJsonEqual(lookupField(document?.value ?? null, field.path)?.value ?? null, field.after);
+		};
+
+		const {revision, release} = revisions.findLast(candidate => hasChange(candidate)) ?? revisions[0]!;
+		const {redacted, edit, confidence, reason} = field;
+		const source = sources[index] ?? null;
+		const isSecret = !isJsonEqual(redacted.before, field.before) || !isJsonEqual(redacted.after, field.after);
+		const displayed = source === null || isSecret || source.change !== 'changed' ? redacted : redactValue(source);
+		const valuePath = source === null ? null : formatFieldPath(source.path);
+		const isLine = edit.line !== null && kind !== 'Secret';
+		const subject = source?.change === 'changed' && !isLine ? valuePath : formatField(resource, field.path);
+		const origin =
+			valuePath !== null && subject !== valuePath
+				? ` (value ${valuePath})`
+				: release.chart.version === baseline.release.chart.version
+					? ''
+					: ` (chart ${baseline.release.chart.version} → ${release.chart.version})`;
+		const time = revision.record.object.createdAt;
+		const transition = isLine
+			? formatEdit(edit)
+			: field.path.length === 0 && subject !== valuePath
+				? field.change
+				: formatTransition(displayed.before, displayed.after);
+		return {
+			revision: revision.revision,
+			manager: null,
+			time,
+			resource,
+			path: formatFieldPath(field.path),
+			valuePath,
+			before: formatValue(redacted.before),
+			after: formatValue(redacted.after),
+			summary: `Revision ${revision.revision}${formatWhen(facts, time)}: ${subject} ${transition}${origin}`,
+			confidence,
+			reason,
+		};
+	});
+	return {changes, values: listBlamedValues(blamed, valueChanges, values.before)};
+}

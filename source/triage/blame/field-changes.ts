@@ -1,0 +1,220 @@
+/** Lists what changed between two revisions in the fields that can cause a failure, down to single lines. */
+import {Buffer} from 'node:buffer';
+import {diffArrays} from 'diff';
+import {getDocumentGroupKind} from '../../diff/documents.ts';
+import {createObjectDiffRedactor, type RedactedChange} from '../../diff/format.ts';
+import type {DiffChange} from '../../diff/types.ts';
+import {compareValues} from '../../diff/values.ts';
+import type {Release} from '../../helm/types.ts';
+import {splitManifest} from '../../manifest/split.ts';
+import type {ManifestDocument} from '../../manifest/types.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isSameResource} from '../detect/pods/workloads.ts';
+import type {Suspect} from '../detect/types.ts';
+import {getReleaseResources} from '../revisions.ts';
+import type {Facts, ResourceReference} from '../types.ts';
+
+/** Larger differences take quadratic time to compute. */
+const maxChangedLines = 1000;
+
+/**
+ * Without `relation`, the detector named the field. An `input` configures the failing container. A `neighbor` belongs
+ * to something that the container talks to or shares its pod with, and is blamed only if the error points at it.
+ */
+export type ScopedSuspect = Suspect & {readonly relation?: 'input' | 'neighbor'};
+
+/** One changed value, or one changed line of a multi-line value. It is redacted unless it is from a Secret. */
+type TextEdit = {readonly before: string | null; readonly after: string | null; readonly line: number | null};
+
+export type FieldChange = DiffChange & {
+	readonly suspect: ScopedSuspect;
+	readonly documents: {readonly before: ManifestDocument | null; readonly after: ManifestDocument | null};
+	readonly redacted: RedactedChange;
+	readonly edit: TextEdit;
+};
+
+export const formatValue = (value: JsonValue): string | null =>
+	value === null || typeof value === 'string' ? value : JSON.stringify(value);
+
+export function findStoredDocument(release: Release, resource: ResourceReference): ManifestDocument | null {
+	const hook = release.hooks.find(({kind, name}) => kind === resource.kind && name === resource.name);
+	return (
+		getReleaseResources(release).find(object => isSameResource(object, resource))?.document ??
+		splitManifest(hook?.manifest ?? '').find(({kind}) => kind === resource.kind) ??
+		null
+	);
+}
+
+export function touches({path: pattern, mentions}: Suspect, path: FieldPath, document: JsonValue): boolean {
+	// A changed key sits beside the name of the Secret that it refers to.
+	const scope =
+		path.at(-1) === 'key' || path.at(-1) === 'optional' || path.at(-1) === 'items' ? path.slice(0, -1) : path;
+	return (
+		path.length === 0 ||
+		((pattern?.test(formatFieldPath(path)) ?? true) &&
+			(mentions === undefined || JSON.stringify(lookupField(document, scope)).includes(JSON.stringify(mentions))))
+	);
+}
+
+/** Splits an added or removed mapping into its fields, so that each can be matched and displayed by itself. */
+export function flattenChange(change: DiffChange): readonly DiffChange[] {
+	const side = change.after === null ? 'before' : 'after';
+	const value = change[side];
+	return isMapping(value) &&
+		(change.before === null || change.after === null) &&
+		typeof change.path.at(-1) === 'string'
+		? Object.entries(value).flatMap(([key, child]) =>
+				flattenChange({
+					...change,
+					path: [...change.path, key],
+					[side]: child,
+					locations: {...change.locations, [side]: [...(change.locations[side] ?? []), key]},
+				}),
+			)
+		: [change];
+}
+
+/** Indexes into the old and new list. `position` is where the difference is in the new list. */
+type ItemPair = {readonly before: number | null; readonly after: number | null; readonly position: number};
+
+const getSettingName = (text: string): string => /[\w.][\w.\-]*/v.exec(text)?.[0] ?? '';
+
+/** Pairs each new line or argument with the one that it replaces: by the name of its setting, or else by position. */
+function pairChangedItems(before: readonly string[], after: readonly string[]): readonly ItemPair[] {
+	const removed = new Map<number, number>();
+	const added: number[] = [];
+	let [oldIndex, newIndex] = [0, 0];
+	for (const part of diffArrays([...before], [...after], {maxEditLength: maxChangedLines}) ?? []) {
+		for (const offset of part.value.keys()) {
+			if (part.removed) {
+				removed.set(oldIndex + offset, newIndex);
+			} else if (part.added) {
+				added.push(newIndex + offset);
+			}
+		}
+
+		oldIndex += part.added ? 0 : part.count;
+		newIndex += part.removed ? 0 : part.count;
+	}
+
+	const take = (matches: (index: number) => boolean): number | null => {
+		const index = removed.keys().find(candidate => matches(candidate)) ?? null;
+		removed.delete(index ?? -1);
+		return index;
+	};
+
+	const byName = added.map(index => take(old => getSettingName(before[old]!) === getSettingName(after[index]!)));
+	const pairs = added.map((index, order) => ({
+		before: byName[order] ?? take(old => removed.get(old) === index),
+		after: index,
+		position: index,
+	}));
+	return [...pairs, ...Array.from(removed, ([index, position]) => ({before: index, after: null, position}))];
+}
+
+/** Arguments are compared by position, so an inserted flag would make every later one look changed. */
+function realignArguments(changes: readonly DiffChange[], before: JsonValue, after: JsonValue): readonly DiffChange[] {
+	const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/v.test(formatFieldPath(path));
+	const groups = Map.groupBy(changes, change =>
+		isArgument(change) ? formatFieldPath(change.path.slice(0, -1)) : change,
+	);
+	return [...groups.values()].flatMap(group => {
+		const anchor = group.find(({change}) => change === 'changed');
+		if (group.length === 1 || anchor === undefined) {
+			return group;
+		}
+
+		const path = anchor.path.slice(0, -1);
+		const readArguments = (document: JsonValue): readonly string[] => {
+			const list = lookupField(document, path)?.value ?? null;
+			return isList(list) ? list.map(item => formatValue(item) ?? '') : [];
+		};
+
+		const [oldItems, newItems] = [readArguments(before), readArguments(after)];
+		return pairChangedItems(oldItems, newItems).map((pair): DiffChange => ({
+			path: [...path, pair.after ?? pair.before!],
+			change: pair.before === null ? 'added' : pair.after === null ? 'removed' : 'changed',
+			before: oldItems[pair.before ?? -1] ?? null,
+			after: newItems[pair.after ?? -1] ?? null,
+			locations: {
+				before: pair.before === null ? null : anchor.locations.before!.with(path.length, pair.before),
+				after: pair.after === null ? null : anchor.locations.after!.with(path.length, pair.after),
+			},
+		}));
+	});
+}
+
+export function splitIntoEdits(before: string | null, after: string | null): readonly TextEdit[] {
+	const [oldLines = [], newLines = []] = [before?.split('\n'), after?.split('\n')];
+	const isFile = before !== null && after !== null && oldLines.length + newLines.length > 2;
+	const edits = (isFile ? pairChangedItems(oldLines, newLines) : []).map(pair => ({
+		before: oldLines[pair.before ?? -1]?.trim() ?? null,
+		after: newLines[pair.after ?? -1]?.trim() ?? null,
+		line: pair.position + 1,
+	}));
+	return edits.length > 0 ? edits : [{before, after, line: null}];
+}
+
+const wholeResource = {path: [], before: null, after: null, locations: {before: null, after: null}};
+
+function compareResource(
+	redactor: Facts['redactor'],
+	suspects: readonly ScopedSuspect[],
+	documents: FieldChange['documents'],
+): readonly FieldChange[] {
+	const {before, after} = documents;
+	const findSuspect = ({path}: DiffChange): ScopedSuspect | undefined =>
+		suspects.find(suspect => touches(suspect, path, after?.value ?? null));
+	const changes: readonly DiffChange[] =
+		before === null || after === null
+			? [{...wholeResource, change: after === null ? 'removed' : 'added'}]
+			: realignArguments(
+					[...compareValues(before.value, after.value, getDocumentGroupKind(after))],
+					before.value,
+					after.value,
+				);
+	const redact = createObjectDiffRedactor(redactor, documents);
+	const toFieldChanges = (change: DiffChange, suspect: ScopedSuspect): readonly FieldChange[] => {
+		const redacted = redact(change);
+		const isSecret = suspect.resource.kind === 'Secret';
+		const read = (side: keyof RedactedChange): string | null => {
+			const text = formatValue((isSecret ? change : redacted)[side]);
+			return isSecret && change.path[0] === 'data' && text !== null
+				? Buffer.from(text, 'base64').toString()
+				: text;
+		};
+
+		return splitIntoEdits(read('before'), read('after')).map(edit => ({
+			...change,
+			suspect,
+			documents,
+			redacted,
+			edit,
+		}));
+	};
+
+	return changes
+		.flatMap(change => {
+			const parts = flattenChange(change).filter(part => findSuspect(part) !== undefined);
+			return parts.length === 0 && findSuspect(change)?.relation === undefined ? [change] : parts;
+		})
+		.flatMap(change => {
+			const suspect = findSuspect(change);
+			return suspect === undefined ? [] : toFieldChanges(change, suspect);
+		});
+}
+
+/** A field that matches several suspects is listed under the first. */
+export function listFieldChanges(
+	redactor: Facts['redactor'],
+	suspects: readonly ScopedSuspect[],
+	from: Release,
+	to: Release,
+): readonly FieldChange[] {
+	return [...Map.groupBy(suspects, ({resource}) => `${resource.kind}/${resource.name}`).values()].flatMap(group => {
+		const {resource} = group[0]!;
+		const [before, after] = [findStoredDocument(from, resource), findStoredDocument(to, resource)];
+		return before?.text === after?.text ? [] : compareResource(redactor, group, {before, after});
+	});
+}

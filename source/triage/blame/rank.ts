@@ -1,0 +1,286 @@
+/** Scores changes against an error: by the tokens that they share, then by the kind of failure. */
+import type {Confidence} from '../../explain/types.ts';
+import {parseQuantity} from '../../kubernetes/quantity.ts';
+import {parseWordSet} from '../../redact/secret-names.ts';
+import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
+import {isApiObject} from '../../shared/json.ts';
+import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
+import {failureKinds, type FailureKind} from './failure-kinds.ts';
+import {formatValue, type FieldChange} from './field-changes.ts';
+
+export type RankedChange = FieldChange & {
+	readonly score: number;
+	readonly confidence: Confidence;
+	readonly reason: string;
+};
+
+type Clue = {readonly score: number; readonly reason: string};
+
+/** Below this score, a change is only a candidate. */
+export const minLikelyScore = 3;
+/** A score that needs a token from the error. The kind of failure cannot reach it alone. */
+export const minSpecificScore = 6;
+/** Changes that score this share of the best one are blamed with it. */
+const closeScoreRatio = 0.8;
+const maxTextLength = 4000;
+
+/** Words that are common in both errors and configuration, so that sharing one means nothing. */
+const commonWords = parseWordSet(`
+	the and for not with from this that are was has use set get all any can yes off true false null none nil info debug
+	warn warning notice error errors err fatal failed fail log level msg message name value key type file line path data
+	config conf configuration default server service http https tcp app main usr bin lib etc var tmp spec env args
+	command exec exit start starting run running version invalid unknown enabled enable time local probe container
+`);
+
+const isDistinctive = (token: string): boolean =>
+	(token.length > 2 || /^\d\w$/v.test(token)) && !commonWords.has(token);
+
+/** Splits text into values, flags, hosts, ports and path segments. */
+const tokenize = (text: string | null): ReadonlySet<string> =>
+	new Set(
+		text
+			?.slice(0, maxTextLength)
+			.toLowerCase()
+			.match(/\w(?:[\w.\-]*\w)?/gv),
+	);
+
+/** Makes `MAX_CONNECTIONS`, `max-connections` and `maxConnections` comparable. */
+const splitWords = (text: string): readonly string[] =>
+	text
+		.replaceAll(/(?<=[a-z])(?=[A-Z])/gv, ' ')
+		.toLowerCase()
+		.match(/[a-z]+/gv) ?? [];
+
+type ParsedError = {
+	readonly text: string;
+	readonly tokens: ReadonlySet<string>;
+	/** The tokens of the first line. Later lines are context, and may echo harmless settings. */
+	readonly leadingTokens: ReadonlySet<string>;
+	readonly words: readonly string[];
+	readonly lineNumbers: readonly number[];
+	readonly kinds: readonly FailureKind[];
+};
+
+/** Times, process IDs, error numbers and source locations would match numeric settings by chance. */
+const incidentalNumbersPattern =
+	/\d{4}[\-\/]\d\d[\-\/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[\):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giv;
+
+function parseError(error: string): ParsedError {
+	const text = error.slice(0, maxTextLength);
+	const message = text.replaceAll(incidentalNumbersPattern, ' ');
+	const locations = text.matchAll(/(?<!\.py", )\bline:? (\d+)|\.(?:conf|cfg|cnf|ya?ml|json|toml|ini|sh): ?(\d+)/gv);
+	return {
+		text,
+		tokens: tokenize(message),
+		leadingTokens: tokenize(message.split('\n')[0]!),
+		words: splitWords(message),
+		lineNumbers: Array.from(locations, ([, line, suffix]) => Number(line ?? suffix)),
+		kinds: failureKinds.filter(kind => kind.error.test(text)),
+	};
+}
+
+const isConfigData = ({path}: FieldChange): boolean => /^(?:data|stringData|binaryData)\b/v.test(formatFieldPath(path));
+const getDataKey = (field: FieldChange): string =>
+	isConfigData(field) && typeof field.path[1] === 'string' ? field.path[1] : '';
+
+/** Returns the name by which the application knows a setting: a variable, flag, directive or key. */
+function getSettingName(field: FieldChange): string {
+	const {path, edit, documents, suspect} = field;
+	const text = edit.after ?? edit.before ?? '';
+	const index = path.at(-1);
+	if (edit.line !== null || (typeof index === 'number' && /^-|^[\w.]+=/v.test(text))) {
+		return /[a-z][\w.\-]*/iv.exec(text)?.[0] ?? '';
+	}
+
+	if (typeof index === 'number') {
+		const previous = lookupField(documents.after?.value ?? null, [...path.slice(0, -1), index - 1])?.value ?? null;
+		return /^--([\w.\-]+)$/v.exec(formatValue(previous) ?? '')?.[1] ?? '';
+	}
+
+	return path.length === 0
+		? suspect.resource.name
+		: (/\.env\[name=([^\]]+)/v.exec(formatFieldPath(path))?.[1] ?? getDataKey(field));
+}
+
+/** A token that is still in use elsewhere in the resource, such as the name of the program, says little. */
+function findValueClues({edit, documents, path}: FieldChange, error: ParsedError): readonly Clue[] {
+	const [before, after] = [tokenize(edit.before), tokenize(edit.after)];
+	const changed = [...after.symmetricDifference(before).intersection(error.tokens)];
+	// The application never sees these numbers, so it cannot be quoting them.
+	const isInternal = /Seconds$|Threshold$|replicas$|\.resources\./v.test(formatFieldPath(path));
+	const clues = changed
+		.filter(token => isDistinctive(token) && !isInternal)
+		.map(token => {
+			const other = (after.has(token) ? documents.before : documents.after)?.text ?? '';
+			const isWord =
+				/^[a-z]+$/v.test(token) &&
+				!new RegExp(String.raw`["'\/\-]${token}|${token}["':]`, 'iv').test(error.text);
+			const isShared = new RegExp(String.raw`(?<![\w\-])${token}(?![\w\-])`, 'iv').test(other);
+			const score =
+				(isWord || token.length === 2 ? 4 : 6) -
+				(isShared ? 2.5 : 0) -
+				(error.leadingTokens.has(token) ? 0 : 1);
+			return {score, reason: `the error mentions ${token}`};
+		});
+	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
+	const value = edit.after?.replace(/^[\w.\-]+\s*[ :=]\s*/v, '').replaceAll(/^["']|["']?[,;]?$/gv, '');
+	const isQuoted = value !== undefined && [`"${value}"`, `'${value}'`].some(text => error.text.includes(text));
+	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes the new value'}] : clues;
+}
+
+function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] {
+	const name = getSettingName(field);
+	const words = splitWords(name);
+	if (words.length > 1 && ` ${error.words.join(' ')} `.includes(` ${words.join(' ')} `)) {
+		return [{score: 5, reason: `the error mentions ${name}`}];
+	}
+
+	const shared = words.filter(word => isDistinctive(word) && error.words.includes(word));
+	return shared.map(word => ({score: (2.5 * shared.length) / words.length, reason: `the error mentions ${word}`}));
+}
+
+/** Lists where a changed mount or volume appears in the containers, before and after the change. */
+function listMountPaths({path, documents, edit}: FieldChange): readonly string[] {
+	const field = /\.volume(?:Mount)?s.*/v.exec(formatFieldPath(path))?.[0];
+	const names = new Set(`${field} ${edit.before} ${edit.after}`.split(/[\s",=\]]/v));
+	return (field === undefined ? [] : [documents.before?.value, documents.after?.value])
+		.flatMap(workload => (isApiObject(workload) ? getAllContainers(getPodTemplate(workload)) : []))
+		.flatMap(container => listAt(container, 'volumeMounts'))
+		.filter(mount => names.has(textAt(mount, field?.startsWith('.volumes') ? 'name' : 'mountPath') ?? ''))
+		.flatMap(mount => textAt(mount, 'mountPath') ?? []);
+}
+
+export const mentionsPath = (text: string, directory: string): boolean =>
+	(text.match(/(?<![\w.])\/[\w.\/\-]+/gv) ?? []).some(path =>
+		`${path}/`.startsWith(`${directory.replace(/\/$/v, '')}/`),
+	);
+
+function findLocationClues(field: FieldChange, error: ParsedError): readonly Clue[] {
+	const {line} = field.edit;
+	const file = getDataKey(field);
+	const isNamed = file.includes('.') && error.text.includes(file);
+	// A parser notices a missing delimiter only on the next line.
+	const distance = Math.min(...error.lineNumbers.map(number => Math.abs(number - (line ?? Infinity))));
+	return [
+		...(isNamed ? [{score: 2.5, reason: `the error mentions ${file}`}] : []),
+		...(distance <= 1
+			? [
+					{
+						score: (isNamed ? 7 : 4.5) - 2 * distance,
+						reason: `the error points ${distance === 0 ? 'at' : 'next to'} this line`,
+					},
+				]
+			: []),
+		...listMountPaths(field)
+			.filter(directory => mentionsPath(error.text, directory))
+			.map(directory => ({score: 3, reason: `the error is about a path in ${directory}`})),
+	];
+}
+
+/** The text that patterns for settings are matched against. Container names would match by chance. */
+const toSettingText = (field: FieldChange): string =>
+	[
+		field.suspect.resource.kind,
+		formatFieldPath(field.path).replace(/(?<=ontainers)\[[^\]]+\]/v, ''),
+		field.edit.before?.slice(0, maxTextLength),
+		field.edit.after?.slice(0, maxTextLength),
+		getSettingName(field),
+	].join(' ');
+
+function findKindClues(field: FieldChange, {kinds}: ParsedError): readonly Clue[] {
+	const text = toSettingText(field);
+	// A new image can cause almost anything, so it yields to a setting that the error mentions.
+	const bestScore = field.path.at(-1) === 'image' ? 2 : 3.5;
+	return kinds.flatMap(({label, settings, neighborSettings}) => {
+		const patterns = field.suspect.relation === 'neighbor' ? [neighborSettings] : settings;
+		const index = patterns.findIndex(pattern => pattern?.test(text));
+		return index === -1 ? [] : [{score: bestScore - index, reason: `this setting can cause ${label}`}];
+	});
+}
+
+/** A raised limit or a more patient probe does not make a running container fail. */
+function isRelaxed({path, before, after}: FieldChange): boolean {
+	const [from, to] = [parseQuantity(before), parseQuantity(after)];
+	return (
+		/\.resources\.|Seconds$|failureThreshold$/v.test(formatFieldPath(path)) &&
+		from !== null &&
+		to !== null &&
+		to > from
+	);
+}
+
+const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/v.test(line ?? '');
+
+/** How often such a change breaks an application, whatever the error. Zero is for routine changes. */
+function getBaseScore(field: FieldChange): number {
+	const path = formatFieldPath(field.path);
+	if (/log.?level|verbos/iv.test(getSettingName(field)) || /annotations|\.requests|Probe|\.ports/v.test(path)) {
+		return 0;
+	}
+
+	return path.endsWith('.image') ? 1.5 : field.change === 'added' ? 0.5 : 0.75;
+}
+
+const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
+
+function scoreChange(field: FieldChange, error: ParsedError, isApplicationError: boolean): Clue {
+	const {suspect, edit, path} = field;
+	const isHarmless = isRelaxed(field) || (edit.line !== null && isComment(edit.before) && isComment(edit.after));
+	if (isApplicationError && isHarmless) {
+		return {score: 0, reason: ''};
+	}
+
+	const isNewContainer = field.change === 'added' && /ontainers\[[^\]]+\]$/v.test(formatFieldPath(path));
+	const mentions = [findValueClues, findNameClues, findLocationClues]
+		.flatMap(find => findBest(find(field, error)))
+		.map(clue => (suspect.resource.kind === 'Secret' ? {...clue, reason: 'the error refers to this key'} : clue));
+	const kind = findBest(findKindClues(field, error));
+	const isNeighbor = suspect.relation === 'neighbor';
+	const clues = [
+		...mentions.map(clue => (isNeighbor ? {...clue, score: clue.score / 2} : clue)),
+		...kind,
+		...(isNewContainer && !isNeighbor ? [{score: minSpecificScore, reason: 'it adds the failing container'}] : []),
+		...(suspect.relation === undefined ? [{score: minLikelyScore, reason: 'it changes the failing setting'}] : []),
+	];
+	return {
+		score: clues.reduce((sum, {score}) => sum + score, isNeighbor ? 0 : getBaseScore(field)),
+		reason: findBest(clues)[0]?.reason ?? '',
+	};
+}
+
+/**
+ * Returns the changes that the evidence points at, best first and once per field. If it points at none, returns the
+ * inputs of the failing container as candidates.
+ */
+export function rankChanges(
+	fields: readonly FieldChange[],
+	{text, isApplication}: {readonly text: string; readonly isApplication: boolean},
+): readonly RankedChange[] {
+	const error = parseError(text);
+	const scored = fields
+		.map(field => ({...field, ...scoreChange(field, error, isApplication)}))
+		.toSorted((a, b) => b.score - a.score);
+	const ranked = Array.from(
+		Map.groupBy(
+			scored,
+			({suspect: {resource}, path}) => `${resource.kind}/${resource.name} ${formatFieldPath(path)}`,
+		).values(),
+		([best]) => best!,
+	);
+	if (!isApplication) {
+		return ranked.map(field => ({...field, confidence: ranked.length === 1 ? 'certain' : 'likely'}));
+	}
+
+	const threshold = Math.max(minLikelyScore, (ranked[0]?.score ?? 0) * closeScoreRatio);
+	const likely = ranked.filter(({score}) => score >= threshold);
+	if (likely.length > 0) {
+		return likely.map(field => ({...field, confidence: 'likely'}));
+	}
+
+	const candidates = ranked.filter(({suspect}) => suspect.relation !== 'neighbor');
+	return candidates.map(field =>
+		candidates.length === 1 && field.score > 0
+			? {...field, confidence: 'likely', reason: 'it is the only change to the failing container'}
+			: {...field, confidence: 'cannot-tell', reason: 'nothing in the error points at it'},
+	);
+}

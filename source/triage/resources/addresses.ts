@@ -1,0 +1,101 @@
+/** Finds the in-cluster addresses in errors and in the configuration of containers. */
+import {Buffer} from 'node:buffer';
+import {isIPv4} from 'node:net';
+import type {ApiObject} from '../../shared/json.ts';
+import {getAllContainers, getName, listAt, mapAt, textAt} from '../../kubernetes/fields.ts';
+import {listConfigUses} from './references.ts';
+
+/** `service` is what the host would be called as a Service. It is null for IP addresses and external hosts. */
+export type Address = {
+	readonly host: string;
+	readonly port: string | null;
+	readonly service: {readonly namespace: string | null; readonly name: string} | null;
+};
+
+const maxSearchedLength = 100_000;
+
+const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]*)?@)`;
+const portPattern = String.raw`(?::|["']?(?: \([\d.]+\))?,? (?:port[ =]|-p ))(?<port>\d{2,5})\b`;
+const hostPrefixPattern = String.raw`(?::\/\/|@|(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))|(?:server (?:at|on)|upstream|address) (?=["'])|(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h) )["']?`;
+
+/** A word is a host if it has a port, stands where hosts do, or is the full name of a Service. */
+const addressPatterns = [
+	`${hostPattern}${portPattern}`,
+	`${hostPrefixPattern}${hostPattern}`,
+	String.raw`${hostPattern}(?<=\.svc(?:\.cluster\.local)?)`,
+].map(pattern => new RegExp(pattern, 'gv'));
+
+const sourceLocationPattern = /\.(?:go|[cm]?js|ts|py|rb|rs|java|php|cc?|conf|cfg|ya?ml)$/v;
+const publicDomainPattern = /\.(?:com|org|net|io|co|cloud|local|internal|example|invalid)$/v;
+
+function toServiceName(host: string, namespace: string | null): Address['service'] {
+	const [shortName = '', suffix] = host.split(/\.svc\b/v);
+	// The name of a StatefulSet's pod precedes that of its Service.
+	const labels = shortName.replace(/^[^.]+-\d+\.(?=.)/v, '').split('.');
+	if (suffix !== undefined) {
+		const [name = '', scope = namespace] = shortName.split('.').slice(-2);
+		return {namespace: scope, name};
+	}
+
+	return labels.length > 2 || host === 'localhost' || isIPv4(host) || publicDomainPattern.test(host)
+		? null
+		: {namespace: labels[1] ?? namespace, name: labels[0]!};
+}
+
+/** Lists the addresses in a text, as a pod in `namespace` would resolve them. */
+export function listAddresses(text: string, namespace: string | null): readonly Address[] {
+	const matches = addressPatterns
+		.flatMap(pattern => [...text.slice(0, maxSearchedLength).matchAll(pattern)])
+		.map(({groups}) => ({host: groups!['host']!, port: groups!['port'] ?? null}))
+		.filter(({host}) => !sourceLocationPattern.test(host));
+	return Array.from(
+		Map.groupBy(matches, ({host}) => host),
+		([host, [first]]) => ({...first!, service: toServiceName(host, namespace)}),
+	);
+}
+
+export function readConfigData(config: ApiObject | null): ReadonlyMap<string, string> {
+	const [encoded, plain] = config?.['kind'] === 'Secret' ? ['data', 'stringData'] : ['binaryData', 'data'];
+	return new Map([
+		...Object.entries(mapAt(config, encoded)).map(
+			([key, value]) => [key, Buffer.from(value, 'base64').toString()] as const,
+		),
+		...Object.entries(mapAt(config, plain)),
+	]);
+}
+
+/** Returns the command line of a container, with its literal environment variables expanded. */
+export const getCommandLine = (container: ApiObject): string =>
+	[container['command'], container['args']]
+		.flat()
+		.filter(part => typeof part === 'string')
+		.join(' ')
+		.replaceAll(
+			/\$[\(\{]?(\w+)[\)\}]?/gv,
+			(text, variable: string) =>
+				textAt(
+					listAt(container, 'env').find(({name}) => name === variable),
+					'value',
+				) ?? text,
+		);
+
+/** Lists the addresses in a pod's arguments and variables, and in the ConfigMaps and Secrets among `resources` that it reads. */
+export function listConfiguredAddresses(
+	pod: ApiObject,
+	resources: readonly ApiObject[],
+	namespace: string | null,
+): readonly Address[] {
+	const settings = getAllContainers(pod).flatMap(container => [
+		getCommandLine(container),
+		...listAt(container, 'env').map(variable => `${textAt(variable, 'name')}=${textAt(variable, 'value') ?? ''}`),
+	]);
+	const files = resources.flatMap(config => {
+		const {kind} = config;
+		const uses =
+			kind === 'ConfigMap' || kind === 'Secret' ? listConfigUses(pod, {kind, name: getName(config)}) : [];
+		return [...readConfigData(uses.length === 0 ? null : config)]
+			.filter(([key]) => uses.some(({keys}) => keys?.includes(key) ?? true))
+			.map(([key, value]) => `${key}=${value}`);
+	});
+	return listAddresses([...settings, ...files].join('\n'), namespace);
+}
