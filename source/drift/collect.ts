@@ -1,9 +1,12 @@
+import {readHelmRelease} from '../gitops/collect.ts';
+import {createReader} from '../gitops/reader.ts';
 import {inspectHealth, prefetchHealthInputs} from '../health/collect.ts';
 import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
+import {findHelmReleaseLabels} from '../release/record/flux-origin.ts';
 import {readSequence} from '../sequence/collect.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
@@ -28,6 +31,7 @@ import {
 	type DriftCheckContext,
 	type DriftDryRunTarget,
 } from './compare-object.ts';
+import {createFluxNormalizer} from './flux-ignore.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
 import {readDriftRelatedResources} from './related-objects.ts';
@@ -118,10 +122,13 @@ async function* compareRelease(
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	prefetchHealthInputs(cluster, objects, signal);
-	const [liveResults, related, createPredictor] = await Promise.all([
+	const isFluxRelease = findHelmReleaseLabels(chosen.release.manifest) !== null;
+	const fluxReader = isFluxRelease ? await createReader(session, signal) : null;
+	const [liveResults, related, createPredictor, helmRelease] = await Promise.all([
 		cluster.read(objects, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
 		prepareApplyPredictions(session, history, {release, namespace, served: servedKinds}, signal),
+		fluxReader && readHelmRelease(fluxReader, history),
 	]);
 	const toDryRunTarget = (object: ManifestObject, index: number): DriftDryRunTarget => {
 		const result = liveResults[index]!;
@@ -148,7 +155,10 @@ async function* compareRelease(
 		namespace,
 		clusterContext: related.clusterContext,
 		evaluate: createPredictor,
-		ignore: ignoreRules.rules.length === 0 ? null : createIgnoreNormalizer(ignoreRules),
+		ignore: [
+			...(ignoreRules.rules.length === 0 ? [] : [createIgnoreNormalizer(ignoreRules)]),
+			...(helmRelease === null ? [] : [createFluxNormalizer(helmRelease)]),
+		],
 		server: dryRuns.value,
 	};
 	const compared: ObjectDrift[] = [];
@@ -203,6 +213,7 @@ async function* compareRelease(
 			})),
 			...objects.flatMap((object, index) => toResourceReadErrors(object, liveResults[index]!)),
 			...related.readErrors,
+			...(fluxReader?.notChecked ?? []),
 			...health.value.readErrors,
 		],
 	});

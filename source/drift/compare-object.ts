@@ -250,8 +250,8 @@ export type DriftCheckContext = Pick<DriftRelatedResources, 'clusterContext'> & 
 	readonly release: string;
 	readonly namespace: string;
 	readonly evaluate: ApplyPredictorFactory;
-	/** The normalizer for the `drift.ignore` rules, or null if there are none. */
-	readonly ignore: Normalizer | null;
+	/** The normalizers for `drift.ignore` and for Flux's ignore rules. */
+	readonly ignore: readonly Normalizer[];
 	/** Dry-run results by resource address, or null for a local comparison. */
 	readonly server: ReadonlyMap<string, DriftDryRunResult> | null;
 };
@@ -308,22 +308,20 @@ const applyResourceIgnoreRules = (
 	{desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>,
 	{ignore, clusterContext}: DriftCheckContext,
 ): IgnoredDifference | null =>
-	ignore === null
-		? null
-		: normalizeDifference(
-				{change, storedParent: null, liveParent: null, shape: [], relation: 'stored'},
-				{
-					group: getApiGroup(apiVersion),
-					apiVersion,
-					kind,
-					desired,
-					live,
-					managers: [],
-					releaseManager: null,
-					clusterContext,
-				},
-				[ignore],
-			);
+	normalizeDifference(
+		{change, storedParent: null, liveParent: null, shape: [], relation: 'stored'},
+		{
+			group: getApiGroup(apiVersion),
+			apiVersion,
+			kind,
+			desired,
+			live,
+			managers: [],
+			releaseManager: null,
+			clusterContext,
+		},
+		ignore,
+	);
 
 /** Reports a missing or unlisted resource as one difference, unless an ignore rule covers it. */
 const reportUnmatchedResource = (
@@ -390,7 +388,7 @@ function compareExistingResource(
 		desired,
 		live,
 		managers,
-		normalizers: context.ignore === null ? builtInNormalizers : [...builtInNormalizers, context.ignore],
+		normalizers: context.ignore.length === 0 ? builtInNormalizers : [...builtInNormalizers, ...context.ignore],
 		clusterContext: context.clusterContext,
 	};
 	const {

@@ -46,13 +46,13 @@ const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldDifference, objec
  * A rule covers its paths and everything below them. A larger difference, such as a missing map, is ignored if both
  * sides are equal after removing the paths of all rules.
  */
-export const findIgnoreRule = (
-	rules: readonly IgnoreRule[],
+export const findIgnoreRule = <Rule extends Pick<IgnoreRule, 'paths'>>(
+	rules: readonly Rule[],
 	change: FieldDifference,
 	object: StoredAndLive,
-): IgnoreRule | null => {
+): Rule | null => {
 	let {stored, live} = change;
-	let firstMatch: IgnoreRule | null = null;
+	let firstMatch: Rule | null = null;
 	for (const {rule, pattern} of rules.flatMap(candidate =>
 		candidate.paths.map(path => ({rule: candidate, pattern: path})),
 	)) {
