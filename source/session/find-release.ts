@@ -1,3 +1,6 @@
+import {listHelmReleases} from '../gitops/collect.ts';
+import {findHelmReleaseByName, formatHelmRelease} from '../gitops/helm-release.ts';
+import {createReader} from '../gitops/reader.ts';
 import type {StorageDriver, StoredObject} from '../kubernetes/object-metadata.ts';
 import {
 	belongsToRelease,
@@ -8,7 +11,7 @@ import {
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {ReleaseRecordListing} from '../release/storage/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
-import {forwardProgress, type TaskUpdate} from '../shared/progress.ts';
+import {drainSteps, forwardProgress, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, toKnown, type MaybeKnown, type Result} from '../shared/result.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
 import type {Session} from './types.ts';
@@ -28,11 +31,13 @@ export type ReleaseQuery = {readonly namespace: string | null; readonly name: st
 export type FoundRelease = {
 	/** Null if namespaces were stripped from a dump. Only the decoded payload has the namespace then. */
 	readonly namespace: string | null;
+	/** Set if the query was resolved through a Flux HelmRelease, whose name can differ from the release's. */
+	readonly name?: string;
 	readonly objects: readonly StoredObject[];
 	readonly listing: ReleaseRecordListing;
 };
 
-type ReleaseLookupSession = Pick<Session, 'store' | 'location' | 'backend' | 'driver'>;
+type ReleaseLookupSession = Pick<Session, 'store' | 'location' | 'backend' | 'driver' | 'cluster' | 'redactor'>;
 
 async function* listRecordsByReleaseName(
 	{store}: ReleaseLookupSession,
@@ -108,6 +113,35 @@ const failReleaseNotFound = (
 	);
 };
 
+/** Finds the records from the name or namespace of a HelmRelease, or from its target namespace. */
+async function findThroughFlux(
+	session: ReleaseLookupSession,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): Promise<Result<FoundRelease> | null> {
+	const all = await listHelmReleases(await createReader(session, signal), query.namespace);
+	const helmRelease = findHelmReleaseByName(all, query);
+	if (helmRelease === null) {
+		return null;
+	}
+
+	const {storageNamespace: namespace, releaseName: name, isRemote} = helmRelease;
+	const notFound = fail(
+		'not-found',
+		`${formatHelmRelease(helmRelease)} has no release records in this cluster.`,
+		`Run \`helm-triage triage ${query.namespace}/${query.name}\` to see why.`,
+	);
+	const listed = isRemote ? notFound : await drainSteps(listRecordsByReleaseName(session, namespace, name, signal));
+	if (!listed.ok) {
+		return listed;
+	}
+
+	const {objects, readErrors} = listed.value;
+	return objects.length === 0
+		? {ok: false, problem: readErrors[0] ?? notFound.problem}
+		: ok({namespace, name, objects: filterToSingleDriver(objects, session.driver), listing: listed.value});
+}
+
 /**
  * Finds a release's records by metadata, defaulting to the kube context's namespace.
  * In a dump, a query without a namespace also matches a release that exists in exactly one namespace, and a query with
@@ -138,7 +172,13 @@ export async function* findRelease(
 		return {ok: false, problem: readError};
 	}
 
+	const fluxLookup = findThroughFlux(session, {namespace: requested, name}, signal);
 	const clusterListing = yield* listRecordsByReleaseName(session, null, name, signal);
+	const managed = await fluxLookup;
+	if (managed !== null) {
+		return managed;
+	}
+
 	if (signal.aborted) {
 		return fail('interrupted', `Interrupted while searching for release ${name}.`);
 	}
