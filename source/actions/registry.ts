@@ -4,6 +4,7 @@ import {ok} from '../shared/result.ts';
 import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
 import {executeAndRecheck} from './execute/recheck.ts';
+import {flux} from './flux/action.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
 import type {Plan} from './plan/types.ts';
 import {deletePod, restart} from './pods/action.ts';
@@ -15,7 +16,7 @@ import {unlock} from './unlock/action.ts';
 import {upgrade} from './upgrade/action.ts';
 
 /** In the order in which help lists them. */
-const builtInActions = [rollback, upgrade, unlock, adopt, repair, restart, deletePod, uninstall, undo] as const;
+const builtInActions = [rollback, upgrade, unlock, adopt, repair, restart, deletePod, flux, uninstall, undo] as const;
 
 export type ActionName = (typeof builtInActions)[number]['name'];
 

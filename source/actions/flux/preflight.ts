@@ -1,4 +1,8 @@
+import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
+import type {FluxFacts} from '../../gitops/types.ts';
 import type {History} from '../../release/history/types.ts';
+import {isWithinFluxTimeout} from '../../triage/detect/gitops/attempt.ts';
+import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 
 /** The Helm CLI has one namespace for records and resources, so it would apply the manifest next to the records. */
@@ -15,3 +19,20 @@ export const checkTargetNamespace = ({history: {release}}: {readonly history: Hi
 					object: null,
 				},
 			];
+
+export const checkRollbackNamespace = (facts: {readonly history: History; readonly to: number}): readonly Blocker[] =>
+	wouldRollbackMisplaceResources(facts.history, facts.to) ? checkTargetNamespace(facts) : [];
+
+/** A suspension does not stop a running attempt, whose timeout can be longer than `--stale-after`. */
+export const checkRunningAttempt = (facts: Facts, flux: FluxFacts): readonly Blocker[] =>
+	facts.lock?.verdict === 'stale' && isWithinFluxTimeout(facts, flux)
+		? [
+				{
+					code: 'lock-not-stale',
+					message:
+						`helm-controller may still be running revision ${facts.lock.revision}: the timeout of the ` +
+						'HelmRelease has not passed. If you know that it has stopped, pass --client-dead REASON.',
+					object: null,
+				},
+			]
+		: [];

@@ -1,1 +1,3 @@
-export type GitOpsSubjectFacts = {readonly gitops?: never};
+import type {GitOpsFacts} from '../../../gitops/types.ts';
+
+export type GitOpsSubjectFacts = {readonly gitops?: GitOpsFacts};

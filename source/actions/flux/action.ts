@@ -1,0 +1,208 @@
+import {readGitOps} from '../../gitops/collect.ts';
+import {formatHelmRelease, parseHelmRelease} from '../../gitops/helm-release.ts';
+import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
+import type {FluxFacts} from '../../gitops/types.ts';
+import {textAt} from '../../kubernetes/fields.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import {loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {capitalize} from '../../shared/format.ts';
+import {isMapping, type Mapping} from '../../shared/json.ts';
+import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok} from '../../shared/result.ts';
+import {isLockedByFlux, remediatesByUninstalling} from '../../triage/detect/gitops/attempt.ts';
+import {checkRedeployment, type SpecFacts} from '../../triage/detect/gitops/spec-changes.ts';
+import type {Action, PlanTarget} from '../action.ts';
+import {buildBasePlan, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
+import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import type {Blocker} from '../preflight/blocker.ts';
+import {finishPlanning} from '../preflight/collect.ts';
+import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {createPatchWriteSource, readWriteTargets} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {buildWritePlan} from '../writes/plan.ts';
+import {createFluxStep, fluxOperations, type FluxOperation} from './steps.ts';
+
+type FluxRequest = {readonly kind: 'flux'; readonly operation: FluxOperation};
+
+const verbForms = {
+	suspend: {running: 'Suspending', done: 'suspended', pointless: 'is already suspended'},
+	resume: {running: 'Resuming', done: 'resumed', pointless: 'is not suspended'},
+	reset: {running: 'Resetting', done: 'reset', pointless: 'is suspended. Resuming it also resets its retries'},
+};
+
+function listWarnings(facts: SpecFacts, flux: FluxFacts, operation: FluxOperation): readonly string[] {
+	if (operation !== 'suspend') {
+		return [...checkRedeployment(facts, flux), ...checkSuspensionHolds(flux, false)];
+	}
+
+	const runningAttempt =
+		'Flux first finishes its running attempt. ' +
+		(remediatesByUninstalling(flux)
+			? 'If that fails, Flux uninstalls the release and does not install it again while suspended.'
+			: 'If helm-controller has stopped, the lock stays while the HelmRelease is suspended.');
+	return [...checkSuspensionHolds(flux, true), ...(isLockedByFlux(facts) ? [runningAttempt] : [])];
+}
+
+async function* planFluxOperation(
+	session: Session,
+	{operation, name, acknowledge, ...target}: FluxRequest & PlanTarget,
+	signal: AbortSignal,
+): AsyncTask<Plan> {
+	const {backend, readOnly, config, redactor, location, driver} = session;
+	const namespace = target.namespace ?? location.namespace;
+	const loaded = yield* loadHistoryOrEmpty(
+		session,
+		{namespace, name, revision: null, driver: driver ?? 'secret'},
+		signal,
+	);
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const history = loaded.value;
+	const cluster = await identifyCluster(session, history.release.namespace ?? namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	const {flux, notChecked} = await readGitOps(createCachedSession(session), history, signal);
+	if (flux === null) {
+		const [failure] = notChecked;
+		return failure === undefined
+			? fail(
+					'not-found',
+					`No Flux HelmRelease manages ${namespace}/${name}.`,
+					'Check the name with helm-triage list.',
+				)
+			: fail(failure.verb === null ? 'server-error' : 'forbidden', `Cannot read ${failure.what}.`);
+	}
+
+	const {helmRelease, valuesFrom} = flux;
+	if ((helmRelease.state === 'suspended') !== (operation === 'resume')) {
+		const message = `${formatHelmRelease(helmRelease)} ${verbForms[operation].pointless}.`;
+		return fail('plan-stopped', message, `Run \`helm-triage triage ${namespace}/${name}\` for next steps.`);
+	}
+
+	const context = {history, cluster: cluster.value, protection: config.protection, backend, readOnly, acknowledge};
+	const steps = [
+		createHistoryBackupStep(history),
+		createFluxStep(helmRelease, operation),
+		createCheckStep(
+			operation === 'suspend' ? 'triage again' : 'wait for Flux, then triage again',
+			'the write has completed',
+		),
+	];
+	const checksums = {'HelmRelease spec and values': hashJson([helmRelease.live['spec'] ?? null, valuesFrom])};
+	const warnings = listWarnings({history, redactor}, flux, operation);
+	const notes = notChecked.map(({what}) => `Not checked: ${what}`);
+	const build = (blockers: readonly Blocker[]): Plan => {
+		const plan = {
+			...buildWritePlan('flux', context, {from: history.believed.last, steps, blockers, notes}),
+			checksums,
+		};
+		// With `rollouts`, the records that Flux then writes do not count as a conflict.
+		return {...plan, ...buildBasePlan('flux', history.release, context, plan), warnings, rollouts: []};
+	};
+
+	return finishPlanning(await addPermissionBlockers(session, build([]), build, signal), signal);
+}
+
+const defaultWaitSeconds = 330;
+
+function hasSettled(live: Mapping, before: Mapping, operation: FluxOperation): boolean {
+	const isWaitingForReset =
+		operation === 'reset' &&
+		textAt(live, 'status.lastHandledReconcileAt') === textAt(before, 'status.lastHandledReconcileAt');
+	return !isWaitingForReset && !['unobserved', 'progressing'].includes(parseHelmRelease(live).state);
+}
+
+async function* executeFluxOperation(
+	session: Session,
+	{plan, ...request}: FluxRequest & {readonly plan: Plan},
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
+	const {clock, backend, watchFor, maxDecodedBytes} = session;
+	const {namespace, name} = plan.release;
+	const input = {...request, namespace, name, acknowledge: getAcknowledgedCodes(plan)};
+	const result = yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planFluxOperation(session, input, replanSignal),
+			source: createPatchWriteSource(maxDecodedBytes),
+		},
+		signal,
+	);
+	if (!result.ok || backend !== 'cluster') {
+		return result;
+	}
+
+	const [before] = result.value.targets.values();
+	const deadline = clock.now() + (watchFor ?? defaultWaitSeconds) * 1000;
+	while (clock.now() < deadline && !signal.aborted) {
+		const read = await readWriteTargets(session, plan, signal);
+		const [live] = read.ok ? read.value.values() : [];
+		if (!isMapping(live) || !isMapping(before) || hasSettled(live, before, request.operation)) {
+			break;
+		}
+
+		yield createProgressStep('waiting for Flux');
+		await clock.sleep(1000, signal);
+	}
+
+	return result;
+}
+
+export const flux: Action<FluxRequest> = {
+	name: 'flux',
+	summary: "Suspend, resume or reset a release's Flux HelmRelease",
+	usage: ['flux NAME suspend|resume|reset'],
+	examples: ['flux shop/web resume --dry-run'],
+	notes: [
+		'reset clears the failure counts, so that Flux tries again. resume and reset warn if the spec still has ' +
+			'the change that failed. To suspend and roll back in one plan, use `rollback --suspend`.',
+		'Waits for the result of the reconciliation, then runs triage again. --watch-for DURATION limits the wait.',
+	],
+	flags: [],
+	maxPositionals: 1,
+	key: {
+		key: 'Y',
+		label: 'plan a Flux suspend, resume or reset',
+		hint: 'Flux',
+		opens: {
+			kind: 'prompt',
+			title: release => `What should Flux do with ${release}?`,
+			help: 'Enter suspend, resume or reset.',
+			prompt: 'operation:',
+		},
+	},
+	parse({positionals}) {
+		const operation = fluxOperations.find(name => name === positionals.join(' '));
+		return operation === undefined
+			? fail(
+					'usage',
+					'flux needs suspend, resume or reset after the release name.',
+					'Example: helm-triage flux shop/web resume',
+				)
+			: ok({kind: 'flux', operation});
+	},
+	plan: planFluxOperation,
+	execute: executeFluxOperation,
+	describe({operation}, {name}) {
+		const {running, done} = verbForms[operation];
+		return {
+			label: `${operation} the HelmRelease`,
+			running: `${running} the HelmRelease of ${name}`,
+			notStarted: `The HelmRelease of ${name} was not ${done}`,
+			failed: `The Flux ${operation} of ${name} did not succeed`,
+			done: `${capitalize(done)} the HelmRelease of ${name}`,
+		};
+	},
+	describePlan({steps}) {
+		const {title} = steps.find(({id}) => id === 'write')!;
+		return {title: capitalize(title), confirm: title};
+	},
+};

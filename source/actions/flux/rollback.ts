@@ -1,0 +1,118 @@
+/** Makes a rollback hold under Flux: suspends the HelmRelease first, and says what to change in Git. */
+import {formatHelmRelease, helmReleaseKind} from '../../gitops/helm-release.ts';
+import {checkSuspensionHolds, describeKustomization} from '../../gitops/kustomization.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag} from '../../shared/flags.ts';
+import {fail, type Result} from '../../shared/result.ts';
+import type {GitOpsSubjectFacts} from '../../triage/detect/gitops/facts.ts';
+import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
+import {buildTriageCommand} from '../../triage/recommend/options.ts';
+import type {Facts} from '../../triage/types.ts';
+import {writeJournal} from '../execute/audit.ts';
+import {verifyPlanIsCurrent} from '../execute/verify.ts';
+import {buildBasePlan, type PlanContext} from '../plan/build.ts';
+import type {Plan, PlanBlocker, RollbackPlan} from '../plan/types.ts';
+import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
+import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {readWriteTargets, verifyWriteTargets, writeResource} from '../writes/apply.ts';
+import {checkRunningAttempt} from './preflight.ts';
+import {createFluxStep} from './steps.ts';
+
+export const suspendFlag = defineBooleanFlag('suspend', "suspend the release's Flux HelmRelease first");
+
+const isFluxBlocker = ({code, object}: PlanBlocker): boolean => code === 'owned-elsewhere' && object === 'flux';
+
+type FluxRollbackInput = {
+	readonly plan: RollbackPlan;
+	readonly context: PlanContext & {readonly acknowledge: readonly string[]};
+	readonly facts: Facts & GitOpsSubjectFacts;
+	readonly suspend: boolean;
+};
+
+/** Returns the plan unchanged if no HelmRelease was read, so that a Flux owner then still blocks it. */
+export async function addFluxSteps(
+	session: Session,
+	{plan, context, facts, suspend}: FluxRollbackInput,
+	signal: AbortSignal,
+): Promise<RollbackPlan & {readonly suspend?: boolean; readonly followUp?: readonly string[]}> {
+	const flux = facts.gitops?.flux;
+	if (!flux) {
+		return plan;
+	}
+
+	const {helmRelease} = flux;
+	const subject = formatHelmRelease(helmRelease);
+	const isSuspended = helmRelease.state === 'suspended';
+	if (!suspend && !isSuspended) {
+		const message = `Flux manages this release and would undo the rollback. Add --suspend to suspend ${subject} first.`;
+		return {...plan, reasons: plan.reasons.map(reason => (isFluxBlocker(reason) ? {...reason, message} : reason))};
+	}
+
+	const added = isSuspended ? [] : [createFluxStep(helmRelease, 'suspend')];
+	const steps = plan.steps.flatMap(step => (step.id === 'run' ? [...added, step] : [step]));
+	const warnings = [
+		...checkSuspensionHolds(flux, true),
+		describeGitChange(flux, listSpecChanges(facts, flux, plan.to)),
+	];
+	const resume = buildTriageCommand({...facts, clientDead: null}, 'flux', ['resume']).command;
+	const followUp = [
+		`${subject} is suspended.`,
+		...warnings,
+		...describeKustomization(flux),
+		`Then resume it${resume === null ? '.' : `: ${resume}`}`,
+	];
+	const build = (denied: readonly Blocker[]): RollbackPlan => {
+		const reasons = [
+			...plan.reasons.filter(reason => !isFluxBlocker(reason)),
+			...[...checkRunningAttempt(facts, flux), ...denied].map(blocker =>
+				toPlanBlocker(blocker, context.acknowledge),
+			),
+		];
+		return {...plan, ...buildBasePlan('rollback', plan.release, context, {...plan, reasons, steps})};
+	};
+
+	const checked = await addPermissionBlockers(session, {...build([]), steps: added}, build, signal);
+	return {...checked, steps, suspend, followUp, warnings: [...(plan.warnings ?? []), ...warnings]};
+}
+
+/** Verifies that the plan is current, and runs its suspension if it has one. Flux may write until it is suspended. */
+export async function verifyAndSuspend(session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> {
+	const verified = await verifyPlanIsCurrent(session, plan, signal);
+	const steps = plan.steps.filter(
+		({patch}) => patch?.subject === 'object' && patch.target.kind === helmReleaseKind.kind,
+	);
+	const patch = steps[0]?.patch;
+	if (!verified.ok || patch?.subject !== 'object') {
+		return verified;
+	}
+
+	const targets = await readWriteTargets(session, {steps}, signal);
+	if (!targets.ok) {
+		return targets;
+	}
+
+	const step = `write ${patch.object}`;
+	const current = verifyWriteTargets({steps}, targets.value);
+	const started = current.ok
+		? await writeJournal(session, plan, {step, result: 'started', reason: 'suspend'})
+		: current;
+	if (!started.ok) {
+		return started;
+	}
+
+	const written = await writeResource(session, patch, targets.value.get(patch.object)!);
+	const reason = written.ok ? null : written.problem.code;
+	await writeJournal(session, plan, {step, result: written.ok ? 'done' : 'failed', reason});
+	if (!written.ok) {
+		return written;
+	}
+
+	const unchanged = await verifyPlanIsCurrent(session, plan, signal);
+	return unchanged.ok
+		? unchanged
+		: fail(
+				'action-failed',
+				`${formatHelmRelease(patch.target)} was suspended, but Helm was not run. ${unchanged.problem.message}`,
+				'Run triage again. The HelmRelease stays suspended.',
+			);
+}
