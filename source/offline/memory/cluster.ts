@@ -1,4 +1,5 @@
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
+import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import {buildJsonPatch, type ResourcePatchContent} from '../../kubernetes/object-patch.ts';
 import {describeObjectName, getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
@@ -6,7 +7,6 @@ import {parseFieldSelector, parseLabelSelector} from '../../kubernetes/selectors
 import type {Cluster, DryRunApplyResult, DryRunQuery, ResourceWriter, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {takeLastLinesByBytes} from '../../shared/format.ts';
 import {applyJsonPatch, splitJsonPointer} from '../../shared/json-patch.ts';
 import {getObjectField, getStringField, isApiObject, isList, type JsonValue} from '../../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
@@ -195,7 +195,7 @@ export const createMemoryCluster = (
 		dryRunApply: async (query, signal) =>
 			signal.aborted ? interrupted : ok(simulateDryRunApply(facts.kinds, live, query)),
 		async log(query, signal) {
-			const {namespace: targetNamespace, pod, container, previous, lines, bytes} = query;
+			const {namespace: targetNamespace, pod, container, previous} = query;
 			const found =
 				controllers?.readLog(query) ??
 				facts.logs.find(
@@ -205,9 +205,7 @@ export const createMemoryCluster = (
 						log.container === container &&
 						log.previous === previous,
 				)?.lines;
-			return signal.aborted
-				? interrupted
-				: ok(found === undefined ? null : takeLastLinesByBytes(found.slice(-lines), bytes));
+			return signal.aborted ? interrupted : ok(found === undefined ? null : selectLogLines(found, query));
 		},
 		checkAccess: async (queries, signal) => (signal.aborted ? interrupted : ok(queries.map(() => true))),
 		whoAmI: async signal => (signal.aborted ? interrupted : ok(null)),
