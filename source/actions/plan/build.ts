@@ -12,6 +12,7 @@ import {compareText} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {RollbackFacts} from '../rollback/facts.ts';
+import {completeCommands} from './commands.ts';
 import {listLostData} from './consequences.ts';
 import {
 	getPlanVerdict,
@@ -160,6 +161,7 @@ export type PlanContext = {
 	readonly protection: ProtectionConfig;
 	readonly backend: 'cluster' | 'folder' | 'demo';
 	readonly readOnly: boolean;
+	readonly clientDead?: string | null;
 };
 
 type PlanContents = Pick<Plan, 'checksums' | 'consequences'> & {
@@ -234,7 +236,10 @@ export const buildBasePlan = <A extends PlanAction>(
 		digest: computePlanDigest({action, cluster, records, steps, objects, checksums, consequences}),
 		consequences,
 		verdict: getPlanVerdict(reasons),
-		reasons,
+		reasons: reasons.map(reason => ({
+			...reason,
+			message: completeCommands({...planContext, release}, reason.message),
+		})),
 		steps,
 		objects,
 		protectedContext: isProtectedTarget(protection, cluster),
