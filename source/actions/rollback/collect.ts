@@ -43,6 +43,7 @@ import {
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
+import {adaptWaitStrategy} from './wait.ts';
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
 const readRunningImages = async (
@@ -221,7 +222,10 @@ export async function* runPreflight<P extends Plan>(
 	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
 	yield createProgressStep('checking permissions');
 	const verified = planRollbackResources({...facts, dryRunResult}, changes);
-	const preflightFacts = {...facts, related: await readRelated(verified), denied: await denied, dryRunResult};
+	const preflightFacts = adaptWaitStrategy(
+		{...facts, related: await readRelated(verified), denied: await denied, dryRunResult},
+		verified,
+	);
 	if (signal.aborted) {
 		return null;
 	}

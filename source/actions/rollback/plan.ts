@@ -33,6 +33,7 @@ import {
 import {planRollbackResources} from './objects.ts';
 import {planRollbackPods} from './pods.ts';
 import {findRollbackBlockers} from './preflight.ts';
+import {describeWaitStrategy} from './wait.ts';
 
 const formatTruncatedList = (items: readonly string[]): string =>
 	items.length <= 3 ? items.join(', ') : `${items.slice(0, 3).join(', ')} and ${items.length - 3} more`;
@@ -187,6 +188,7 @@ export const buildApplyNotes = (
 	...describeUnusedImages(images),
 	...describePrunedRevisions(facts),
 	...buildPolicyNotes(getOperation(facts), facts),
+	...describeWaitStrategy(facts, objects),
 	...describeSkippedDryRuns(facts),
 	...buildResumeNotes(facts.owners),
 	...buildClusterIdentityNotes(facts),

@@ -36,6 +36,7 @@ import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {findStoredRevision, getOperation, isSequencedRollback, type RollbackFacts} from './facts.ts';
+import {checkWaitStrategy} from './wait.ts';
 
 const describeFailureEffect = (facts: RollbackFacts): string =>
 	isSequencedRollback(facts)
@@ -352,6 +353,7 @@ export const resourceChecks: readonly RollbackCheck[] = [
 	checkUnownedRollbackDeletions,
 	checkForceConflictsSupported,
 	checkWaitForJobs,
+	checkWaitStrategy,
 	checkRejectedResources,
 	checkRollbackPermissions,
 	checkRollbackResourcesReadable,

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionRequest} from '../../../source/actions/action.ts';
 import {buildPlanOverview, condensePlanChanges} from '../../../source/actions/plan/overview.ts';
+import {diffPlans} from '../../../source/actions/plan/staleness.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import {planPodDeletions, planRestarts} from '../../../source/actions/pods/plan.ts';
 import {planAction} from '../../../source/actions/registry.ts';
@@ -102,6 +103,36 @@ describe('pods in a rollback plan', () => {
 			'Images: db:2 → db:1',
 			'Restarts: StatefulSet/db (2 pods, rolling)',
 			'Hooks: none',
+		]);
+	});
+
+	it('avoids the watcher while a StatefulSet pod crashes, and blocks if a flag demands it', async () => {
+		const crashing = {...pod('db-0', false), status: {phase: 'Running'}};
+		const session = createSession([statefulSet({})], [statefulSet({image: 'db:2'})], [crashing]);
+		const adapted = await plan(session);
+		expect(adapted.steps[1]?.command).toContain('--wait=legacy');
+		const demanded = await plan(session, {...rollback, flags: {wait: 'watcher'}});
+		expect(demanded.reasons.map(({code}) => code)).toContain('pod-stuck');
+	});
+
+	it('names the claims of a scale-down and binds the digest to them', async () => {
+		const spec = {
+			persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'},
+			volumeClaimTemplates: [{metadata: {name: 'data'}}],
+		};
+		const planWith = async (...names: string[]): Promise<Plan> =>
+			plan(
+				createSession(
+					[statefulSet({}, {...spec, replicas: 1})],
+					[statefulSet({}, {...spec, replicas: 3})],
+					names.map(name => ({apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: {name}})),
+				),
+			);
+		const planned = await planWith('data-db-0', 'data-db-1');
+		expect(planned.reasons.map(({acknowledge}) => acknowledge)).toContain('loses-claim');
+		expect(buildPlanOverview(planned)).toContainEqual({label: 'Deletes', text: 'PersistentVolumeClaim/data-db-1'});
+		expect(diffPlans(planned, await planWith('data-db-1', 'data-db-2'))).toEqual([
+			'PersistentVolumeClaim/shop/data-db-2 would now be deleted.',
 		]);
 	});
 

@@ -1,0 +1,54 @@
+/**
+ * Helm 4's watcher gives up at once on a resource whose status is Failed, even if the failure is the one that this
+ * operation fixes. The legacy strategy keeps waiting, as Helm 3 does (verified on 4.3.1).
+ */
+import {builtInSource} from '../../config/policy.ts';
+import {listOwnedPods} from '../../consequences/lookup.ts';
+import {isHelmAtLeast} from '../../helm/command.ts';
+import {isPodReady, textAt} from '../../kubernetes/fields.ts';
+import {findCondition} from '../../kubernetes/object-fields.ts';
+import {formatWorkload, isRolloutKind} from '../../kubernetes/workloads.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {isMapping, type ApiObject} from '../../shared/json.ts';
+import type {PlannedObject} from '../plan/types.ts';
+import type {RollbackCheck} from '../preflight/blocker.ts';
+import type {RollbackFacts} from './facts.ts';
+
+/** A StatefulSet has failed while one of its pods crashes or cannot be scheduled, and a Deployment after its deadline. */
+const hasFailed = (facts: RollbackFacts, workload: ApiObject): boolean =>
+	workload['kind'] === 'StatefulSet'
+		? (listOwnedPods(facts.related, workload) ?? []).some(
+				pod =>
+					!isPodReady(pod) &&
+					(textAt(pod, 'status.phase') === 'Running' ||
+						findCondition(pod, 'PodScheduled')?.reason === 'Unschedulable'),
+			)
+		: findCondition(workload, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
+
+const describeEarlyFailure = (facts: RollbackFacts, objects: readonly PlannedObject[]): string | null => {
+	const failed = objects
+		.filter(object => isRolloutKind(object) && object.wanted !== null)
+		.flatMap(({live}) => (isMapping(live) && hasFailed(facts, live) ? [formatWorkload(live)] : []));
+	return failed.length > 0 && isHelmAtLeast(facts.helm, 4, 0)
+		? `Helm's watcher can give up on the failing pods of ${joinWithAnd(failed)} before they are replaced.`
+		: null;
+};
+
+/** Switches from the watcher to the legacy strategy if needed, unless a flag asked for the watcher. */
+export const adaptWaitStrategy = (facts: RollbackFacts, objects: readonly PlannedObject[]): RollbackFacts => {
+	const {value, source} = facts.policy.wait;
+	return value === 'watcher' && source.kind !== 'flag' && describeEarlyFailure(facts, objects) !== null
+		? {...facts, policy: {...facts.policy, wait: {value: 'legacy', source: builtInSource}}}
+		: facts;
+};
+
+export const describeWaitStrategy = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly string[] => {
+	const reason = facts.policy.wait.value === 'legacy' ? describeEarlyFailure(facts, objects) : null;
+	return reason === null ? [] : [`${reason} This plan uses --wait=legacy, which does not wait for custom resources.`];
+};
+
+export const checkWaitStrategy: RollbackCheck = (facts, _changes, objects) => {
+	const reason = facts.policy.wait.value === 'watcher' ? describeEarlyFailure(facts, objects) : null;
+	const advice = 'It would then mark the new revision failed. Omit --wait, or pass --wait=legacy.';
+	return reason === null ? [] : [{code: 'pod-stuck', message: `${reason} ${advice}`, object: null}];
+};
