@@ -2,7 +2,7 @@
  * Helm 4's watcher gives up at once on a resource whose status is Failed, even if the failure is the one that this
  * operation fixes. The legacy strategy keeps waiting, as Helm 3 does (verified on 4.3.1).
  */
-import {builtInSource} from '../../config/policy.ts';
+import type {PolicySource} from '../../config/policy.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
 import {isPodReady, textAt} from '../../kubernetes/fields.ts';
@@ -34,11 +34,13 @@ const describeEarlyFailure = (facts: RollbackFacts, objects: readonly PlannedObj
 		: null;
 };
 
+const builtIn: PolicySource = {kind: 'built-in', name: null, file: null, line: null, key: null};
+
 /** Switches from the watcher to the legacy strategy if needed, unless a flag asked for the watcher. */
 export const adaptWaitStrategy = (facts: RollbackFacts, objects: readonly PlannedObject[]): RollbackFacts => {
 	const {value, source} = facts.policy.wait;
 	return value === 'watcher' && source.kind !== 'flag' && describeEarlyFailure(facts, objects) !== null
-		? {...facts, policy: {...facts.policy, wait: {value: 'legacy', source: builtInSource}}}
+		? {...facts, policy: {...facts.policy, wait: {value: 'legacy', source: builtIn}}}
 		: facts;
 };
 
