@@ -107,6 +107,8 @@ export type PlannedValue = {
 	readonly change: DiffChangeType;
 	readonly from: JsonValue;
 	readonly to: JsonValue;
+	/** False if the chart ignores this value. */
+	readonly hasEffect?: boolean;
 };
 
 /** A complete description of an action. The same value is previewed, executed and reported. */
@@ -161,6 +163,9 @@ export type RollbackPlan = Plan & {
 	readonly to: number;
 	readonly policy: Policy;
 	readonly keepPods?: boolean;
+	readonly suspend?: boolean;
+	/** What the user still has to do. */
+	readonly followUp?: readonly string[];
 };
 
 export const isRollbackPlan = (plan: Plan): plan is RollbackPlan =>

@@ -149,7 +149,9 @@ export type PodStepRunner = {
 
 /** Runs the pod deletions and restarts of a Helm plan. They run alongside Helm, which waits for those very pods. */
 export const createPodStepRunner = (session: Session, plan: Plan): PodStepRunner => {
-	const patches = plan.steps.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
+	const patches = plan.steps
+		.slice(plan.steps.findIndex(({id}) => id === 'run'))
+		.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
 	const results: Array<Result<string | null>> = [];
 	const isWaiting = (): boolean => results.length < patches.length;
 	const advance = async (signal: AbortSignal): Promise<void> => {

@@ -16,6 +16,7 @@ import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result
 import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
 import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
 import {triage} from '../../triage/evaluate.ts';
+import {addFluxSteps} from '../flux/rollback.ts';
 import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {
 	dryRunResources,
@@ -77,6 +78,8 @@ export type RollbackInput = {
 	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 	readonly keepPods?: boolean;
+	/** Suspends the release's Flux HelmRelease first. */
+	readonly suspend?: boolean;
 };
 
 type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
@@ -328,7 +331,7 @@ export async function* planRollback(
 export async function* planRollbackFromFacts(
 	session: CachedSession,
 	{history, serverTime, facts: triageFacts}: ReleaseFacts,
-	{name, to, acknowledge, flags, keepPods = false}: RollbackInput,
+	{name, to, acknowledge, flags, keepPods = false, suspend = false}: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	if (history.revisions.length === 0) {
@@ -364,5 +367,9 @@ export async function* planRollbackFromFacts(
 	}
 
 	const facts = yield* collectRollbackFacts(session, base.value, signal);
-	return finishPlanning(yield* runPreflight(session, facts, assembleRollbackPlan, signal), signal);
+	const plan = yield* runPreflight(session, facts, assembleRollbackPlan, signal);
+	return finishPlanning(
+		plan && (await addFluxSteps(session, {plan, context: base.value, facts: triageFacts, suspend}, signal)),
+		signal,
+	);
 }

@@ -6,7 +6,7 @@ import {getStorageResource} from '../../release/record/storage-object.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
-import {checkTargetNamespace} from '../flux/preflight.ts';
+import {checkRollbackNamespace} from '../flux/preflight.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import {formatHookLabel, listRollbackHooks} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
@@ -364,7 +364,7 @@ const rollbackChecks: readonly RollbackCheck[] = [
 	checkRollbackArguments,
 	checkRollbackTarget,
 	checkLatestRecordDecodable,
-	checkTargetNamespace,
+	checkRollbackNamespace,
 	checkMisplacedRecords,
 	checkRollbackRecordInfo,
 	checkActiveLock,
