@@ -1,23 +1,19 @@
+import {objectAt} from '../kubernetes/fields.ts';
+import {parseLogLine} from '../kubernetes/log-lines.ts';
+import {findConditionWithStatus} from '../kubernetes/object-fields.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, ListQuery} from '../kubernetes/types.ts';
 import {toReadFailure, type ReadFailure} from '../session/read-errors.ts';
 import type {Session} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	isApiObject,
-	type ApiObject,
-	type JsonValue,
-} from '../shared/json.ts';
+import {getNonEmptyStringField, getObjectField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInputs} from './evaluate.ts';
 import {parseWarningEvents} from './events.ts';
-import {readLogs} from './logs.ts';
-import {hasJobs, hasReplicaSets, isPvcKind, mayHavePods, toPodSummaries} from './owned-pods.ts';
-import type {Health} from './types.ts';
+import {readLogs, type LogScope} from './logs/collect.ts';
+import {hasJobs, hasReplicaSets, isPvcKind, maxListedPods, mayHavePods, toPodSummaries} from './owned-pods.ts';
+import type {ContainerLog, Health} from './types.ts';
 
 export type HealthTarget = ObjectName & {
 	readonly address: string;
@@ -206,65 +202,31 @@ async function* readHealthRelatedResources(
 	}
 }
 
-/** `managedFields` is usually the largest part of a resource and contains no secrets. */
-const stripManagedFields = (object: ApiObject): ApiObject => {
-	const {managedFields: _managedFields, ...metadata} = getObjectField(object, 'metadata');
-	return {...object, metadata};
-};
-
-/** Pods with the same owner share a template. A standalone pod is keyed by its name. */
-const getPodTemplateKey = (pod: ApiObject): string =>
-	JSON.stringify(
-		getObjectField(pod, 'metadata')['ownerReferences'] ?? getObjectField(pod, 'metadata')['name'] ?? null,
-	);
-
-/**
- * Creates a function that registers a resource, its unhealthy pods and its events with the redactor. Their names are
- * exempt from redaction.
- *
- * Conditions, termination messages and events can echo configured values, including passwords. Replicas share a spec,
- * so it is scanned only once per owner.
- */
-const createHealthSecretScanner = (
-	redactor: Session['redactor'],
-	pods: readonly ApiObject[],
-): ((live: JsonValue, evaluated: EvaluatedResource) => void) => {
-	const podsByName = new Map(pods.map(pod => [getStringField(getObjectField(pod, 'metadata'), 'name') ?? '', pod]));
-	const scannedTemplates = new Set<string>();
-
-	function scanPod(pod: ApiObject): void {
-		const {spec, ...rest} = stripManagedFields(pod);
-		const isNew = scannedTemplates.size !== scannedTemplates.add(getPodTemplateKey(pod)).size;
-		const fieldsToScan: ApiObject = isNew ? {...rest, spec} : rest;
-		redactor.learnJson(fieldsToScan as JsonValue);
+/** Conditions, termination messages and events can echo configured values, including passwords. */
+function registerSecrets(redactor: Session['redactor'], live: JsonValue, {pods, events}: EvaluatedResource): void {
+	redactor.learnJson(live);
+	for (const [index, pod] of (pods ?? []).slice(0, maxListedPods).entries()) {
+		redactor.keep(pod.name);
+		if (pod.reason !== null) {
+			// Replicas share their spec.
+			redactor.learnJson((index === 0 ? {...pod.live, metadata: {}} : objectAt(pod.live, 'status')) as JsonValue);
+		}
 	}
 
-	return (live, evaluated) => {
-		if (isApiObject(live)) {
-			// Pass the same object that the drift check registered, so the redactor does not scan it again.
-			redactor.learnJson(live);
-		}
+	for (const {object, message} of events) {
+		redactor.keep(object.split('/').at(-1)!);
+		redactor.learnJson({message});
+	}
+}
 
-		for (const {name, reason} of toPodSummaries(evaluated.pods ?? [])) {
-			redactor.keep(name);
-			const pod = reason === null ? undefined : podsByName.get(name);
-			if (pod !== undefined) {
-				scanPod(pod);
-			}
-		}
-
-		for (const {object, message} of evaluated.events) {
-			redactor.keep(object.split('/').at(-1)!);
-			redactor.learnJson({message});
-		}
-	};
-};
+const maxShownLogLines = 20;
 
 /** Health by resource address, and the data that could not be read. */
 export type HealthInspection = {
 	readonly health: ReadonlyMap<string, Health>;
 	/** The pods, pod owners and events that were read in a namespace. */
 	readonly getRelated: RelatedResourcesResult['of'];
+	readonly logs: ReadonlyMap<string, readonly ContainerLog[]>;
 	readonly readErrors: readonly ReadFailure[];
 };
 
@@ -283,33 +245,6 @@ const getHealthTargetNamespace = ({namespace, live}: HealthTarget): string | nul
 		? (getNonEmptyStringField(getObjectField(live, 'metadata'), 'namespace') ?? namespace)
 		: namespace;
 
-type EvaluatedHealthTarget = {readonly target: HealthTarget; readonly evaluated: EvaluatedResource};
-
-const evaluateHealthTargets = async (
-	redactor: Session['redactor'],
-	objects: readonly HealthTarget[],
-	{of: getRelated}: Pick<RelatedResourcesResult, 'of'>,
-	signal: AbortSignal,
-): Promise<readonly EvaluatedHealthTarget[]> => {
-	const results: EvaluatedHealthTarget[] = [];
-	for (const [namespace, targets] of Map.groupBy(objects, object => getHealthTargetNamespace(object))) {
-		const related = getRelated(namespace);
-		const evaluate = createHealthEvaluator(related);
-		const registerSecrets = createHealthSecretScanner(redactor, related.pods ?? []);
-		for (const target of targets) {
-			const health = evaluate(target.live);
-			registerSecrets(target.live, health);
-			results.push({target, evaluated: health});
-		}
-
-		if (signal.aborted) {
-			break;
-		}
-	}
-
-	return results;
-};
-
 /**
  * Evaluates the health of each live resource, with its pods, warning events and log tails from the least healthy
  * containers.
@@ -321,6 +256,7 @@ export async function* inspectHealth(
 	{cluster, clock, redactor}: HealthSession,
 	objects: readonly HealthTarget[],
 	signal: AbortSignal,
+	logScope: LogScope = 'failing',
 ): AsyncTask<HealthInspection> {
 	const now = clock.now();
 	const read =
@@ -342,21 +278,31 @@ export async function* inspectHealth(
 		of: () => ({...emptyRelatedResources, now}),
 		readErrors: [{what: 'pods, events and logs: no cluster connection', verb: null}],
 	};
-	const results = await evaluateHealthTargets(redactor, objects, related, signal);
+	const results = [...Map.groupBy(objects, getHealthTargetNamespace)].flatMap(([namespace, targets]) => {
+		const evaluate = createHealthEvaluator(related.of(namespace));
+		return targets.map(({address, live}) => ({address, live, ...evaluate(live)}));
+	});
+	for (const result of results) {
+		registerSecrets(redactor, result.live, result);
+	}
+
+	// The failed attempts of a completed Job explain nothing.
 	const candidates = results
-		.filter(({evaluated: {status, pods}}) => status !== 'ready' || pods?.[0]?.status === 'ready')
-		.map(({target: {address}, evaluated: {pods}}) => ({address, pods: pods ?? []}));
+		.filter(({live}) => isApiObject(live) && findConditionWithStatus(live, 'Complete', 'True') === null)
+		.map(({address, pods}) => ({address, pods: pods ?? []}));
 	yield {kind: 'progress', what: 'reading logs', done: 0, total: null};
 	const {logs, readErrors} =
-		cluster === null ? {logs: [], readErrors: []} : await readLogs({cluster, redactor}, candidates, signal);
+		cluster === null || logScope === 'none'
+			? {logs: new Map<string, readonly ContainerLog[]>(), readErrors: []}
+			: await readLogs({cluster, redactor, clock}, candidates, logScope, signal);
 	if (signal.aborted) {
 		return fail('interrupted', 'The health check was interrupted.');
 	}
 
 	return ok({
 		health: new Map(
-			results.map(({target: {address}, evaluated: {status, reason, pods, events}}) => {
-				const log = logs.find(other => other.address === address) ?? null;
+			results.map(({address, status, reason, pods, events}) => {
+				const log = logs.get(address)?.find(({purpose, lines}) => purpose === 'failure' && lines.length > 0);
 				return [
 					address,
 					{
@@ -365,13 +311,14 @@ export async function* inspectHealth(
 						pods: toPodSummaries(pods ?? []),
 						podCount: pods?.length ?? null,
 						events,
-						log: log?.lines ?? [],
+						log: log?.lines.slice(-maxShownLogLines).map(line => parseLogLine(line).text) ?? [],
 						logOf: log?.source ?? null,
 					},
 				] as const;
 			}),
 		),
 		getRelated: related.of,
+		logs,
 		readErrors: [...related.readErrors, ...readErrors],
 	});
 }

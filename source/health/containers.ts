@@ -1,38 +1,24 @@
-import {
-	getIntegerField,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-	getTimestampField,
-} from '../kubernetes/object-fields.ts';
+import {listAt, objectAt, textAt, timeAt} from '../kubernetes/fields.ts';
+import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
 import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
+import type {ApiObject} from '../shared/json.ts';
 import {joinReasons} from './messages.ts';
-import type {EventRecord, HealthStatus} from './types.ts';
+import {findFatalProbe, findProbeFailure, getProbeTiming, isProbeMisconfigured} from './probes.ts';
+import type {ContainerContext, ContainerRun, EventRecord, HealthStatus, PodHealth, PodProblem} from './types.ts';
 
-/**
- * The status of a pod or container and its cause.
- * `sure` marks a permanent failure, such as a missing Secret or an invalid image name. Otherwise a kubelet retry may
- * still succeed.
- */
-export type PodDiagnosis = {
-	readonly status: HealthStatus;
+/** The status of a pod or container and its cause. */
+export type PodDiagnosis = Pick<PodHealth, 'status' | 'reason' | 'container' | 'started' | 'previous'> & {
+	/** The failure is permanent, like a missing Secret. Otherwise a kubelet retry may still succeed. */
 	readonly isDefinite: boolean;
-	readonly reason: string | null;
-	readonly container: string | null;
-	readonly started: boolean;
-	readonly previous: boolean;
+	/** Also set for a ready container that crashed within the last hour. */
+	readonly problem: PodProblem | null;
 };
 
-/** Creates a diagnosis that is not tied to a container. */
-export const createPodDiagnosis = (status: HealthStatus, reason: string | null, isDefinite = false): PodDiagnosis => ({
-	status,
-	isDefinite,
-	reason,
-	container: null,
-	started: false,
-	previous: false,
-});
+export const createPodDiagnosis = (
+	status: HealthStatus,
+	reason: string | null,
+	problem: PodProblem | null = null,
+): PodDiagnosis => ({status, isDefinite: false, reason, problem, container: null, started: false, previous: false});
 
 /** Higher is worse. */
 export const getPodSeverity = ({
@@ -63,60 +49,28 @@ const exitCodeMeanings: ReadonlyMap<number, string> = new Map([
 
 const redundantTerminationReasons = new Set(['Error', 'Completed', 'OOMKilled']);
 
-/** A termination message can contain the tail of the log, so only its last line is used. */
-const getLastMessageLine = (message: string | null): string =>
-	normalizeStatusMessage((message ?? '').trimEnd().split('\n').at(-1) ?? '');
+const appendDetail = (text: string, detail: string): string => (detail === '' ? text : `${text}: ${detail}`);
 
-const formatRunDuration = (terminated: ApiObject): string => {
-	const [startedAt, finishedAt] = [
-		getTimestampField(terminated, 'startedAt'),
-		getTimestampField(terminated, 'finishedAt'),
-	];
-	return startedAt === null || finishedAt === null || finishedAt < startedAt || startedAt === 0
-		? ''
-		: ` after ${Math.round((finishedAt - startedAt) / 1000)} s`;
-};
-
-const describeMemoryLimit = (container: ApiObject): string => {
-	const limit = getNonEmptyStringField(getObjectField(getObjectField(container, 'resources'), 'limits'), 'memory');
-	return limit === null ? 'than allowed' : `than its limit of ${limit}`;
-};
-
-/**
- * Describes a terminated container state as a phrase that follows the container name, such as `terminated with exit
- * code 1 after 3 s: cannot open /data`. `container` is its entry in the pod spec.
- */
-const describeTermination = (terminated: ApiObject, container: ApiObject): string => {
-	const code = getIntegerField(terminated, 'exitCode') ?? 0;
-	const signal = getIntegerField(terminated, 'signal') ?? 0;
-	const reason = getStringField(terminated, 'reason') ?? '';
-	const line = getLastMessageLine(getNonEmptyStringField(terminated, 'message'));
+/** Completes a sentence about a container: `terminated with exit code 1 after 3 s: cannot open /data`. */
+function describeRun({memoryLimit}: ContainerContext, run: ContainerRun): string {
+	const {signal, reason, message, durationMs} = run;
+	const code = run.exitCode ?? 0;
+	const duration = durationMs === null ? '' : ` after ${Math.round(durationMs / 1000)} s`;
 	if (reason === 'OOMKilled') {
-		return (
-			`was killed${formatRunDuration(terminated)} for using more memory ${describeMemoryLimit(container)} ` +
-			`(OOMKilled, exit code ${code})`
-		);
+		const limit = memoryLimit === null ? 'allowed' : `its limit of ${memoryLimit}`;
+		return `was killed${duration} for using more memory than ${limit} (OOMKilled, exit code ${code})`;
 	}
 
-	const meaning = [exitCodeMeanings.get(code), redundantTerminationReasons.has(reason) ? '' : reason]
-		.filter(part => part !== undefined && part !== '')
+	const status = signal === 0 ? `exit code ${code}` : `signal ${signal}`;
+	const meaning = [exitCodeMeanings.get(code) ?? '', redundantTerminationReasons.has(reason) ? '' : reason]
+		.filter(part => part !== '')
 		.join(', ');
-	return (
-		`terminated ${signal === 0 ? `with exit code ${code}` : `with signal ${signal}`}` +
-		`${meaning === '' ? '' : ` (${meaning})`}${formatRunDuration(terminated)}${line === '' ? '' : `: ${line}`}`
+	// A termination message can contain the tail of the log, so only its last line is used.
+	return appendDetail(
+		`terminated with ${status}${meaning === '' ? '' : ` (${meaning})`}${duration}`,
+		normalizeStatusMessage(message.trimEnd().split('\n').at(-1)!),
 	);
-};
-
-/** Kubelet waiting reasons for an unavailable image. `sure` means that retrying cannot help. */
-const imagePullFailureReasons: ReadonlyMap<string, {readonly isDefinite: boolean}> = new Map([
-	['ErrImagePull', {isDefinite: false}],
-	['ImagePullBackOff', {isDefinite: false}],
-	['ImageInspectError', {isDefinite: false}],
-	['RegistryUnavailable', {isDefinite: false}],
-	['SignatureValidationFailed', {isDefinite: false}],
-	['InvalidImageName', {isDefinite: true}],
-	['ErrImageNeverPull', {isDefinite: true}],
-]);
+}
 
 /**
  * Boilerplate that precedes the cause. Newer kubelets repeat the cause in the back-off message; older ones report it
@@ -136,269 +90,248 @@ const extractImagePullCause = (message: string): string => {
 };
 
 /** Takes the cause from the container's waiting state, or else from the latest image pull event. */
-const describeImagePullFailure = (
-	name: string,
-	image: string,
-	waiting: ApiObject,
-	events: readonly EventRecord[],
-): string => {
-	const pullEvents = events.filter(
-		({reason, message, container}) =>
-			reason === 'Failed' &&
-			(container === null || container === name) &&
-			/^Failed to (?:pull|apply|inspect)/v.test(message),
-	);
-	const cause =
-		[
-			extractImagePullCause(normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'))),
-			...pullEvents.map(({message}) => extractImagePullCause(message)),
-		].find(text => text !== '') ?? '';
-	return `cannot pull image ${image}${cause === '' ? '' : `: ${cause}`}`;
-};
+const findImagePullCause = (waitingMessage: string, events: readonly EventRecord[]): string =>
+	[
+		waitingMessage,
+		...events.map(({message}) => message).filter(text => /^Failed to (?:pull|apply|inspect)/v.test(text)),
+	]
+		.map(message => extractImagePullCause(message))
+		.find(cause => cause !== '') ?? '';
 
-/** The spec and status of a container, with the pod details needed to evaluate it. */
-export type ContainerContext = {
-	readonly name: string;
-	/** Label for messages, such as `container web` or `init container migrate`. */
-	readonly title: string;
-	readonly spec: ApiObject;
-	readonly status: ApiObject;
-	/** Warning events of the pod, newest first. */
-	readonly events: readonly EventRecord[];
-	/** The effective restart policy. */
-	readonly restarts: 'always' | 'on-failure' | 'never';
-	/** True for init containers that must run to completion, false for sidecars. */
-	readonly isInit: boolean;
-	readonly now: number | null;
-};
-
-/** Kubelet reasons for a container that could not be created or started. `sure` means that retrying cannot help. */
-const startFailureReasons: ReadonlyMap<string, {readonly isDefinite: boolean}> = new Map([
-	['CreateContainerConfigError', {isDefinite: true}],
-	['CreateContainerError', {isDefinite: false}],
-	['RunContainerError', {isDefinite: false}],
-	['PreCreateHookError', {isDefinite: false}],
-	['PreStartHookError', {isDefinite: false}],
-	['PostStartHookError', {isDefinite: false}],
-	['StartError', {isDefinite: false}],
-	['ContainerCannotRun', {isDefinite: false}],
-]);
+const imagePullReasonPattern = /Image|Registry|Signature/v;
+const startFailureReasonPattern = /.Error$|CannotRun/v;
+const permanentReasons = new Set(['InvalidImageName', 'ErrImageNeverPull', 'CreateContainerConfigError']);
 
 /** A crash within this window is reported even if the container is ready again. */
-const recentCrashWindowMs = 60 * 60 * 1000;
+const recentCrashWindowMs = 60 * 60_000;
 
-/** An unready container with at least this many restarts is treated as crash looping. */
-const crashLoopRestartThreshold = 3;
+/** The kubelet resets its restart back-off once a container has run for this long. */
+const stableRunMs = 10 * 60_000;
 
-/** Probe failures appear only in kubelet events, never in the container status. */
-const findProbeFailure = ({name, events}: ContainerContext, probePattern: RegExp): string | null => {
-	const found = events.find(
-		({reason, message, container}) =>
-			reason === 'Unhealthy' && (container === null || container === name) && probePattern.test(message),
-	);
-	return found === undefined ? null : found.message.replace(/^[A-Z]/v, letter => letter.toLowerCase());
-};
+/** How long a running container may take to become ready, beyond what its probes allow. */
+export const readinessGracePeriodMs = 120_000;
 
-const restartingProbePattern = /^(?:Liveness|Startup) probe/v;
+/** Decides why the latest run ended. */
+function classifyLastRun(container: ContainerContext): PodProblem {
+	const run = container.lastRun ?? parseRun({});
+	const {reason, exitCode, message} = run;
+	if (reason === 'OOMKilled') {
+		return {code: 'oom-killed', reason};
+	}
 
-const evaluateWaitingContainer = (
-	context: ContainerContext,
-	waiting: ApiObject,
-	lastTermination: ApiObject | null,
-): PodDiagnosis => {
-	const {name, title, spec, status, events} = context;
-	const reason = getStringField(waiting, 'reason') ?? '';
-	const message = normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'));
-	const restarts = getIntegerField(status, 'restartCount') ?? 0;
-	const common = {container: name, started: lastTermination !== null, previous: lastTermination !== null};
+	if (startFailureReasonPattern.test(reason)) {
+		return {code: 'container-start', reason, detail: message};
+	}
+
+	const hookEvent = container.events.find(event => event.reason === 'FailedPostStartHook');
+	if (hookEvent !== undefined && [0, 2, 137, 143].includes(exitCode ?? 0)) {
+		return {code: 'container-start', reason: hookEvent.reason, detail: hookEvent.message};
+	}
+
+	const probe = findFatalProbe(container, run);
+	if (probe !== null) {
+		return {code: `${probe.type}-probe`, reason: 'Unhealthy', detail: probe.message};
+	}
+
+	return container.restartPolicy === 'Never'
+		? {code: 'container-failed', reason: reason === '' ? 'Error' : reason}
+		: {code: 'crash-loop', reason: 'CrashLoopBackOff'};
+}
+
+const describeProbeFailure = ({reason, detail = ''}: PodProblem): string | null =>
+	reason === 'Unhealthy' ? detail.replace(/^[A-Z]/v, letter => letter.toLowerCase()) : null;
+
+function evaluateWaitingContainer(container: ContainerContext): PodDiagnosis {
+	const {title, spec, status, events, restarts, lastRun} = container;
+	const reason = textAt(status, 'state.waiting.reason') ?? '';
+	const message = normalizeStatusMessage(textAt(status, 'state.waiting.message'));
+	const diagnose = (health: HealthStatus, text: string, problem: PodProblem): PodDiagnosis => ({
+		...createPodDiagnosis(health, `${title} ${text}`, problem),
+		isDefinite: permanentReasons.has(reason),
+		started: lastRun !== null || reason === 'CrashLoopBackOff',
+		previous: lastRun !== null,
+	});
 
 	if (reason === 'CrashLoopBackOff') {
-		const terminationMessage =
-			lastTermination === null ? null : `its last run ${describeTermination(lastTermination, spec)}`;
-		return {
-			...common,
-			status: 'failed',
-			isDefinite: false,
-			started: true,
-			reason: joinReasons(
-				`${title} is in CrashLoopBackOff ` +
-					`(${formatCount(restarts, 'restart')})${terminationMessage === null ? '' : `: ${terminationMessage}`}`,
-				findProbeFailure(context, restartingProbePattern),
-			),
-		};
+		const problem = classifyLastRun(container);
+		const text = appendDetail(
+			`is in CrashLoopBackOff (${formatCount(restarts, 'restart')})`,
+			lastRun === null ? '' : `its last run ${describeRun(container, lastRun)}`,
+		);
+		return diagnose('failed', joinReasons(text, describeProbeFailure(problem)), problem);
 	}
 
-	const image = imagePullFailureReasons.get(reason);
-	if (image !== undefined) {
-		return {
-			...common,
-			status: 'failed',
-			isDefinite: image.isDefinite,
-			reason:
-				`${title} ` +
-				describeImagePullFailure(
-					name,
-					getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '',
-					waiting,
-					events,
-				),
-		};
+	if (imagePullReasonPattern.test(reason)) {
+		const image = textAt(spec, 'image') ?? textAt(status, 'image') ?? '';
+		const detail = findImagePullCause(message, events);
+		return diagnose('failed', appendDetail(`cannot pull image ${image}`, detail), {
+			code: 'image-pull',
+			reason,
+			detail,
+		});
 	}
 
-	const start = startFailureReasons.get(reason);
-	if (start !== undefined) {
-		return {
-			...common,
-			status: 'failed',
-			isDefinite: start.isDefinite,
-			reason: `${title} cannot be started (${reason})${message === '' ? '' : `: ${message}`}`,
-		};
+	if (startFailureReasonPattern.test(reason)) {
+		const text = appendDetail(`cannot be started (${reason})`, message);
+		return diagnose('failed', text, {code: 'container-start', reason, detail: message});
 	}
 
 	const isCreating = ['', 'ContainerCreating', 'PodInitializing'].includes(reason);
-	return {
-		...common,
-		status: 'progressing',
-		isDefinite: false,
-		reason: `${title} ${isCreating ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`,
-	};
-};
+	const text = appendDetail(isCreating ? 'is being created' : `is waiting (${reason})`, message);
+	return diagnose('progressing', text, {code: 'pod-not-ready', reason: reason === '' ? null : reason});
+}
 
-const evaluateTerminatedContainer = (
-	{name, title, spec, status, restarts}: ContainerContext,
-	ended: ApiObject,
-): PodDiagnosis => {
-	const code = getIntegerField(ended, 'exitCode') ?? 0;
-	const count = getIntegerField(status, 'restartCount') ?? 0;
-	const hasSucceeded = code === 0 && restarts !== 'always';
-	return {
-		container: name,
-		started: true,
-		previous: false,
-		isDefinite: false,
-		status: hasSucceeded ? 'ready' : 'failed',
-		reason: hasSucceeded
-			? null
-			: joinReasons(
-					`${title} ${describeTermination(ended, spec)}`,
-					restarts === 'never'
-						? null
-						: `it will be restarted${count === 0 ? '' : ` (${formatCount(count, 'restart')} so far)`}`,
-				),
-	};
-};
-
-const evaluateRunningContainer = (context: ContainerContext, lastTermination: ApiObject | null): PodDiagnosis => {
-	const {name, title, spec, status, isInit, now} = context;
-	const restarts = getIntegerField(status, 'restartCount') ?? 0;
-	const terminationMessage =
-		lastTermination === null
-			? null
-			: `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ` +
-				describeTermination(lastTermination, spec);
-	const common = {container: name, started: true, isDefinite: false};
-
-	if (status['ready'] === true) {
-		const ended = lastTermination === null ? null : getTimestampField(lastTermination, 'finishedAt');
-		const hasRecentCrash =
-			ended !== null &&
-			now !== null &&
-			now - ended < recentCrashWindowMs &&
-			getIntegerField(lastTermination!, 'exitCode') !== 0;
-		return {
-			...common,
-			status: 'ready',
-			previous: hasRecentCrash,
-			reason: hasRecentCrash ? `${title} is ready; ${terminationMessage ?? ''}` : null,
-		};
+function evaluateTerminatedContainer(container: ContainerContext, run: ContainerRun): PodDiagnosis {
+	const {title, restarts, restartPolicy} = container;
+	if ((run.exitCode ?? 0) === 0 && restartPolicy !== 'Always') {
+		return createPodDiagnosis('ready', null);
 	}
 
-	const isStarting = status['started'] === false && Object.hasOwn(spec, 'startupProbe');
-	const probe = findProbeFailure(context, isStarting ? /^Startup probe/v : /^(?:Readiness|Liveness|Startup) probe/v);
-	const isCrashing =
-		lastTermination !== null &&
-		restarts >= crashLoopRestartThreshold &&
-		(getIntegerField(lastTermination, 'exitCode') !== 0 || context.restarts === 'always');
-	return {
-		...common,
-		status: isCrashing ? 'failed' : 'progressing',
-		previous: isCrashing,
-		reason: joinReasons(
-			`${title} ${isInit ? 'is still running' : isStarting ? 'is still starting' : 'is running but not ready'}`,
-			probe,
-			terminationMessage,
-		),
-	};
-};
+	const count = restarts === 0 ? '' : ` (${formatCount(restarts, 'restart')} so far)`;
+	const outlook = restartPolicy === 'Never' ? null : `it will be restarted${count}`;
+	const reason = joinReasons(`${title} ${describeRun(container, run)}`, outlook);
+	return createPodDiagnosis('failed', reason, classifyLastRun(container));
+}
 
-const getStateDetails = (state: ApiObject, key: string): ApiObject | null => {
-	const part = getObjectField(state, key);
-	return Object.keys(part).length === 0 ? null : part;
-};
-
-/**
- * Evaluates a container from its state, last termination and probe events. A container without a state counts as being
- * created.
- */
-export const evaluateContainer = (context: ContainerContext): PodDiagnosis => {
-	const state = getObjectField(context.status, 'state');
-	const lastTermination = getStateDetails(getObjectField(context.status, 'lastState'), 'terminated');
-	const ended = getStateDetails(state, 'terminated');
-	if (ended !== null) {
-		return evaluateTerminatedContainer(context, ended);
-	}
-
-	return Object.hasOwn(state, 'running')
-		? evaluateRunningContainer(context, lastTermination)
-		: evaluateWaitingContainer(context, getObjectField(state, 'waiting'), lastTermination);
-};
-
-type ContainerRole = {readonly list: string; readonly statuses: string; readonly title: string};
-
-/** Includes sidecars, which are declared as init containers. */
-export const initContainerRole: ContainerRole = {
-	list: 'initContainers',
-	statuses: 'initContainerStatuses',
-	title: 'init container',
-};
-
-export const appContainerRole: ContainerRole = {list: 'containers', statuses: 'containerStatuses', title: 'container'};
-
-/** An init container that succeeded is never restarted, regardless of the pod's restart policy. */
-const resolveRestartPolicy = (policy: string | null, isInit: boolean): ContainerContext['restarts'] => {
-	if (policy === 'Never') {
-		return 'never';
-	}
-
-	return policy === 'OnFailure' || isInit ? 'on-failure' : 'always';
-};
-
-/** Pairs container specs with their statuses, including containers that appear in only one of the two lists. */
-export const listContainers = (
-	pod: ApiObject,
-	{list, statuses, title}: ContainerRole,
-	events: readonly EventRecord[],
+/** A container that keeps crashing has recovered only once it has clearly outlived its last run. */
+function isBetweenCrashes(
+	{status, spec, restarts, startedAt}: ContainerContext,
+	run: ContainerRun,
 	now: number | null,
-): readonly ContainerContext[] => {
-	const spec = getSpec(pod);
-	const states = getObjectList(getResourceStatus(pod), statuses);
-	const specs = getObjectList(spec, list);
-	const names = [...new Set([...specs, ...states].map(entry => getStringField(entry, 'name') ?? ''))];
-	return names.map(name => {
-		const containerSpec = specs.find(entry => getStringField(entry, 'name') === name) ?? {};
-		// An init container with `restartPolicy: Always` is a sidecar and keeps running.
-		const isSidecar = list === 'initContainers' && getStringField(containerSpec, 'restartPolicy') === 'Always';
-		return {
-			name,
-			title: `${isSidecar ? 'sidecar' : title} ${name}`,
-			spec: containerSpec,
-			status: states.find(entry => getStringField(entry, 'name') === name) ?? {},
-			events,
-			restarts: isSidecar
-				? 'always'
-				: resolveRestartPolicy(getStringField(spec, 'restartPolicy'), list === 'initContainers'),
-			isInit: list === 'initContainers' && !isSidecar,
-			now,
-		};
+): boolean {
+	const isReady = status['ready'] === true;
+	if (run.durationMs === null || startedAt === null || now === null) {
+		return !isReady && restarts >= 3;
+	}
+
+	const isRepeated =
+		run.durationMs <= stableRunMs ? restarts >= 2 : restarts >= 3 && run.durationMs <= recentCrashWindowMs;
+	// Many programs exit at once until their database is up. Passing a readiness probe shows that they got further.
+	const marginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
+	return isRepeated && now - startedAt <= 2 * run.durationMs + marginMs;
+}
+
+function classifyUnreadyContainer(container: ContainerContext, isStarting: boolean): PodProblem {
+	const {spec, role, startedAt} = container;
+	if (role === 'init container') {
+		return {code: 'init-waiting', reason: 'PodInitializing'};
+	}
+
+	const probe = isStarting
+		? findProbeFailure(container, 'startup', startedAt)
+		: (findProbeFailure(container, 'readiness', startedAt) ?? findProbeFailure(container, 'liveness', startedAt));
+	const budgetMs = Math.max(
+		getProbeTiming(spec, 'readiness').delay + readinessGracePeriodMs,
+		...(['startup', 'liveness', 'readiness'] as const).map(type => getProbeTiming(spec, type).maxBudget),
+	);
+	const grace = startedAt === null ? {} : {graceEndsAt: startedAt + budgetMs};
+	if (probe === null) {
+		return {code: 'pod-not-ready', reason: 'ContainersNotReady', ...grace};
+	}
+
+	return {
+		code: `${probe.type}-probe`,
+		reason: 'Unhealthy',
+		detail: probe.message,
+		...(isProbeMisconfigured(container, probe) ? {graceEndsAt: 0} : grace),
+	};
+}
+
+/** Excludes a reboot of the node, and programs that exit on purpose from time to time. */
+const isCrash = ({reason, exitCode, durationMs}: ContainerRun, {code}: PodProblem): boolean =>
+	!reason.endsWith('Unknown') && (exitCode !== 0 || code !== 'crash-loop' || (durationMs ?? 0) <= stableRunMs);
+
+function evaluateRunningContainer(container: ContainerContext, now: number | null): PodDiagnosis {
+	const {title, role, spec, status, restarts, lastRun} = container;
+	const isStarting = status['started'] === false && 'startupProbe' in spec;
+	const unready = status['ready'] === true ? null : classifyUnreadyContainer(container, isStarting);
+	const activity =
+		role === 'init container' ? 'still running' : isStarting ? 'still starting' : 'running but not ready';
+	const state =
+		unready === null ? `${title} is ready` : joinReasons(`${title} is ${activity}`, describeProbeFailure(unready));
+	if (lastRun === null) {
+		return unready === null ? createPodDiagnosis('ready', null) : createPodDiagnosis('progressing', state, unready);
+	}
+
+	const count = restarts === 1 ? 'once' : `${restarts} times`;
+	const reason = joinReasons(state, `it restarted ${count}, and the previous run ${describeRun(container, lastRun)}`);
+	const crash = classifyLastRun(container);
+	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun, now)) {
+		return {...createPodDiagnosis('failed', reason, crash), previous: true};
+	}
+
+	if (unready !== null) {
+		return createPodDiagnosis('progressing', reason, unready);
+	}
+
+	const isRecent = now !== null && now - (lastRun.finishedAt ?? 0) < recentCrashWindowMs;
+	return isRecent && isCrash(lastRun, crash) && (lastRun.exitCode !== 0 || crash.code !== 'crash-loop')
+		? {...createPodDiagnosis('ready', reason, crash), previous: true}
+		: createPodDiagnosis('ready', null);
+}
+
+/** Evaluates a container from its state, last run and events. A container without a state counts as being created. */
+export function evaluateContainer(container: ContainerContext, now: number | null): PodDiagnosis {
+	const {name, status, lastRun} = container;
+	const state = objectAt(status, 'state');
+	if ('terminated' in state && lastRun !== null) {
+		return {...evaluateTerminatedContainer(container, lastRun), container: name, started: true};
+	}
+
+	return 'running' in state
+		? {...evaluateRunningContainer(container, now), container: name, started: true}
+		: {...evaluateWaitingContainer(container), container: name};
+}
+
+function parseRun(terminated: ApiObject): ContainerRun {
+	const startedAt = timeAt(terminated, 'startedAt');
+	const finishedAt = timeAt(terminated, 'finishedAt');
+	// A container that could not start reports the epoch as its start time.
+	const hasDuration = startedAt !== null && finishedAt !== null && startedAt > 0 && finishedAt >= startedAt;
+	return {
+		exitCode: getIntegerField(terminated, 'exitCode'),
+		signal: getIntegerField(terminated, 'signal') ?? 0,
+		reason: textAt(terminated, 'reason') ?? '',
+		message: textAt(terminated, 'message') ?? '',
+		startedAt,
+		finishedAt,
+		durationMs: hasDuration ? finishedAt - startedAt : null,
+	};
+}
+
+/** An init container that succeeded is never restarted, and a sidecar always is, whatever the pod's policy. */
+function resolveRestartPolicy(pod: ApiObject, role: ContainerContext['role']): string {
+	const policy = role === 'sidecar' ? 'Always' : (textAt(pod, 'spec.restartPolicy') ?? 'Always');
+	return role === 'init container' && policy === 'Always' ? 'OnFailure' : policy;
+}
+
+/** Pairs container specs with their statuses. Init containers and sidecars come last, in the order that they start. */
+export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = []): readonly ContainerContext[] =>
+	['container', 'initContainer'].flatMap(type => {
+		const specs = listAt(pod, `spec.${type}s`);
+		const statuses = listAt(pod, `status.${type}Statuses`);
+		const getName = (entry: ApiObject): string => textAt(entry, 'name') ?? '';
+		return Array.from(new Set([...specs, ...statuses].map(getName)), (name): ContainerContext => {
+			const spec = specs.find(entry => getName(entry) === name) ?? {};
+			const status = statuses.find(entry => getName(entry) === name) ?? {};
+			const initRole = spec['restartPolicy'] === 'Always' ? 'sidecar' : 'init container';
+			const role = type === 'container' ? type : initRole;
+			const terminated = [objectAt(status, 'state.terminated'), objectAt(status, 'lastState.terminated')].find(
+				state => Object.keys(state).length > 0,
+			);
+			return {
+				name,
+				role,
+				title: `${role} ${name}`,
+				spec,
+				status,
+				events: events.filter(({container}) => (container ?? name) === name),
+				restartPolicy: resolveRestartPolicy(pod, role),
+				restarts: getIntegerField(status, 'restartCount') ?? 0,
+				lastRun: terminated === undefined ? null : parseRun(terminated),
+				startedAt: timeAt(status, 'state.running.startedAt'),
+				memoryLimit: textAt(spec, 'resources.limits.memory') ?? textAt(pod, 'spec.resources.limits.memory'),
+				terminationGraceMs: (getIntegerField(getSpec(pod), 'terminationGracePeriodSeconds') ?? 30) * 1000,
+			};
+		});
 	});
-};

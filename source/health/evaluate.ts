@@ -26,6 +26,7 @@ import {
 	createDependentsFinder,
 	evaluatePods,
 	findLatestJob,
+	isObsoletePod,
 	isPvcKind,
 	mayHavePods,
 	toEventTarget,
@@ -112,9 +113,6 @@ type RelatedHealth = {
 	/** Set only for a PersistentVolumeClaim. */
 	readonly claim: PvcContext | null;
 };
-
-/** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
-const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
 
 const describeRecoveryOutlook = ({isDefinite}: EvaluatedPod): string =>
 	isDefinite ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';

@@ -10,7 +10,7 @@ import {
 } from '../shared/json.ts';
 import {getPodSeverity} from './containers.ts';
 import {evaluatePod, type EvaluatedPod} from './pods.ts';
-import type {EventRecord, EventTarget, PodHealth} from './types.ts';
+import type {EventRecord, EventTarget, HealthStatus, PodHealth} from './types.ts';
 
 /** The pods of a workload, and in `between` the ReplicaSets or Jobs through which it owns them. */
 export type WorkloadDependents = {readonly pods: readonly ApiObject[]; readonly between: readonly ApiObject[]};
@@ -198,7 +198,7 @@ export const hasJobs = ({kind}: TypeMeta): boolean => kind === 'CronJob';
 export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean =>
 	getApiGroup(apiVersion) === '' && kind === 'PersistentVolumeClaim';
 
-const maxListedPods = 20;
+export const maxListedPods = 20;
 
 export const toEventTarget = (object: ApiObject): EventTarget => {
 	const metadata = getObjectField(object, 'metadata');
@@ -265,3 +265,47 @@ export const toPodSummaries = (pods: readonly EvaluatedPod[]): readonly PodHealt
 			started,
 			previous,
 		}));
+
+/** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
+export const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
+
+/**
+ * Whether a pod's problem is one for its workload. A Job retries failed pods, and other controllers replace pods that
+ * were evicted or have an older template. `hasTimedOut` means that Helm has stopped waiting for the workload.
+ */
+export function isWorkloadFailure(
+	{kind, status}: {readonly kind: string; readonly status: HealthStatus},
+	pod: EvaluatedPod,
+	hasTimedOut = false,
+): boolean {
+	const {problem, isFailing, current, leftOver, phase} = pod;
+	const isBatch = kind === 'Job' || kind === 'CronJob';
+	const isReplaced =
+		(status === 'ready' && (leftOver || phase === 'Failed')) || (kind === 'CronJob' && current === false);
+	if (problem === null || isReplaced) {
+		return false;
+	}
+
+	if (pod.status === 'ready' || problem.code === 'pod-terminating' || isWithinStartupProbe(pod)) {
+		return isFailing;
+	}
+
+	const hasGivenUp = hasTimedOut || status === 'failed';
+	if (pod.status === 'failed') {
+		return hasGivenUp || !((isBatch && phase === 'Failed') || current === false);
+	}
+
+	return (isFailing || hasGivenUp) && !(isBatch && problem.code === 'pod-not-ready');
+}
+
+/** The kubelet restarts a container that exceeds the budget of its startup probe. Until then, it is not stuck. */
+const isWithinStartupProbe = ({status, container, containers}: EvaluatedPod): boolean =>
+	status === 'progressing' &&
+	containers.some(
+		item =>
+			item.name === container &&
+			item.startedAt !== null &&
+			item.restarts === 0 &&
+			item.status['started'] === false &&
+			'startupProbe' in item.spec,
+	);

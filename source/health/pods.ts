@@ -1,263 +1,299 @@
+/** The pod classifier behind the release list, triage, plans and the check that follows an action. */
+import {getName, isPodReady, isTerminating, listAt, objectAt, textAt, timeAt} from '../kubernetes/fields.ts';
+import {findCondition, findConditionWithStatus, hasStatus} from '../kubernetes/object-fields.ts';
+import {normalizeStatusMessage, pluralize} from '../shared/format.ts';
+import type {ApiObject} from '../shared/json.ts';
 import {
-	findCondition,
-	findConditionWithStatus,
-	getIntegerField,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-	getTimestampField,
-	hasStatus,
-} from '../kubernetes/object-fields.ts';
-import {normalizeStatusMessage} from '../shared/format.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
-import {
-	appContainerRole,
 	createPodDiagnosis,
 	evaluateContainer,
 	findWorstDiagnosis,
-	initContainerRole,
 	listContainers,
-	type ContainerContext,
 	type PodDiagnosis,
 } from './containers.ts';
 import {formatStatusReason, joinReasons} from './messages.ts';
-import type {EventRecord, KindEvaluator, PodHealth} from './types.ts';
+import type {ContainerContext, EventRecord, KindEvaluator, PodHealth, PodProblem} from './types.ts';
 
 /** How long a new pod may be unschedulable before it counts as failed. Same value as kstatus. */
 const schedulingGracePeriodMs = 15_000;
 
-/**
- * Explains why a pod is not scheduled, or returns null if it is. The failure is never permanent, because a cluster
- * autoscaler may add a node.
- */
-const evaluateScheduling = (pod: ApiObject, now: number | null): PodDiagnosis | null => {
-	const spec = getSpec(pod);
+/** Helm's default timeout. A pod that reports no error may take this long to start its containers, or to stop. */
+export const podGracePeriodMs = 300_000;
+
+const minRepeatedFailures = 3;
+
+const nodeNotReady: PodProblem = {code: 'node-not-ready', reason: 'NodeNotReady', graceEndsAt: 0};
+
+export type EvaluatedPod = PodHealth &
+	PodDiagnosis & {
+		readonly live: ApiObject;
+		readonly containers: readonly ContainerContext[];
+		/** Judged over time: true for a container that is up between crashes, and false during a slow start. */
+		readonly isFailing: boolean;
+		/** How long the last run of the unhealthy container lasted, if it has ended before. */
+		readonly survivedMs: number | null;
+		/** The pod is terminating or was disrupted by its node, so its controller will replace it. */
+		readonly leftOver: boolean;
+		/** Whether the pod belongs to the latest revision, or null if unknown. */
+		readonly current: boolean | null;
+		/** Creation time in milliseconds since the epoch, or null if missing. */
+		readonly created: number | null;
+	};
+
+type PodContext = {
+	readonly pod: ApiObject;
+	readonly containers: readonly ContainerContext[];
+	readonly events: readonly EventRecord[];
+	readonly created: number | null;
+	readonly now: number | null;
+};
+
+/** When a condition last changed, in milliseconds since the epoch. */
+export const getTransitionTime = (object: ApiObject, conditionType: string): number | null =>
+	timeAt(
+		listAt(object, 'status.conditions').find(({type}) => type === conditionType),
+		'lastTransitionTime',
+	);
+
+/** Returns null for a scheduled pod. The failure is never permanent, because a cluster autoscaler may add a node. */
+function evaluateScheduling({pod, created, now}: PodContext): PodDiagnosis | null {
 	const isScheduled =
-		getNonEmptyStringField(spec, 'nodeName') !== null ||
-		(getStringField(getResourceStatus(pod), 'phase') ?? 'Pending') !== 'Pending' ||
+		textAt(pod, 'spec.nodeName') !== null ||
+		(textAt(pod, 'status.phase') ?? 'Pending') !== 'Pending' ||
 		findConditionWithStatus(pod, 'PodScheduled', 'True') !== null;
 	if (isScheduled) {
 		return null;
 	}
 
-	const gates = getObjectList(spec, 'schedulingGates')
-		.map(gate => getStringField(gate, 'name'))
-		.filter(name => name !== null);
+	const gates = listAt(pod, 'spec.schedulingGates').flatMap(gate => textAt(gate, 'name') ?? []);
 	if (gates.length > 0) {
-		return createPodDiagnosis(
-			'progressing',
-			`it is blocked by scheduling gate${gates.length === 1 ? '' : 's'} ${gates.join(', ')}`,
-		);
+		const detail = `scheduling ${pluralize(gates.length, 'gate')} ${gates.join(', ')}`;
+		return createPodDiagnosis('progressing', `it is blocked by ${detail}`, {
+			code: 'scheduling-gated',
+			reason: 'SchedulingGated',
+			detail,
+		});
 	}
 
-	const unscheduledCondition = findConditionWithStatus(pod, 'PodScheduled', 'False');
-	if (unscheduledCondition === null) {
-		return createPodDiagnosis(
-			'progressing',
-			'waiting to be ' +
-				`scheduled${['default-scheduler', ''].includes(getStringField(spec, 'schedulerName') ?? '') ? '' : ` by ${getStringField(spec, 'schedulerName') ?? ''}`}`,
-		);
+	const condition = findConditionWithStatus(pod, 'PodScheduled', 'False');
+	if (condition === null) {
+		const scheduler = textAt(pod, 'spec.schedulerName') ?? 'default-scheduler';
+		const text = `waiting to be scheduled${scheduler === 'default-scheduler' ? '' : ` by ${scheduler}`}`;
+		return createPodDiagnosis('progressing', text, {code: 'unschedulable', reason: 'Pending'});
 	}
 
-	const created = getTimestampField(getObjectField(pod, 'metadata'), 'creationTimestamp');
+	const {reason, message} = condition;
+	const isRejected = reason === 'Unschedulable';
 	const isNew = now !== null && created !== null && now - created < schedulingGracePeriodMs;
-	const reason = formatStatusReason('it cannot be scheduled', {
-		reason: unscheduledCondition.reason === 'Unschedulable' ? '' : unscheduledCondition.reason,
-		message: unscheduledCondition.message,
-	});
+	// Every pod with a new claim is unschedulable until its volume has been provisioned.
+	const isImmediate = isRejected && !message.includes('unbound immediate');
 	return createPodDiagnosis(
-		unscheduledCondition.reason === 'Unschedulable' && !isNew ? 'failed' : 'progressing',
-		reason,
+		isRejected && !isNew ? 'failed' : 'progressing',
+		formatStatusReason('it cannot be scheduled', {reason: isRejected ? '' : reason, message}),
+		{code: 'unschedulable', reason, detail: message, ...(isImmediate && {graceEndsAt: 0})},
 	);
-};
+}
 
-/**
- * Explains a Failed pod from its status reason (such as an eviction or a kubelet rejection) and any container that
- * exited with an error.
- */
-const evaluateFailedPod = (
-	pod: ApiObject,
-	containers: readonly ContainerContext[],
-): PodDiagnosis & {readonly leftOver: boolean} => {
-	const status = getResourceStatus(pod);
+/** Explains a Failed pod from its status reason, such as an eviction, and the first container to exit with an error. */
+function evaluateFailedPod({pod, containers, now}: PodContext): PodDiagnosis & {readonly leftOver: boolean} {
 	const disrupted = findConditionWithStatus(pod, 'DisruptionTarget', 'True');
-	const reason = getNonEmptyStringField(status, 'reason') ?? disrupted?.reason ?? '';
-	const message = normalizeStatusMessage(getNonEmptyStringField(status, 'message') ?? disrupted?.message ?? null);
-	const containerFailure = findWorstDiagnosis(
-		containers
-			.filter(
-				({status: containerStatus}) =>
-					(getIntegerField(
-						getObjectField(getObjectField(containerStatus, 'state'), 'terminated'),
-						'exitCode',
-					) ?? 0) !== 0,
-			)
-			.map(container => evaluateContainer({...container, restarts: 'never'})),
-	);
-	const isNodeDisruption = reason !== '' && reason !== 'DeadlineExceeded' && reason !== 'PodFailurePolicy';
-	const podMessage =
-		reason === ''
-			? null
-			: formatStatusReason(reason === 'Evicted' ? 'it was evicted' : 'it failed', {
-					reason: reason === 'Evicted' ? '' : reason,
-					message,
-				});
-	const reasons = joinReasons(podMessage, containerFailure?.reason ?? null);
-	return {
-		...createPodDiagnosis('failed', reasons === '' ? 'it failed without reporting a reason' : reasons),
-		...(containerFailure !== null && {container: containerFailure.container, started: true}),
-		leftOver: isNodeDisruption,
-	};
-};
+	const reason = textAt(pod, 'status.reason') ?? disrupted?.reason ?? '';
+	const message = normalizeStatusMessage(textAt(pod, 'status.message') ?? disrupted?.message ?? null);
+	// The kubelet stops sidecars after the other containers, and their exit code does not fail the pod.
+	const [failed] = containers
+		.filter(
+			({role, status, lastRun}) =>
+				role !== 'sidecar' && 'terminated' in objectAt(status, 'state') && lastRun?.exitCode !== 0,
+		)
+		.toSorted((a, b) => (a.lastRun?.finishedAt ?? 0) - (b.lastRun?.finishedAt ?? 0));
+	const diagnosis =
+		failed === undefined
+			? createPodDiagnosis('failed', null, {code: 'pod-failed', reason: 'Failed'})
+			: evaluateContainer({...failed, restartPolicy: 'Never'}, now);
+	if (reason === '') {
+		return {...diagnosis, reason: diagnosis.reason ?? 'it failed without reporting a reason', leftOver: false};
+	}
 
-/** Pod health, with the details that determine how it affects the health of the workload. */
-export type EvaluatedPod = PodHealth & {
-	/** The failure is permanent and needs manual intervention. */
-	readonly isDefinite: boolean;
-	/** The pod is terminating or was disrupted by its node, so its controller will replace it. */
-	readonly leftOver: boolean;
-	/** Whether the pod belongs to the latest revision, or null if unknown. */
-	readonly current: boolean | null;
-	/** Creation time in milliseconds since the epoch, or null if missing. */
-	readonly created: number | null;
-};
+	const isEvicted = reason === 'Evicted';
+	const text = formatStatusReason(isEvicted ? 'it was evicted' : 'it failed', {
+		reason: isEvicted ? '' : reason,
+		message,
+	});
+	return {
+		...diagnosis,
+		reason: joinReasons(text, diagnosis.reason),
+		problem: {code: isEvicted ? 'evicted' : 'pod-failed', reason, detail: message},
+		leftOver: reason !== 'DeadlineExceeded' && reason !== 'PodFailurePolicy',
+	};
+}
 
 /** Initialization continues once a sidecar has started or an init container has succeeded. */
-const isInitStepComplete = ({status, isInit}: ContainerContext): boolean =>
-	isInit
-		? getIntegerField(getObjectField(getObjectField(status, 'state'), 'terminated'), 'exitCode') === 0
-		: status['started'] === true;
+const blocksInitialization = ({role, status}: ContainerContext): boolean =>
+	role === 'sidecar'
+		? status['started'] !== true
+		: role === 'init container' && textAt(status, 'state.terminated.exitCode') !== '0';
 
-/** Init containers run in order, so only the first unfinished one is evaluated. Returns null if all have finished. */
-const evaluateInitContainers = (containers: readonly ContainerContext[]): PodDiagnosis | null => {
-	const pendingContainer = containers.find(container => !isInitStepComplete(container));
-	return pendingContainer === undefined ? null : evaluateContainer(pendingContainer);
-};
-
-/** Adds kubelet warnings about volumes or networking to a container that is waiting to be created. */
-const applyPodSetupWarnings = (diagnosis: PodDiagnosis, events: readonly EventRecord[]): PodDiagnosis => {
-	const found = events.find(({reason}) =>
+/** Volume and network errors of a container that is waiting to be created appear only in events. */
+function applySetupWarnings(diagnosis: PodDiagnosis, events: readonly EventRecord[]): PodDiagnosis {
+	const relevant = events.filter(({reason}) =>
 		/^Failed(?:Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|^NetworkNotReady/v.test(
 			reason,
 		),
 	);
-	if (found === undefined) {
+	// The kubelet follows the specific error with a generic timeout.
+	const event = relevant.find(({message}) => !message.startsWith('Unable to attach or mount')) ?? relevant[0];
+	if (event === undefined) {
 		return diagnosis;
 	}
 
+	const {reason, message} = event;
 	// A missing volume source must be created by someone. Other errors may clear on retry.
-	const isMissing =
-		/not found|non-existent|doesn't exist|does not exist/iv.test(found.message) && found.reason === 'FailedMount';
+	const isMissing = reason === 'FailedMount' && /not found|non-existent|doesn't exist|does not exist/iv.test(message);
+	const volumeCode = /Multi-Attach|Waiting for detach|already (?:used by|exclusively attached)/v.test(message)
+		? 'multi-attach'
+		: 'mount-failed';
+	const isRepeated = relevant.reduce((sum, {count}) => sum + count, 0) >= minRepeatedFailures;
 	return {
 		...diagnosis,
 		status: isMissing ? 'failed' : diagnosis.status,
 		isDefinite: isMissing,
-		reason: `${diagnosis.reason ?? ''}; ${formatStatusReason('', found)}`,
+		reason: joinReasons(diagnosis.reason, formatStatusReason('', event)),
+		problem: {
+			code: /Mount|Volume/v.test(reason) ? volumeCode : 'pod-sandbox',
+			reason,
+			detail: message,
+			...(isRepeated && {graceEndsAt: 0}),
+		},
 	};
-};
+}
 
-const evaluateReadyCondition = (pod: ApiObject): PodDiagnosis | null => {
+/** Explains a pod that is not ready although its containers are. */
+function evaluateReadyCondition(pod: ApiObject): PodDiagnosis | null {
 	const condition = findCondition(pod, 'Ready');
 	if (condition === null || hasStatus(condition, 'True')) {
 		return null;
 	}
 
-	const node = getNonEmptyStringField(getSpec(pod), 'nodeName');
-	const mayBeNodeFailure = condition.reason === '' && condition.message === '' && node !== null;
-	return createPodDiagnosis(
-		'progressing',
-		mayBeNodeFailure
-			? `the pod is not ready although its containers were: node ${node} may be unreachable`
-			: formatStatusReason('the containers are ready but the pod is not', condition),
+	const {reason} = condition;
+	const node = textAt(pod, 'spec.nodeName');
+	// The node controller clears Ready without a reason, whereas the kubelet gives one.
+	if ((reason + condition.message === '' || reason === 'NodeNotReady') && node !== null) {
+		const text = `the pod is not ready although its containers were: node ${node} may be unreachable`;
+		return createPodDiagnosis('progressing', text, nodeNotReady);
+	}
+
+	const code = reason === 'ReadinessGatesNotReady' ? 'readiness-gate' : 'pod-not-ready';
+	const text = formatStatusReason('the containers are ready but the pod is not', condition);
+	return createPodDiagnosis('progressing', text, {code, reason});
+}
+
+/** A pod that lost its readiness after its containers started is no longer starting. */
+const hasLostReadiness = ({pod, containers}: PodContext): boolean =>
+	containers.every(
+		({role, startedAt}) =>
+			role === 'init container' || (getTransitionTime(pod, 'Ready') ?? 0) > (startedAt ?? Infinity) + 2000,
 	);
-};
 
-const evaluateActivePod = (
-	pod: ApiObject,
-	initContainers: readonly ContainerContext[],
-	appContainers: readonly ContainerContext[],
-	now: number | null,
-): PodDiagnosis => {
-	const scheduling = evaluateScheduling(pod, now);
-	if (scheduling !== null) {
-		return scheduling;
-	}
-
-	const events = appContainers[0]?.events ?? [];
-	const initDiagnosis =
-		findConditionWithStatus(pod, 'Initialized', 'True') === null ? evaluateInitContainers(initContainers) : null;
+function evaluateScheduledPod(context: PodContext): PodDiagnosis {
+	const {pod, containers, events, now} = context;
+	const blocker =
+		findConditionWithStatus(pod, 'Initialized', 'True') === null
+			? containers.find(container => blocksInitialization(container))
+			: undefined;
+	const active = blocker === undefined ? containers.filter(({role}) => role !== 'init container') : [blocker];
+	const hasFinished = containers.every(
+		({role, restartPolicy, status}) =>
+			role !== 'container' || (restartPolicy !== 'Always' && 'terminated' in objectAt(status, 'state')),
+	);
 	const diagnosis =
-		initDiagnosis ??
 		findWorstDiagnosis(
-			[...appContainers, ...initContainers.filter(({isInit}) => !isInit)].map(container =>
-				evaluateContainer(container),
-			),
+			active
+				.filter(({role}) => role !== 'sidecar' || !hasFinished)
+				.map(container => evaluateContainer(container, now)),
 		) ??
-		createPodDiagnosis('progressing', 'no container status has been reported yet');
-	if (diagnosis.status === 'progressing' && !diagnosis.started) {
-		return applyPodSetupWarnings(diagnosis, events);
+		createPodDiagnosis('progressing', 'no container status has been reported yet', {
+			code: 'pod-not-ready',
+			reason: null,
+		});
+	const {status, problem, started} = diagnosis;
+	if (status === 'ready') {
+		return evaluateReadyCondition(pod) ?? diagnosis;
 	}
 
-	return diagnosis.status === 'ready' ? (evaluateReadyCondition(pod) ?? diagnosis) : diagnosis;
-};
-
-const evaluatePodPhase = (
-	pod: ApiObject,
-	events: readonly EventRecord[],
-	now: number | null,
-): PodDiagnosis & {readonly leftOver?: boolean} => {
-	const status = getResourceStatus(pod);
-	const appContainers = listContainers(pod, appContainerRole, events, now);
-	const initContainers = listContainers(pod, initContainerRole, events, now);
-	const phase = getStringField(status, 'phase') ?? '';
-	if (phase === 'Failed') {
-		return evaluateFailedPod(pod, [...initContainers, ...appContainers]);
+	if (status === 'failed' || problem === null) {
+		return diagnosis;
 	}
 
+	if (problem.code === 'pod-not-ready' && events[0]?.reason === 'NodeNotReady') {
+		return {...diagnosis, problem: nodeNotReady};
+	}
+
+	if (hasLostReadiness(context)) {
+		return {...diagnosis, problem: {...problem, graceEndsAt: 0}};
+	}
+
+	return started ? diagnosis : applySetupWarnings(diagnosis, events);
+}
+
+function evaluatePodPhase(context: PodContext): PodDiagnosis & {readonly leftOver?: boolean} {
+	const {pod} = context;
+	const phase = textAt(pod, 'status.phase');
 	if (phase === 'Succeeded') {
 		return createPodDiagnosis('ready', null);
 	}
 
-	if ((getStringField(getObjectField(pod, 'metadata'), 'deletionTimestamp') ?? '') !== '') {
-		const statusDetails = {
-			reason: getNonEmptyStringField(status, 'reason') ?? '',
-			message: normalizeStatusMessage(getNonEmptyStringField(status, 'message')),
-		};
-		return {
-			...createPodDiagnosis('progressing', formatStatusReason('it is being deleted', statusDetails)),
-			leftOver: true,
-		};
+	// A deleted pod is briefly Failed if its containers exit with an error on SIGTERM.
+	if (isTerminating(pod)) {
+		const text = formatStatusReason('it is being deleted', {
+			reason: textAt(pod, 'status.reason') ?? '',
+			message: normalizeStatusMessage(textAt(pod, 'status.message')),
+		});
+		const graceEndsAt = (timeAt(pod, 'metadata.deletionTimestamp') ?? 0) + podGracePeriodMs;
+		const problem: PodProblem = {code: 'pod-terminating', reason: 'Terminating', graceEndsAt};
+		return {...createPodDiagnosis('progressing', text, problem), leftOver: true};
 	}
 
-	return phase === 'Unknown'
-		? createPodDiagnosis('unknown', 'its node is unreachable')
-		: evaluateActivePod(pod, initContainers, appContainers, now);
-};
+	if (phase === 'Unknown') {
+		return createPodDiagnosis('unknown', 'its node is unreachable', nodeNotReady);
+	}
 
-/**
- * Evaluates a pod from its status and warning events (newest first). `now` is in milliseconds since the epoch.
- * kstatus detects only crash loops and unschedulable pods. This also covers image pulls, missing configuration,
- * terminations, init containers and volumes.
- */
-export const evaluatePod = (pod: ApiObject, events: readonly EventRecord[], now: number | null): EvaluatedPod => {
-	const metadata = getObjectField(pod, 'metadata');
-	const status = getResourceStatus(pod);
-	const {leftOver = false, ...diagnosis} = evaluatePodPhase(pod, events, now);
+	return phase === 'Failed'
+		? evaluateFailedPod(context)
+		: (evaluateScheduling(context) ?? evaluateScheduledPod(context));
+}
+
+function isFailing({status, problem}: PodDiagnosis, restarts: number, {created, now}: PodContext): boolean {
+	if (status === 'ready') {
+		// The time that a program takes to run out of memory varies with its load.
+		return problem?.code === 'oom-killed' && restarts >= minRepeatedFailures;
+	}
+
+	return status === 'failed' || (now ?? 0) >= (problem?.graceEndsAt ?? (created ?? Infinity) + podGracePeriodMs);
+}
+
+/** Evaluates a pod from its status and warning events (newest first). `now` is in milliseconds since the epoch. */
+export function evaluatePod(pod: ApiObject, events: readonly EventRecord[], now: number | null): EvaluatedPod {
+	const containers = listContainers(pod, events);
+	const created = timeAt(pod, 'metadata.creationTimestamp');
+	const context = {pod, containers, events, created, now};
+	const {leftOver = false, ...diagnosis} = evaluatePodPhase(context);
+	const unhealthy = containers.find(({name}) => diagnosis.reason !== null && name === diagnosis.container);
 	return {
-		name: getStringField(metadata, 'name') ?? '',
-		namespace: getStringField(metadata, 'namespace'),
-		phase: getNonEmptyStringField(status, 'phase'),
-		ready: findConditionWithStatus(pod, 'Ready', 'True') !== null,
-		restarts: ['initContainerStatuses', 'containerStatuses']
-			.flatMap(key => getObjectList(status, key))
-			.reduce((sum, entry) => sum + (getIntegerField(entry, 'restartCount') ?? 0), 0),
 		...diagnosis,
-		container: diagnosis.reason === null ? null : diagnosis.container,
+		live: pod,
+		containers,
+		name: getName(pod),
+		namespace: textAt(pod, 'metadata.namespace'),
+		phase: textAt(pod, 'status.phase'),
+		ready: isPodReady(pod),
+		restarts: containers.reduce((sum, {restarts}) => sum + restarts, 0),
+		container: unhealthy?.name ?? null,
+		isFailing: isFailing(diagnosis, unhealthy?.restarts ?? 0, context),
+		survivedMs: unhealthy?.lastRun?.durationMs ?? null,
 		leftOver,
 		current: null,
-		created: getTimestampField(metadata, 'creationTimestamp'),
+		created,
 	};
-};
+}
 
 export const evaluateStandalonePod: KindEvaluator = (object, {now, warnings}) => {
 	const {status, reason} = evaluatePod(object, warnings, now);

@@ -8,12 +8,13 @@ import {loadHistory} from '../session/load-history.ts';
 import {toReadFailure} from '../session/read-errors.ts';
 import {readStoredManifest} from '../session/stored-objects.ts';
 import type {Session} from '../session/types.ts';
-import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok} from '../shared/result.ts';
 import {maxEventsPerNamespace} from './collect.ts';
 import {getPodSeverity} from './containers.ts';
 import {parseEvent} from './events.ts';
+import {learnPodSecrets} from './logs/secrets.ts';
 import {
 	createDependentsFinder,
 	evaluatePods,
@@ -134,25 +135,23 @@ async function* readReleaseResources(
 		return {object, isHook: hooks.has(resource), ...dependents};
 	});
 
-	// Logs and events can echo a pod's environment. Pods with the same owner share it.
-	const ownedPods = items.flatMap(item => item.pods);
-	const getTemplateKey = (pod: ApiObject): string =>
-		JSON.stringify(getObjectField(pod, 'metadata')['ownerReferences'] ?? toEventTarget(pod));
-	for (const [pod] of Map.groupBy(ownedPods, getTemplateKey).values()) {
-		session.redactor.learnJson(pod as JsonValue);
-	}
-
-	for (const pod of ownedPods) {
-		session.redactor.keep(toEventTarget(pod).name);
-	}
-
-	return ok({items, notChecked: [pods, replicaSets, jobs].flatMap(list => list.notChecked), now: serverTime});
+	const secretErrors = await learnPodSecrets(
+		session,
+		items.flatMap(item => item.pods),
+		signal,
+	);
+	const notChecked = [
+		...secretErrors.map(({what}) => what),
+		...[pods, replicaSets, jobs].flatMap(list => list.notChecked),
+	];
+	return ok({items, notChecked, now: serverTime});
 }
 
 const toKey = ({kind, namespace, name}: Omit<EventTarget, 'uid'>): string => `${kind}/${namespace}/${name}`;
 
 /** The failing container comes first, or else the one that kubectl would choose. */
-function listContainers(pod: ApiObject, health: EvaluatedPod, {object, isHook}: ReleaseResource): ReleaseContainer[] {
+function listContainers(health: EvaluatedPod, {object, isHook}: ReleaseResource): ReleaseContainer[] {
+	const pod = health.live;
 	const owner = toEventTarget(object);
 	const annotations = getObjectField(getObjectField(pod, 'metadata'), 'annotations');
 	const preferred = health.container ?? getStringField(annotations, 'kubectl.kubernetes.io/default-container');
@@ -196,13 +195,12 @@ export async function* listReleaseContainers(
 	}
 
 	const items = resources.value.items
-		.flatMap(resource => {
-			const pods = new Map(resource.pods.map(pod => [toEventTarget(pod).name, pod]));
-			return evaluatePods(resource.object, resource, () => [], resources.value.now).map(health => ({
+		.flatMap(resource =>
+			evaluatePods(resource.object, resource, () => [], resources.value.now).map(health => ({
 				severity: getPodSeverity(health),
-				containers: listContainers(pods.get(health.name)!, health, resource),
-			}));
-		})
+				containers: listContainers(health, resource),
+			})),
+		)
 		.toSorted((a, b) => b.severity - a.severity)
 		.flatMap(({containers}) => containers);
 	return ok({...resources.value, items});

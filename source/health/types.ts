@@ -47,6 +47,14 @@ export type LogSource = {
 	readonly previous: boolean;
 };
 
+export type ContainerLog = {
+	readonly source: LogSource;
+	/** A `sample` comes from a ready container, and a `baseline` shows what that container logged earlier. */
+	readonly purpose: 'failure' | 'sample' | 'baseline';
+	/** Unredacted, and with the kubelet's timestamps if they are known. */
+	readonly lines: readonly string[];
+};
+
 /** The health of a resource, with supporting pods, events and log lines. */
 export type Health = HealthResult & {
 	/** Up to 20 pods, least healthy first. */
@@ -85,3 +93,65 @@ export type EventRecord = WarningEvent & {
 export type HealthContext = {readonly now: number | null; readonly warnings: readonly EventRecord[]};
 
 export type KindEvaluator = (object: ApiObject, context: HealthContext) => HealthResult;
+
+export type ProbeType = 'startup' | 'liveness' | 'readiness';
+
+/** What keeps a pod from working. It stays the same while a container cycles through its states. */
+export type PodProblem = {
+	readonly code:
+		| 'scheduling-gated'
+		| 'unschedulable'
+		| 'pod-sandbox'
+		| 'multi-attach'
+		| 'mount-failed'
+		| 'image-pull'
+		| 'container-start'
+		| 'init-waiting'
+		| 'crash-loop'
+		| 'container-failed'
+		| 'oom-killed'
+		| `${ProbeType}-probe`
+		| 'readiness-gate'
+		| 'pod-not-ready'
+		| 'node-not-ready'
+		| 'evicted'
+		| 'pod-failed'
+		| 'pod-terminating';
+	/** The reason as Kubernetes prints it, such as `ImagePullBackOff`. */
+	readonly reason: string | null;
+	/** The unredacted message from Kubernetes, if any. */
+	readonly detail?: string;
+	/** Until this time, in milliseconds since the epoch, the problem is part of a normal start or shutdown. */
+	readonly graceEndsAt?: number;
+};
+
+/** A run of a container that has ended. Times are in milliseconds since the epoch. */
+export type ContainerRun = {
+	readonly exitCode: number | null;
+	readonly signal: number;
+	readonly reason: string;
+	readonly message: string;
+	readonly startedAt: number | null;
+	readonly finishedAt: number | null;
+	readonly durationMs: number | null;
+};
+
+/** The spec and status of a container, with the pod details needed to evaluate it. */
+export type ContainerContext = {
+	readonly name: string;
+	readonly role: 'container' | 'init container' | 'sidecar';
+	/** Label for messages, such as `container web` or `init container migrate`. */
+	readonly title: string;
+	readonly spec: ApiObject;
+	readonly status: ApiObject;
+	/** Warning events of this container and of the pod as a whole, newest first. */
+	readonly events: readonly EventRecord[];
+	readonly restartPolicy: string;
+	readonly restarts: number;
+	readonly lastRun: ContainerRun | null;
+	/** Null unless the container is running. */
+	readonly startedAt: number | null;
+	/** The container's own limit, or else that of the pod. */
+	readonly memoryLimit: string | null;
+	readonly terminationGraceMs: number;
+};

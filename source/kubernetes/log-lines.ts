@@ -1,4 +1,5 @@
 import {takeLastLinesByBytes} from '../shared/format.ts';
+import {stripControlCharacters} from '../shared/safe-text.ts';
 import type {LogQuery} from './types.ts';
 
 /** The kubelet always prints nine decimals, which sets its timestamps apart from those of most applications. */
@@ -19,4 +20,16 @@ export function selectLogLines(
 ): readonly string[] {
 	const selected = fromStart === true ? log.slice(0, lines) : log.slice(-lines);
 	return takeLastLinesByBytes(timestamps === true ? selected : selected.map(line => parseLogLine(line).text), bytes);
+}
+
+/** Redacts a log as one text without its timestamps, because a secret can span lines. */
+export function redactLogLines(log: readonly string[], redact: (text: string) => string): readonly string[] {
+	const prefixes = log.map(line => kubeletTimestampPattern.exec(line)?.[0] ?? '');
+	// A progress bar overwrites its line. Only the final state is kept.
+	const texts = log.map(line => stripControlCharacters(parseLogLine(line).text).split('\n').at(-1)!);
+	return log.length === 0
+		? log
+		: redact(texts.join('\n'))
+				.split('\n')
+				.map((text, index) => (prefixes[index] ?? '') + text);
 }

@@ -183,9 +183,15 @@ describe('inspectHealth', () => {
 			logOf: {namespace: 'shop', pod: 'web-new-bn6g9', container: 'web', previous: true},
 		});
 		expect(readErrors).toEqual([]);
-		expect(logs).toEqual([
-			{namespace: 'shop', pod: 'web-new-bn6g9', container: 'web', previous: true, lines: 20, bytes: 16_384},
-		]);
+		expect(logs).toMatchObject(
+			[true, false].map(previous => ({
+				pod: 'web-new-bn6g9',
+				container: 'web',
+				previous,
+				lines: 300,
+				bytes: 65_536,
+			})),
+		);
 	});
 
 	it('lists only the required kinds, once per namespace', async () => {

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {chooseLogs, type LogCandidate} from '../../source/health/logs.ts';
+import {chooseFailureLogs, type LogCandidate} from '../../source/health/logs/collect.ts';
 import {evaluatePod, type EvaluatedPod} from '../../source/health/pods.ts';
 import {oneHourLater, pod, terminated, waiting, type ContainerInput} from './build.ts';
 
@@ -9,13 +9,13 @@ const createEvaluatedPod = (
 	rest: Partial<EvaluatedPod> = {},
 ): EvaluatedPod => ({...evaluatePod(pod({containers: [container], metadata: {name}}), [], oneHourLater), ...rest});
 const crashing: ContainerInput = {state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5};
-const listChosenLogs = (candidates: readonly LogCandidate[], limit = 3): readonly string[] =>
-	chooseLogs(candidates, limit).map(
+const listChosenLogs = (candidates: readonly LogCandidate[]): readonly string[] =>
+	chooseFailureLogs(candidates).map(
 		({address, source: {pod: name, container, previous}}) =>
 			`${address}: ${name} ${container}${previous ? ' before' : ''}`,
 	);
 
-describe('chooseLogs', () => {
+describe('chooseFailureLogs', () => {
 	it('selects previous logs for crashed containers and current logs for unready ones', () => {
 		expect(
 			listChosenLogs([
@@ -59,9 +59,9 @@ describe('chooseLogs', () => {
 		).toEqual(['a: a-3 web']);
 	});
 
-	it('selects the least healthy containers up to the limit, without duplicates', () => {
+	it('selects the least healthy containers first', () => {
 		const unready = {address: 'w', pods: [createEvaluatedPod('w-1', {})]};
-		const crashes = ['a', 'b', 'c', 'd'].map(name => ({
+		const crashes = ['a', 'b', 'c'].map(name => ({
 			address: name,
 			pods: [createEvaluatedPod(`${name}-1`, crashing)],
 		}));
@@ -69,11 +69,7 @@ describe('chooseLogs', () => {
 			'a: a-1 web before',
 			'b: b-1 web before',
 			'c: c-1 web before',
-		]);
-		expect(listChosenLogs([crashes[0]!, {...crashes[0]!, address: 'its owner'}, unready])).toEqual([
-			'a: a-1 web before',
 			'w: w-1 web',
 		]);
-		expect(listChosenLogs(crashes, 0)).toEqual([]);
 	});
 });

@@ -187,7 +187,9 @@ describe('CrashLoopBackOff', () => {
 			previous: false,
 			reason: 'container web terminated with exit code 1 after 3 s; it will be restarted (2 restarts so far)',
 		});
-		expect(evaluate(running({lastState: terminated(1), restarts: 4}))).toMatchObject({
+		expect(
+			evaluate(running({state: {running: {startedAt: at(3598)}}, lastState: terminated(1), restarts: 4})),
+		).toMatchObject({
 			status: 'failed',
 			previous: true,
 			reason: 'container web is running but not ready; it restarted 4 times, and the previous run terminated with exit code 1 after 3 s',

@@ -82,7 +82,7 @@ describe('a rolling update that waits for its own old pod', () => {
 	])('is not reported if %s', async (_title, spec, hostPort) => {
 		const finding = await diagnose(workload({spec}), oldPod, unschedulable(noPorts, hostPort));
 		expect(finding?.title).toBe(
-			'Deployment/web cannot be scheduled: its host port is in use on every eligible node.',
+			`Deployment/web cannot be scheduled: its host port is in use on every eligible node (hostPort ${hostPort}).`,
 		);
 	});
 });

@@ -1,9 +1,13 @@
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {explainCrash} from '../../../source/triage/detect/pods/crash-output.ts';
+import {explainFailure, parseOutput} from '../../../source/triage/detect/pods/crash-output.ts';
+import type {PodFailure} from '../../../source/triage/detect/pods/types.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
 const redactor = createRedactor(new Uint8Array(32));
+
+const explainCrash = (failure: PodFailure, log: string): PodFailure =>
+	explainFailure({redactor}, failure, parseOutput({redactor}, log.split('\n'))).failure;
 
 describe('the error behind a crash', () => {
 	it.each([
@@ -21,7 +25,7 @@ describe('the error behind a crash', () => {
 			'User "system:serviceaccount:shop:web" cannot list resource "pods"\nERROR failed to wait for caches to sync',
 		],
 	])('reports %s', (expected, log) => {
-		expect(explainCrash(crash, ['', log], redactor).message).toBe(`crashes: ${expected}`);
+		expect(explainCrash(crash, log).message).toBe(`crashes: ${expected}`);
 	});
 
 	it.each([
@@ -30,27 +34,27 @@ describe('the error behind a crash', () => {
 		['ERROR: permission denied for schema public', crash.fix],
 		['invalid port "tcp://10.0.0.1:80"', 'enableServiceLinks'],
 	])('suggests a fix for %s', (log, fix) => {
-		expect(explainCrash(crash, [log], redactor).fix).toContain(fix);
+		expect(explainCrash(crash, log).fix).toContain(fix);
 	});
 
 	it('quotes only well-known errors of a running container', () => {
 		const unready = {...crash, code: 'readiness-probe', isApplicationError: true};
-		expect(explainCrash(unready, ['lookup db: no such host'], redactor).message).toContain('lookup db');
-		expect(explainCrash(unready, ['error: slow query'], redactor)).toEqual(unready);
+		expect(explainCrash(unready, 'lookup db: no such host').message).toContain('lookup db');
+		expect(explainCrash(unready, 'error: slow query')).toEqual(unready);
 	});
 
-	it('adds nothing if the log has no error', () => {
-		expect(explainCrash(crash, ['listening on port 80'], redactor)).toEqual(crash);
+	it('quotes the last entry if the log has no error', () => {
+		expect(explainCrash(crash, 'listening on port 80').message).toBe('crashes after logging: listening on port 80');
 	});
 
 	it('does not blame the log for an OOM kill', () => {
-		expect(explainCrash({...crash, code: 'oom-killed'}, ['error: slow query'], redactor).message).toBe('crashes');
+		expect(explainCrash({...crash, code: 'oom-killed'}, 'error: slow query').message).toBe('crashes');
 	});
 
 	it('redacts a secret before shortening the line', () => {
 		const secret = 'swordfish'.repeat(20);
 		redactor.learn(secret);
-		const {message} = explainCrash(crash, [`error: login with ${secret}`], redactor);
+		const {message} = explainCrash(crash, `error: login with ${secret}`);
 		expect(message).toContain('login with');
 		expect(message).not.toContain('swordfish');
 	});

@@ -76,7 +76,9 @@ describe('pod causes', () => {
 		],
 	])('reports %s, but not for a new pod', async (code, pod) => {
 		expect(await listCodes({live: run(web, pod)})).toEqual([code]);
-		expect(await listCodes({live: run(web, {...pod, metadata: {creationTimestamp: at(now - 10)}})})).toEqual([]);
+		expect(await listCodes({live: run(web, {...pod, metadata: {creationTimestamp: at(now - 10)}})})).toEqual([
+			'pod-starting',
+		]);
 	});
 
 	it.each([

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {parseWarningEvents} from '../../../source/health/events.ts';
 import {evaluatePod} from '../../../source/health/pods.ts';
 import {classifyCreationFailure} from '../../../source/triage/detect/pods/placement-failures.ts';
-import {classifyPod} from '../../../source/triage/detect/pods/pod-failures.ts';
+import {describePodFailure} from '../../../source/triage/detect/pods/pod-failures.ts';
 
 function classify(status: object, event = '', spec: object = {}): string {
 	const [reason = '', ...words] = event.split(' ');
@@ -10,7 +10,8 @@ function classify(status: object, event = '', spec: object = {}): string {
 		{type: 'Warning', reason, message: words.join(' '), involvedObject: {kind: 'Pod', name: 'web'}},
 	]);
 	const pod = {spec: {nodeName: 'a', containers: [{name: 'web', image: 'web:2'}], ...spec}, status};
-	const {code, message} = classifyPod(pod, evaluatePod(pod, events, null), events);
+	const evaluated = evaluatePod(pod, events, null);
+	const {code, message} = describePodFailure(evaluated, evaluated.problem!);
 	return `${code}: ${message}`;
 }
 

@@ -1,19 +1,16 @@
-import type {Redactor} from '../../../redact/types.ts';
-import {isApiObject, parseJson, type ApiObject} from '../../../shared/json.ts';
-import {getContainerStatuses, textAt} from '../../../kubernetes/fields.ts';
-import type {PodFailure} from '../types.ts';
+/** Adds what a container logged to the description of its failure. */
+import {getTemplate, groupByTemplate, parseLogEntries, type LogEntry} from '../../../health/logs/entries.ts';
+import {explainExit} from '../../../health/logs/errors.ts';
+import {findErrorTrend} from '../../../health/logs/trends.ts';
+import type {ContainerLog} from '../../../health/types.ts';
+import {parseLogLine, redactLogLines} from '../../../kubernetes/log-lines.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {createEvidence} from '../evidence.ts';
+import type {PodFailure} from './types.ts';
 
 const maxErrorLength = 180;
-const maxRelatedErrors = 4;
+const maxQuotedEntries = 3;
 
-const errorPattern =
-	/error|fatal|panic|exception|fail|denied|refused|cannot|unable|invalid|forbidden|emerg|not found|no such|unknown (?:flag|option)|not defined|could ?n.t|can't|unrecognized|unsupported|unexpected|illegal|no longer|not (?:supported|allowed|valid)|timed out/iv;
-const stackFramePattern = /^(?:at |File "|raise |throw |panic\()|^\S+\.go:\d+(?: \+0x\w+)?$|^[\w\-]+[.\/]\S*\(.*\)$/v;
-/** Routine messages, usage text and errors that only follow from an earlier one. */
-const noisePattern =
-	/\b(?:INFO|DEBUG)\b|level\W+(?:info|debug)|^-|[cC]aches? to (?:be )?sync|exit (?:status|code) \d+\W*$|[sS]hutting down|--help|[fF]or more (?:info|details)/v;
-export const timestampPattern =
-	/^[EFIW]\d{4} [^\]]+\] |^\[?\d{4}[\-\/]\d\d[\-\/]\d\d[ T][\d+,.:Z]+\]? |\b(?:ts|time|caller|level)=\S+ /gv;
 const kubeletPrefixPattern =
 	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/v;
 const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/v;
@@ -59,78 +56,112 @@ const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
 	[connectionErrorPattern, 'Correct the address in the values, or restore the server behind it'],
 ];
 
-const findCommonFix = (line: string): string | undefined => commonErrors.find(([pattern]) => pattern.test(line))?.[1];
-
-export const isErrorLine = (line: string): boolean =>
-	(errorPattern.test(line) || findCommonFix(line) !== undefined) && !stackFramePattern.test(line);
+export const findCommonFix = (line: string): string | undefined =>
+	commonErrors.find(([pattern]) => pattern.test(line))?.[1];
 
 /** Such a failure often only follows from that of another workload. */
-export const isConnectionError = ({message}: PodFailure): boolean => connectionErrorPattern.test(message);
-
-/** Prefers a specific error to the general ones that follow it, and any error to a warning. */
-function findLastError(output: string): string | undefined {
-	// A line that ends with a colon continues on the next one.
-	const lines = output
-		.replaceAll(/:\r?\n\s*/gv, ': ')
-		.split('\n')
-		.map(line => line.trim())
-		.filter(line => isErrorLine(line) && !noisePattern.test(line));
-	const errors = lines.filter(line => !/\bwarn(?:ing)?\b/iv.test(line));
-	// Applications retry connections, so an earlier connection error may have passed.
-	const isSpecific = (line: string): boolean =>
-		rbacPattern.test(line) || (findCommonFix(line) !== undefined && !connectionErrorPattern.test(line));
-	return errors.slice(-maxRelatedErrors).findLast(line => isSpecific(line)) ?? errors.at(-1) ?? lines.at(-1);
-}
-
-function extractMessage(line: string): string {
-	const entry = parseJson(line);
-	const parts = isApiObject(entry) ? ['msg', 'message', 'err', 'error'].flatMap(key => textAt(entry, key) ?? []) : [];
-	return parts.length > 0 ? parts.join(': ') : line.replaceAll(timestampPattern, '');
-}
+export const isConnectionError = (message: string): boolean => connectionErrorPattern.test(message);
 
 /** Keeps both ends, because wrapped errors end with their cause. Redact first: a cut secret is not recognized. */
-export function shortenError(text: string): string {
+export function shortenError(text: string, maxLength = maxErrorLength): string {
 	const error = text.replaceAll(/\s+/gv, ' ').trim().replace(/\.$/v, '');
-	return error.length > maxErrorLength
-		? `${error.slice(0, maxErrorLength / 2)}…${error.slice(-maxErrorLength / 2)}`.toWellFormed()
+	return error.length > maxLength
+		? `${error.slice(0, maxLength / 2)}…${error.slice(-maxLength / 2)}`.toWellFormed()
 		: error;
 }
 
-export function getTerminationMessage(pod: ApiObject, container: string | null): string {
-	const status = getContainerStatuses(pod).find(({name}) => name === container) ?? {};
-	return textAt(status, 'state.terminated.message') ?? textAt(status, 'lastState.terminated.message') ?? '';
+/** Redacts again after parsing, because JSON can escape a secret. */
+export const parseOutput = ({redactor}: Pick<Facts, 'redactor'>, lines: readonly string[]): readonly LogEntry[] =>
+	parseLogEntries(redactLogLines(lines, redactor.text).map(line => parseLogLine(line))).map(entry =>
+		entry.lines[0]!.includes('\\') ? {...entry, message: redactor.text(entry.message)} : entry,
+	);
+
+const parsedLogs = new WeakMap<ContainerLog, readonly LogEntry[]>();
+
+export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog): readonly LogEntry[] {
+	const entries = parsedLogs.get(log) ?? parseOutput(facts, log.lines);
+	parsedLogs.set(log, entries);
+	return entries;
 }
 
-/** Adds the application's own error from the first of `outputs` that contains one, or else that of Kubernetes. */
-export function explainCrash(
+/** Quotes each template once, with how often the log has it. */
+export function quoteEntries(facts: Facts, log: ContainerLog, entries: readonly LogEntry[]): readonly Evidence[] {
+	const templates = Map.groupBy(getLogEntries(facts, log), getTemplate);
+	return groupByTemplate(entries)
+		.slice(0, maxQuotedEntries)
+		.map(([entry]) => {
+			const count = templates.get(getTemplate(entry!))?.length ?? 1;
+			const text = `log: ${shortenError(entry!.message, 2 * maxErrorLength)}${count > 1 ? ` (${count} times)` : ''}`;
+			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log'};
+		});
+}
+
+/** The text that changes and dependencies are matched against. */
+export const joinEntries = (entries: readonly LogEntry[]): string =>
+	[...new Set([...entries.map(({message}) => message), ...entries.flatMap(({context}) => context)])].join('\n');
+
+type Explanation = {
+	readonly failure: PodFailure;
+	/** The entries that say most about the failure, best first. */
+	readonly entries: readonly LogEntry[];
+};
+
+function addError(failure: PodFailure, separator: string, {message}: LogEntry, fix: string): PodFailure {
+	const [, account, verb, resource] = rbacPattern.exec(message) ?? [];
+	return account === undefined
+		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, fix}
+		: {
+				...failure,
+				message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`,
+				fix: `Grant ServiceAccount/${account} permission to ${verb} ${resource}`,
+			};
+}
+
+/** A running application also logs harmless errors, so only fatal, repeated or well-known ones count. */
+function findOngoingError(log: readonly LogEntry[]): LogEntry | null {
+	const {cause = null, errors = []} = findErrorTrend(log, {now: null, startedAt: null}) ?? {};
+	if (
+		cause === null ||
+		log.slice(log.indexOf(cause)).some(({message}) => /(?<!not )\b(?:re)?connected\b/iv.test(message))
+	) {
+		return null;
+	}
+
+	const isKnown = rbacPattern.test(cause.message) || findCommonFix(cause.message) !== undefined;
+	return isKnown || cause.level === 'fatal' || errors.length >= 3 ? cause : null;
+}
+
+/** Adds the application's own error from its termination message or log, or else the error of Kubernetes. */
+export function explainFailure(
+	facts: Pick<Facts, 'redactor'>,
 	failure: PodFailure,
-	outputs: readonly string[],
-	redactor: Pick<Redactor, 'text'>,
-): PodFailure {
-	const hasExited = failure.code === 'crash-loop' || failure.code === 'container-failed';
-	// A running application also logs harmless errors, so only well-known ones count.
-	const line = (hasExited || (failure.isApplicationError === true && failure.code !== 'oom-killed') ? outputs : [])
-		.flatMap(output => findLastError(redactor.text(output)) ?? [])
-		.find(error => hasExited || rbacPattern.test(error) || findCommonFix(error) !== undefined);
-	if (line === undefined) {
-		const detail = shortenError(redactor.text(failure.detail ?? '').replace(kubeletPrefixPattern, ''));
-		return detail === '' ? failure : {...failure, message: `${failure.message}: ${detail}`};
+	log: readonly LogEntry[],
+	terminationMessage = '',
+): Explanation {
+	if (failure.code === 'crash-loop' || failure.code === 'container-failed') {
+		const exits = [parseOutput(facts, terminationMessage.split('\n')), log].flatMap(
+			output => explainExit(output) ?? [],
+		);
+		const exit = exits.find(({isError}) => isError) ?? exits[0];
+		if (exit !== undefined) {
+			const {entry, isError, related} = exit;
+			const fix = findCommonFix(entry.message) ?? failure.fix;
+			return {
+				failure: addError(failure, isError ? ':' : ' after logging:', entry, fix),
+				entries: [entry, ...related],
+			};
+		}
 	}
 
-	const [, account, verb, resource] = rbacPattern.exec(line) ?? [];
-	if (account !== undefined) {
-		return {
-			...failure,
-			message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`,
-			fix: `Grant ServiceAccount/${account} permission to ${verb} ${resource}`,
-		};
+	const error = failure.isApplicationError === true && failure.code !== 'oom-killed' ? findOngoingError(log) : null;
+	const quoted = error ?? (failure.code === 'init-waiting' ? log.at(-1) : undefined);
+	if (quoted !== undefined) {
+		// The error may be unrelated, so the original fix still applies.
+		const commonFix = findCommonFix(quoted.message);
+		const fix = commonFix === undefined ? failure.fix : `${commonFix}. Otherwise: ${failure.fix}`;
+		return {failure: addError(failure, ' and logs:', quoted, fix), entries: [quoted]};
 	}
 
-	const error = shortenError(redactor.text(extractMessage(line)));
-	return {
-		...failure,
-		message: `${failure.message}${hasExited ? ':' : ' and logs:'} ${error}`,
-		// The error of a running application may be unrelated, so the original fix still applies.
-		fix: hasExited ? (findCommonFix(line) ?? failure.fix) : `${findCommonFix(line)}. Otherwise: ${failure.fix}`,
-	};
+	const detail = shortenError(facts.redactor.text(failure.detail ?? '').replace(kubeletPrefixPattern, ''));
+	return {failure: detail === '' ? failure : {...failure, message: `${failure.message}: ${detail}`}, entries: []};
 }

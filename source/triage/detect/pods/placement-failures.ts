@@ -1,8 +1,10 @@
 /** Failures that keep a pod from reaching a node: admission, unresolved references and scheduling. */
-import {findConditionWithStatus, getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
-import {joinWithAnd} from '../../../shared/format.ts';
-import {getNonEmptyStringField, getStringField, type ApiObject} from '../../../shared/json.ts';
-import type {PodFailure} from '../types.ts';
+import type {PodProblem} from '../../../health/types.ts';
+import {getContainers, listAt, mapAt, textAt} from '../../../kubernetes/fields.ts';
+import {getStringList} from '../../../kubernetes/object-fields.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatLabels} from '../cause.ts';
+import type {PodFailure} from './types.ts';
 
 export const capture = (pattern: RegExp, text: string): string | null => pattern.exec(text)?.[1] ?? null;
 
@@ -21,7 +23,7 @@ const missingResourcePatterns: ReadonlyArray<readonly [kind: string, pattern: Re
 	['RuntimeClass', /RuntimeClass "([^"]+)" not found/v],
 ];
 
-export function classifyMissingReference(reason: string, text: string): PodFailure | null {
+export function classifyMissingReference(reason: string | null, text: string): PodFailure | null {
 	const [, key, owner, ownerName] =
 		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s\/]+\/([\w.\-]+)/v.exec(text) ?? [];
 	if (owner !== undefined && ownerName !== undefined) {
@@ -142,9 +144,49 @@ export function classifyCreationFailure(text: string): PodFailure {
 			};
 }
 
+function describeNodeSelection(pod: ApiObject): string {
+	const terms = listAt(
+		pod,
+		'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms',
+	).map(term =>
+		listAt(term, 'matchExpressions')
+			.map(item =>
+				[textAt(item, 'key'), textAt(item, 'operator'), getStringList(item, 'values').join(',')]
+					.join(' ')
+					.trim(),
+			)
+			.join(', '),
+	);
+	return [formatLabels(mapAt(pod, 'spec.nodeSelector')), terms.join(' or ')].filter(part => part !== '').join('; ');
+}
+
+/** Lists the pod's requests for the resources that nodes lack. */
+const describeRequests = (pod: ApiObject, error: string): string =>
+	[
+		mapAt(pod, 'spec.resources.requests'),
+		...getContainers(pod).map(container => mapAt(container, 'resources.requests')),
+	]
+		.flatMap(requests => Object.entries(requests))
+		.filter(([name]) => error.includes(`Insufficient ${name}`))
+		.map(([name, amount]) => `requests.${name} ${amount}`)
+		.join(', ');
+
+/** Lists the values of one field in a list of the pod's spec. */
+const describeField =
+	(listPath: string, field: string) =>
+	(pod: ApiObject): string =>
+		listAt(pod, `spec.${listPath}`)
+			.flatMap(item => textAt(item, field) ?? [])
+			.join(', ');
+
 /** Scheduler filters in reverse order of execution: the last one to reject a node is the most specific. */
 const schedulerReasons: ReadonlyArray<
-	Pick<PodFailure, 'fix' | 'podFields' | 'containerFields'> & {readonly pattern: RegExp; readonly label?: string}
+	Pick<PodFailure, 'fix' | 'podFields' | 'containerFields'> & {
+		readonly pattern: RegExp;
+		readonly label?: string;
+		/** Names the setting that no node satisfies. */
+		readonly describe?: (pod: ApiObject, error: string) => string;
+	}
 > = [
 	{
 		pattern: /anti-affinity rules/v,
@@ -161,12 +203,14 @@ const schedulerReasons: ReadonlyArray<
 	{
 		pattern: /topology spread/v,
 		label: 'no node satisfies its topology spread constraints',
+		describe: describeField('topologySpreadConstraints', 'topologyKey'),
 		fix: 'Relax topologySpreadConstraints, or add nodes with the topology label',
 		podFields: ['topologySpreadConstraints', 'replicas'],
 	},
 	{
 		pattern: /unbound (?:immediate )?PersistentVolumeClaim|available persistent volumes|enough free storage/v,
 		label: 'a PersistentVolumeClaim is unbound',
+		describe: describeField('volumes', 'persistentVolumeClaim.claimName'),
 		fix: 'Provide a volume or StorageClass for the PersistentVolumeClaim',
 		podFields: ['volumes'],
 	},
@@ -190,6 +234,7 @@ const schedulerReasons: ReadonlyArray<
 	},
 	{
 		pattern: /Insufficient [\w.\/\-]*\w|Too many pods/gv,
+		describe: describeRequests,
 		fix: 'Lower the resource requests or replicas, or add node capacity',
 		containerFields: ['resources'],
 		podFields: ['replicas', 'resources'],
@@ -197,6 +242,12 @@ const schedulerReasons: ReadonlyArray<
 	{
 		pattern: /free ports/v,
 		label: 'its host port is in use on every eligible node',
+		describe: pod =>
+			getContainers(pod)
+				.flatMap(container => listAt(container, 'ports'))
+				.flatMap(port => textAt(port, 'hostPort') ?? [])
+				.map(port => `hostPort ${port}`)
+				.join(', '),
 		fix: 'Change the hostPort, or stop the pod that uses it',
 		containerFields: ['ports'],
 		podFields: ['hostNetwork', 'replicas', 'strategy'],
@@ -204,6 +255,7 @@ const schedulerReasons: ReadonlyArray<
 	{
 		pattern: /node affinity\/selector|node selector/v,
 		label: 'no node matches its node selector or affinity',
+		describe: describeNodeSelection,
 		fix: 'Correct the nodeSelector or affinity, or label a node to match',
 		podFields: ['nodeSelector', 'affinity', 'tolerations'],
 	},
@@ -215,46 +267,33 @@ const schedulerReasons: ReadonlyArray<
 	{pattern: /were unschedulable/v, label: 'the nodes are cordoned', fix: 'Uncordon or add a node'},
 ];
 
-export function classifyScheduling(pod: ApiObject): PodFailure | null {
-	const gates = getObjectList(getSpec(pod), 'schedulingGates').map(gate => getStringField(gate, 'name') ?? '');
-	if (gates.length > 0) {
+export function describeSchedulingFailure({code, reason, detail}: PodProblem, pod: ApiObject): PodFailure {
+	if (detail === undefined) {
+		const scheduler = textAt(pod, 'spec.schedulerName') ?? 'default-scheduler';
 		return {
-			code: 'scheduling-gated',
-			reason: 'SchedulingGated',
-			message: `is waiting for scheduling gate ${joinWithAnd(gates)}`,
-			fix: 'Check the controller that removes the gate',
-			podFields: ['schedulingGates'],
+			code,
+			reason,
+			message: `is waiting for scheduler ${scheduler}`,
+			fix: `Check that scheduler ${scheduler} is running`,
+			podFields: ['schedulerName'],
 		};
 	}
 
-	const condition = findConditionWithStatus(pod, 'PodScheduled', 'False');
-	if (condition === null) {
-		const scheduler = getStringField(getSpec(pod), 'schedulerName') ?? 'default-scheduler';
-		return getNonEmptyStringField(getSpec(pod), 'nodeName') === null &&
-			getResourceStatus(pod)['phase'] === 'Pending' &&
-			getObjectList(getResourceStatus(pod), 'containerStatuses').length === 0
-			? {
-					code: 'unschedulable',
-					reason: 'Pending',
-					message: `is waiting for scheduler ${scheduler}`,
-					fix: `Check that scheduler ${scheduler} is running`,
-					podFields: ['schedulerName'],
-				}
-			: null;
-	}
-
-	const text = condition.message.split(/\.? preemption:/v)[0]!;
+	const text = detail.split(/\.? preemption:/v)[0]!;
 	const matches = schedulerReasons.filter(({pattern}) => text.search(pattern) !== -1);
 	const [main] = matches;
 	// Nodes that a later filter rejected passed the earlier ones, so "no node" is only true of the last.
 	const labels = matches
 		.filter(match => match === main || match.label?.startsWith('no node') !== true)
 		.slice(0, 2)
-		.map(({label, pattern}) => label ?? [...new Set(text.match(pattern))].join(', '));
+		.map(({pattern, describe, label = [...new Set(text.match(pattern))].join(', ')}) => {
+			const setting = describe?.(pod, text) ?? '';
+			return setting === '' ? label : `${label} (${setting})`;
+		});
 	return (
-		classifyMissingReference(condition.reason, text) ?? {
-			code: 'unschedulable',
-			reason: condition.reason,
+		classifyMissingReference(reason, text) ?? {
+			code,
+			reason,
 			message: `cannot be scheduled: ${main === undefined ? text : labels.join('; ')}`,
 			fix: main?.fix ?? 'Make a suitable node available',
 			containerFields: matches.flatMap(({containerFields = []}) => containerFields),

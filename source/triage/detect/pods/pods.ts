@@ -1,34 +1,33 @@
 import type {RuleId} from '../../../explain/types.ts';
-import {indexWarnings} from '../../../health/events.ts';
+import type {LogEntry} from '../../../health/logs/entries.ts';
+import {isError} from '../../../health/logs/errors.ts';
 import {podCreationFailurePrefix} from '../../../health/messages.ts';
-import {evaluatePods, toEventTarget} from '../../../health/owned-pods.ts';
-import type {EvaluatedPod} from '../../../health/pods.ts';
+import {findLatestJob, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
+import {getTransitionTime, podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
+import {objectAt, timeAt} from '../../../kubernetes/fields.ts';
 import {
 	findCondition,
 	findConditionWithStatus,
 	getIntegerField,
-	getObjectList,
 	getResourceStatus,
-	getSpec,
-	getTimestampField,
 } from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
-import {chainComparisons} from '../../../shared/format.ts';
-import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../../../shared/json.ts';
-import {parseTimestamp} from '../../../shared/time.ts';
-import {buildInspection} from '../cause.ts';
-import {offerMisplacedValues} from '../values/ignored-values.ts';
-import {getReleaseResources} from '../../revisions.ts';
-import {formatKindAndName} from '../live-state.ts';
-import {createEvidence} from '../evidence.ts';
-import {buildKubectlCommand, buildUpgradeOption} from '../../recommend/options.ts';
-import type {Evidence, Facts, Impact, Option, Workload} from '../../types.ts';
+import {chainComparisons, formatCount} from '../../../shared/format.ts';
+import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
+import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
-import {explainCrash, getTerminationMessage, isConnectionError, isErrorLine, timestampPattern} from './crash-output.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
+import {buildInspection, createCause, formatResource} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
+import type {Cause, Suspect} from '../types.ts';
+import {offerMisplacedValues} from '../values/ignored-values.ts';
+import {explainFailure, getLogEntries, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
+import {describeImpact} from './impact.ts';
+import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
-import {classifyPod} from './pod-failures.ts';
-import type {Cause, PodFailure, Suspect} from '../types.ts';
-import {getWorkloads, listLiveResources} from './workloads.ts';
+import {describePodFailure} from './pod-failures.ts';
+import type {PodFailure, Workload} from './types.ts';
+import {evaluateWorkloadPods, getWorkloads, isBatch, listLiveResources} from './workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */
 export const unreadySymptoms: readonly RuleId[] = [
@@ -39,15 +38,18 @@ export const unreadySymptoms: readonly RuleId[] = [
 	'not-ready',
 ];
 
-/** Helm's default timeout. A pod that reports no error may take this long to start. */
-const startupGracePeriodMs = 300_000;
 const maxRestartBackoffMs = 300_000;
-const minRepeatedFailures = 3;
-const maxLogLines = 3;
 
-type FailingPod = {readonly pod: ApiObject; readonly health: EvaluatedPod; readonly failure: PodFailure};
+/** After this long, an error in the log of an unready container shows that it is not merely slow. */
+const minUnreadyMs = 20_000;
 
-const isBatch = ({kind}: Workload): boolean => kind === 'Job' || kind === 'CronJob';
+/** A failure with what the container logged. `pod` is null if the pods were never created or are gone. */
+type Observation = {
+	readonly pod: EvaluatedPod | null;
+	readonly failure: PodFailure;
+	readonly entries: readonly LogEntry[];
+	readonly evidence: readonly Evidence[];
+};
 
 function hasRolledOut({kind, live}: Workload): boolean {
 	const status = getResourceStatus(live);
@@ -57,245 +59,43 @@ function hasRolledOut({kind, live}: Workload): boolean {
 				status['updatedNumberScheduled'] === status['desiredNumberScheduled'];
 }
 
-function getTransitionTime(object: ApiObject, conditionType: string): number {
-	const condition = getObjectList(getResourceStatus(object), 'conditions').find(({type}) => type === conditionType);
-	return getTimestampField(condition ?? {}, 'lastTransitionTime') ?? Infinity;
-}
-
 /** A crashing pod can be ready between crashes, so its restarts also date the failure. */
-function estimateFailureStart({pod, health}: FailingPod): number {
-	const transition = getTransitionTime(pod, 'Ready');
-	const created = health.created ?? Infinity;
-	return health.phase === 'Pending' && health.restarts === 0
-		? created
-		: Math.max(created, transition - health.restarts * maxRestartBackoffMs);
+function estimateFailureStart({live, phase, restarts, created, survivedMs}: EvaluatedPod): number {
+	const transition = phase === 'Pending' && restarts === 0 ? 0 : (getTransitionTime(live, 'Ready') ?? Infinity);
+	const cycleMs = maxRestartBackoffMs + (restarts > 1 ? (survivedMs ?? 0) : 0);
+	return Math.max(created ?? Infinity, transition - restarts * cycleMs);
 }
 
 /** Whether a rollout that has just begun will replace the pod. */
 function awaitsReplacement({now, history}: Facts, {kind, live, health}: Workload, {current}: EvaluatedPod): boolean {
 	const last = getLastRevision(history);
 	const isRecent =
-		last?.status === 'deployed' &&
-		now !== null &&
-		now - (parseTimestamp(last.created) ?? 0) <= startupGracePeriodMs;
+		last?.status === 'deployed' && now !== null && now - (parseTimestamp(last.created) ?? 0) <= podGracePeriodMs;
 	// Until the controller observes a change, the pods of the previous template still count as current.
 	const isUnobserved =
 		(getIntegerField(getResourceStatus(live), 'observedGeneration') ?? Infinity) <
-		(getIntegerField(getObjectField(live, 'metadata'), 'generation') ?? 0);
+		(getIntegerField(objectAt(live, 'metadata'), 'generation') ?? 0);
 	return kind === 'Deployment' && health.status === 'progressing' && isRecent && (current === false || isUnobserved);
 }
 
-/** Separates failures from pods that are starting, shutting down or already replaced. */
-function isFailing(facts: Facts, workload: Workload, {pod, health, failure}: FailingPod): boolean {
-	const {now, history, lock} = facts;
-	const isOverdue = (time: number | null): boolean =>
-		now !== null && time !== null && now - time > startupGracePeriodMs;
-	if (health.status === 'ready') {
-		return health.previous && health.restarts >= minRepeatedFailures && failure.code === 'oom-killed';
-	}
+const hasHelmStopped = ({history, lock}: Facts): boolean =>
+	getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
 
-	if (workload.health.status === 'ready' || (workload.kind === 'CronJob' && health.current === false)) {
-		return false;
-	}
-
-	if (failure.code === 'pod-terminating') {
-		return isOverdue(getTimestampField(getObjectField(pod, 'metadata'), 'deletionTimestamp'));
-	}
-
-	if (awaitsReplacement(facts, workload, health)) {
-		return false;
-	}
-
-	const hasHelmStopped =
-		getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
-	if (health.status === 'failed') {
-		// A Job retries failed pods, and a rollout replaces those of an older template.
-		const willBeReplaced = isBatch(workload) || health.current === false;
-		return !willBeReplaced || workload.health.status === 'failed' || hasHelmStopped;
-	}
-
-	if (isBatch(workload) && failure.code === 'pod-not-ready') {
-		return false;
-	}
-
-	const isRepeated = workload.health.events.some(
-		({reason, count}) =>
-			reason === failure.reason && count >= minRepeatedFailures && failure.code !== 'startup-probe',
-	);
-	return (
-		hasHelmStopped ||
-		isRepeated ||
-		workload.health.status === 'failed' ||
-		failure.reason === 'Unschedulable' ||
-		failure.code === 'node-not-ready' ||
-		isOverdue(health.created)
-	);
-}
-
-/** Returns the pods that decide the rollout first. */
-function findFailingPods(facts: Facts, workload: Workload): readonly FailingPod[] {
-	if (workload.health.pods.every(({reason}) => reason === null)) {
-		return [];
-	}
-
-	const pods = workload.pods ?? [];
-	const podsByName = new Map(pods.map(pod => [toEventTarget(pod).name, pod]));
-	const findWarnings = indexWarnings(workload.events);
-	const isObsolete = ({health}: FailingPod): number => Number(health.leftOver || health.current === false);
-	return evaluatePods(workload.live, {pods, between: workload.podOwners}, findWarnings, facts.now)
-		.filter(({reason}) => reason !== null)
-		.map(health => {
-			const pod = podsByName.get(health.name)!;
-			return {pod, health, failure: classifyPod(pod, health, findWarnings(toEventTarget(pod)))};
-		})
-		.filter(pod => isFailing(facts, workload, pod))
-		.toSorted((a, b) => isObsolete(a) - isObsolete(b));
-}
-
-function describeImpact(facts: Facts, workload: Workload): Impact {
-	if (workload.isHook) {
-		return {level: 'blocked', summary: 'Deploys fail until this hook succeeds.'};
-	}
-
-	if (isBatch(workload)) {
-		return {level: 'blocked', summary: `${formatKindAndName(workload)} does not complete.`};
-	}
-
-	const {live, pods} = workload;
-	const status = getResourceStatus(live);
-	const ready =
-		pods?.filter(pod => findConditionWithStatus(pod, 'Ready', 'True') !== null).length ??
-		getIntegerField(status, 'readyReplicas') ??
-		getIntegerField(status, 'numberReady') ??
-		0;
-	const desired = Math.max(
-		1,
-		getIntegerField(getSpec(live), 'replicas') ??
-			getIntegerField(status, 'desiredNumberScheduled') ??
-			pods?.length ??
-			1,
-	);
-	const count = `${ready}/${desired} pods ready`;
-	if (ready >= desired) {
-		return workload.health.status === 'ready'
-			? {level: 'risk', summary: `${count}, but they keep restarting.`}
-			: {level: 'blocked', summary: `The rollout is stuck. Older pods still serve (${count}).`};
-	}
-
-	if (ready > 0) {
-		return {level: 'degraded', summary: `${formatKindAndName(workload)} is degraded: ${count}.`};
-	}
-
-	const allPods = getWorkloads(facts).flatMap(other => other.pods ?? []);
-	const services = listLiveResources(facts).filter(({kind, live: service}) => {
-		const selector =
-			kind === 'Service' && isApiObject(service)
-				? Object.entries(getStringMapField(getSpec(service), 'selector'))
-				: [];
-		const selected =
-			selector.length === 0
-				? []
-				: allPods.filter(pod =>
-						selector.every(
-							([key, value]) =>
-								getStringMapField(getObjectField(pod, 'metadata'), 'labels')[key] === value,
-						),
-					);
-		return selected.length > 0 && selected.every(pod => pods?.includes(pod));
-	});
-	return {
-		level: 'outage',
-		summary: [
-			`${formatKindAndName(workload)} is down: ${count}.`,
-			...services.slice(0, 2).map(({name}) => `Service/${name} has no ready endpoints.`),
-		].join(' '),
-	};
-}
-
-/** Finds the ConfigMaps and Secrets referenced anywhere in a pod spec. */
-function findConfigReferences(value: unknown): ReadonlyArray<{readonly kind: string; readonly name: string}> {
-	return Object.entries(typeof value === 'object' && value !== null ? value : {}).flatMap(([key, child]) => {
-		const name =
-			isApiObject(child) && /^(?:configMap|secret)(?:KeyRef|Ref)?$/v.test(key)
-				? (getStringField(child, 'name') ?? getStringField(child, 'secretName'))
-				: null;
-		return name === null
-			? findConfigReferences(child)
-			: [{kind: key.startsWith('secret') ? 'Secret' : 'ConfigMap', name}];
-	});
-}
-
-/** Finds the Services and RBAC resources, current or removed, that the application complains about. */
-function findResourcesInLog({history}: Facts, log: string): readonly Suspect[] {
-	const words = new Set(log.split(/[^\w\-]+/v));
-	return history.revisions
-		.slice(0, 2)
-		.flatMap(({record}) => (record.decoded?.release ? getReleaseResources(record.decoded.release) : []))
-		.filter(
-			({kind, name}) =>
-				(kind === 'Service' && words.has(name)) ||
-				(/^(?:Cluster)?Role(?:Binding)?$/v.test(kind) && words.has('forbidden')) ||
-				(kind === 'NetworkPolicy' && /timeout|timed out/iv.test(log)),
-		)
-		.map(resource => ({resource, path: /^(?:spec|rules|subjects|roleRef)/v}));
-}
-
-function listSuspects(facts: Facts, workload: Workload, failure: PodFailure, failing?: FailingPod): readonly Suspect[] {
-	const {namespace} = workload;
+function listSuspects(workload: Workload, {failure, pod}: Observation): readonly Suspect[] {
 	const {containerFields = [], podFields = [], dependency} = failure;
-	const name = failing?.health.container?.replaceAll(/[^\w\-]/gv, '.') ?? String.raw`[^\]]+`;
-	const inContainer = (field: string): Suspect => ({
-		resource: workload,
-		path: new RegExp(String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.${field}))`, 'v'),
-	});
-	const inPod = (field: string): Suspect => ({
-		resource: workload,
-		path: new RegExp(String.raw`(?:^|\.)spec\.${field}`, 'v'),
-	});
-	const inData = (resource: {readonly kind: string; readonly name: string}): Suspect => ({
-		resource: {...resource, namespace},
-		path: /^(?:data|stringData|binaryData|spec)/v,
-	});
-	const isReference = failure.code.startsWith('missing-') && dependency !== undefined;
-	const direct = [
-		...(dependency === undefined ? [] : [inData(dependency)]),
-		...[...containerFields.map(field => inContainer(field)), ...podFields.map(field => inPod(field))].map(suspect =>
-			isReference ? {...suspect, mentions: dependency.name} : suspect,
-		),
-	];
-	const indirect =
-		failure.isApplicationError === true
-			? [
-					...[
-						'image$',
-						'(?:command|args|env|volumeMounts|securityContext|resources|workingDir|lifecycle)',
-					].map(field => inContainer(field)),
-					...findConfigReferences(getSpec(failing?.pod ?? {})).map(resource => inData(resource)),
-					...findResourcesInLog(facts, workload.health.log.join('\n')),
-					inPod(
-						'(?:volumes|initContainers|securityContext|serviceAccount|automount|dns|host|nodeSelector|enableServiceLinks)',
-					),
-					inContainer('(?:liveness|readiness|startup)Probe'),
-					// Annotations configure injected sidecars. Checksums and timestamps only force a restart.
-					{
-						resource: workload,
-						path: /template\.metadata\.annotations(?!.*(?:checksum|hash|restartedAt|rollme|timestamp))/iv,
-					},
-				]
-			: [];
-	return [...direct, ...indirect.map(suspect => ({...suspect, isFallback: true}))];
-}
+	const name = pod?.container?.replaceAll(/[^\w\-]/gv, '.') ?? String.raw`[^\]]+`;
+	const fields = [
+		...containerFields.map(field => String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.${field}))`),
+		...podFields.map(field => String.raw`(?:^|\.)spec\.${field}`),
+	].map((path): Suspect => ({resource: workload, path: new RegExp(path, 'v')}));
+	if (dependency === undefined) {
+		return fields;
+	}
 
-/** Prefers error lines, because a stack trace or shutdown messages usually follow them. */
-function buildLogEvidence({health: {log, logOf}}: Workload, {code}: PodFailure): readonly Evidence[] {
-	const byMessage = new Map(log.map(line => [line.replaceAll(timestampPattern, '').trim(), line.trim()]));
-	const lines = [...byMessage.values()].filter(line => line !== '');
-	const errors = lines.filter(line => isErrorLine(line));
-	// A killed process reports no error. Its last line says what it was doing.
-	const fallback = code === 'oom-killed' ? lines.slice(-1) : lines;
-	return (errors.length > 0 ? errors : fallback)
-		.slice(-maxLogLines)
-		.map(line => createEvidence(`log: ${line}`, `container ${logOf?.container ?? ''}`));
+	return [
+		{resource: {...dependency, namespace: workload.namespace}, path: /^(?:data|stringData|binaryData|spec)/v},
+		...fields.map(field => (failure.code.startsWith('missing-') ? {...field, mentions: dependency.name} : field)),
+	];
 }
 
 function buildFix(facts: Facts, workload: Workload, {code, fix, dependency, valueEdit, inspect}: PodFailure): Option {
@@ -305,16 +105,16 @@ function buildFix(facts: Facts, workload: Workload, {code, fix, dependency, valu
 	if (workload.isHook && inManifest && dependency !== undefined && code.startsWith('missing-')) {
 		return {
 			...buildUpgradeOption(
-				`Helm applies ${formatKindAndName(dependency)} only after its pre hooks succeed, so a retry fails the same way.`,
+				`Helm applies ${formatResource(dependency)} only after its pre hooks succeed, so a retry fails the same way.`,
 			),
-			title: `Make ${formatKindAndName(dependency)} a hook with a lower helm.sh/hook-weight`,
+			title: `Make ${formatResource(dependency)} a hook with a lower helm.sh/hook-weight`,
 		};
 	}
 
 	if (code === 'missing-serviceaccount' && dependency !== undefined && !inManifest) {
 		return {
 			id: 'fix',
-			title: `Create ${formatKindAndName(dependency)}`,
+			title: `Create ${formatResource(dependency)}`,
 			risk: 'low',
 			...buildKubectlCommand(facts, ['create', 'serviceaccount', dependency.name], workload.namespace),
 			effect: 'The controller creates the pods on its next retry. The new ServiceAccount has no RBAC permissions.',
@@ -339,37 +139,44 @@ function buildFix(facts: Facts, workload: Workload, {code, fix, dependency, valu
 }
 
 /** Finds a failure that no pod shows, because pods were never created or their Job deleted them. */
-function findControllerFailure(
-	workload: Workload,
-	hasFailingPods: boolean,
-): {readonly failure: PodFailure; readonly text: string} | null {
+function observeController(facts: Facts, workload: Workload, hasFailingPods: boolean): Observation | null {
 	const {live, health} = workload;
+	const observe = (failure: PodFailure, message: string): Observation => ({
+		...explainFailure(facts, failure, []),
+		pod: null,
+		evidence: [createEvidence(`${failure.reason}: ${message}`, formatResource(workload))],
+	});
 	const rejection =
 		findConditionWithStatus(live, 'ReplicaFailure', 'True') ??
 		(health.reason?.includes(podCreationFailurePrefix) === true
 			? health.events.find(({reason}) => reason === 'FailedCreate')
 			: undefined);
 	if (rejection !== undefined && health.status !== 'ready') {
-		return {failure: classifyCreationFailure(rejection.message), text: `FailedCreate: ${rejection.message}`};
+		return observe(classifyCreationFailure(rejection.message), rejection.message);
 	}
 
-	const failed = workload.kind === 'Job' && !hasFailingPods ? findConditionWithStatus(live, 'Failed', 'True') : null;
-	return failed === null
-		? null
-		: {
-				failure: {
-					code: 'job-failed',
-					reason: failed.reason,
-					message: `failed (${failed.reason})`,
-					fix:
-						failed.reason === 'DeadlineExceeded'
-							? 'Raise activeDeadlineSeconds, or make the Job faster'
-							: 'Run the Job with restartPolicy: Never to keep its logs',
-					podFields: ['activeDeadlineSeconds'],
-					isApplicationError: true,
-				},
-				text: `${failed.reason}: ${failed.message}`,
-			};
+	const job = workload.kind === 'CronJob' ? findLatestJob(workload.podOwners) : live;
+	const failed = isBatch(workload) && !hasFailingPods ? findConditionWithStatus(job ?? {}, 'Failed', 'True') : null;
+	if (failed === null) {
+		return null;
+	}
+
+	const {reason, message} = failed;
+	const fix =
+		reason === 'DeadlineExceeded'
+			? 'Raise activeDeadlineSeconds, or make the Job faster'
+			: 'Run the Job with restartPolicy: Never to keep its logs';
+	return observe(
+		{
+			code: 'job-failed',
+			reason,
+			message: `failed (${reason})`,
+			fix,
+			podFields: ['activeDeadlineSeconds'],
+			isApplicationError: true,
+		},
+		message,
+	);
 }
 
 /** Excludes test hooks and hooks left by an earlier operation. */
@@ -377,88 +184,190 @@ function isCurrentHook({history}: Facts, {live, kind, name}: Workload): boolean 
 	const last = getLastRevision(history);
 	const events =
 		last?.record.decoded?.release?.hooks.find(hook => hook.kind === kind && hook.name === name)?.events ?? [];
-	const created = getTimestampField(getObjectField(live, 'metadata'), 'creationTimestamp') ?? Infinity;
+	const created = timeAt(live, 'metadata.creationTimestamp') ?? Infinity;
 	return (
-		last?.status !== 'deployed' &&
-		events.some(event => !event.startsWith('test')) &&
+		events.some(event => event.endsWith('-delete') || (last?.status !== 'deployed' && !event.startsWith('test'))) &&
 		created >= (parseTimestamp(last?.record.object.createdAt ?? null) ?? 0)
 	);
 }
 
-function listContainerOutputs({health: {log, logOf}}: Workload, failing?: FailingPod): readonly string[] {
-	if (failing === undefined) {
-		return [];
-	}
+const findContainer = ({containers, container}: EvaluatedPod) => containers.find(({name}) => name === container);
 
-	const {container} = failing.health;
-	return [getTerminationMessage(failing.pod, container), logOf?.container === container ? log.join('\n') : ''];
+function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observation {
+	const log = workload.logs?.find(
+		({purpose, source}) => purpose === 'failure' && source.pod === pod.name && source.container === pod.container,
+	);
+	const output = log === undefined ? [] : getLogEntries(facts, log);
+	const {failure, entries} = explainFailure(
+		facts,
+		describePodFailure(pod, pod.problem!, output),
+		output,
+		findContainer(pod)?.lastRun?.message,
+	);
+	// A process that is killed reports no error. Its last entry says what it was doing.
+	const quoted = entries.length > 0 ? entries : output.slice(-1);
+	const evidence = [
+		createEvidence(`pod ${pod.name}: ${pod.reason}`, formatResource(workload)),
+		...(log === undefined ? [] : quoteEntries(facts, log, quoted)),
+	];
+	return {pod, failure, entries, evidence};
 }
 
-function diagnoseWorkload(
+function listSymptoms({isHook}: Workload, {reason, code}: PodFailure): readonly RuleId[] {
+	if (isHook) {
+		return ['hook-failed', 'no-deployed-release', 'failed-but-serving'];
+	}
+
+	return reason === 'FailedCreate' && code !== 'pod-rejected'
+		? [...unreadySymptoms, 'cluster-blocks']
+		: unreadySymptoms;
+}
+
+function reportFailure(
 	facts: Facts,
 	workload: Workload,
-): {readonly cause: Cause; readonly failure: PodFailure} | null {
-	const pods = findFailingPods(facts, workload);
-	const controller = findControllerFailure(workload, pods.length > 0);
-	const worst = controller === null ? pods[0] : undefined;
-	const failure = controller?.failure ?? worst?.failure;
-	if (failure === undefined) {
+	observation: Observation,
+	failing: readonly EvaluatedPod[],
+): Cause {
+	const {pod, failure, entries, evidence} = observation;
+	const {code, reason, message, isApplicationError: isApplication = false} = failure;
+	const {isHook} = workload;
+	const {name = null, container = null, survivedMs = null, problem} = pod ?? {};
+	const since = Math.min(
+		getTransitionTime(workload.live, 'ReplicaFailure') ?? Infinity,
+		...failing.filter(other => other.problem?.code === problem?.code).map(other => estimateFailureStart(other)),
+	);
+	const text =
+		entries.length > 0 ? joinEntries(entries) : facts.redactor.text(problem?.detail ?? failure.detail ?? '');
+	return createCause({
+		code,
+		rule: isHook ? 'hook-failed' : 'not-ready',
+		resource: workload,
+		reason,
+		summary: `${isHook ? 'Hook ' : ''}${formatResource(workload)} ${message}`,
+		// A probe that has no event is inferred from the timing of the restarts.
+		confidence:
+			code === 'pod-not-ready' || (reason === 'Unhealthy' && problem?.detail === '') ? 'likely' : 'certain',
+		impact: describeImpact(facts, workload, failing),
+		evidence,
+		error: {text, pod: name, container, isApplication},
+		survivedMs,
+		suspects: listSuspects(workload, observation),
+		fixes: [offerMisplacedValues(facts, failure) ?? buildFix(facts, workload, failure)],
+		since: Number.isFinite(since) ? since : null,
+		wasHealthy: !isBatch(workload) && hasRolledOut(workload),
+		symptoms: listSymptoms(workload, failure),
+		// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
+		...(!isApplication && !isHook && {groupKey: message}),
+	});
+}
+
+/** Reports a pod that is not ready yet. Its log can show that waiting will not help. */
+function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cause | null {
+	const startedAt = findContainer(pod)?.startedAt ?? pod.created;
+	if (startedAt === null || facts.now === null) {
 		return null;
 	}
 
-	const {kind, namespace, name, isHook} = workload;
-	const explained = explainCrash(failure, listContainerOutputs(workload, worst), facts.redactor);
-	const since = Math.min(
-		getTransitionTime(workload.live, 'ReplicaFailure'),
-		...pods.filter(pod => pod.failure.message === failure.message).map(pod => estimateFailureStart(pod)),
+	const observation = observePod(facts, workload, pod);
+	const {failure, entries, evidence} = observation;
+	const elapsedMs = Math.max(0, facts.now - startedAt);
+	const hasLastingError = entries.some(
+		entry =>
+			isError(entry) &&
+			!/retry|waiting|starting|loading|warming/iv.test(entry.message) &&
+			facts.now! - (entry.time ?? 0) < minUnreadyMs,
 	);
-	return {
-		failure: explained,
-		cause: {
-			code: failure.code,
-			rule: isHook ? 'hook-failed' : 'not-ready',
-			resource: {kind, namespace, name},
-			reason: failure.reason,
-			summary: `${isHook ? 'Hook ' : ''}${formatKindAndName(workload)} ${explained.message}`,
-			confidence: failure.code === 'pod-not-ready' ? 'likely' : 'certain',
-			impact: describeImpact(facts, workload),
-			evidence: [
-				createEvidence(
-					controller?.text ?? `pod ${worst?.health.name}: ${worst?.health.reason}`,
-					formatKindAndName(workload),
-				),
-				...buildLogEvidence(workload, failure),
-			],
-			suspects: listSuspects(facts, workload, failure, worst),
-			fixes: [offerMisplacedValues(facts, failure) ?? buildFix(facts, workload, explained)],
-			since: Number.isFinite(since) ? since : null,
-			wasHealthy: !isBatch(workload) && hasRolledOut(workload),
-			symptoms: isHook
-				? ['hook-failed', 'no-deployed-release', 'failed-but-serving']
-				: [
-						...unreadySymptoms,
-						...(failure.reason === 'FailedCreate' && failure.code !== 'pod-rejected'
-							? (['cluster-blocks'] as const)
-							: []),
-					],
-			// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
-			...(failure.isApplicationError !== true && !isHook && {groupKey: failure.message}),
-		},
-	};
+	if (elapsedMs >= minUnreadyMs && (hasLastingError || failure.valueEdit !== undefined)) {
+		return {...reportFailure(facts, workload, observation, [pod]), confidence: 'likely'};
+	}
+
+	const status = failure.code === 'pod-not-ready' && entries.length === 0 ? '' : `: so far it ${failure.message}`;
+	const graceEndsAt = pod.problem?.graceEndsAt ?? (pod.created ?? startedAt) + podGracePeriodMs;
+	const remaining = formatShortDuration(Math.max(0, graceEndsAt - facts.now) / 1000);
+	return createCause({
+		code: 'pod-starting',
+		rule: 'not-ready',
+		resource: workload,
+		summary: `${formatResource(workload)} is still starting after ${formatShortDuration(elapsedMs / 1000)}${status}`,
+		confidence: 'likely',
+		impact: hasHelmStopped(facts)
+			? {level: 'blocked', summary: "Helm stopped waiting, but the pod is within its startup probe's budget."}
+			: {level: 'info', summary: 'The pod is not ready yet, and may only be slow to start.'},
+		evidence,
+		fixes: [
+			buildWaitOption(
+				`up to ${remaining}`,
+				'Run triage again. A pod that is not ready by then counts as failing.',
+			),
+		],
+		recommended: 'wait',
+		symptoms: unreadySymptoms,
+		avoid: [],
+	});
 }
 
-/** Explains each failing workload and hook. Application errors come last, since they often follow from the others. */
-export const detectPodFailures = (facts: Facts): readonly Cause[] => {
-	const rank = ({code, isApplicationError}: PodFailure): number =>
-		isApplicationError !== true || code === 'oom-killed' ? 0 : code === 'crash-loop' ? 1 : 2;
-	return getWorkloads(facts)
+/** A crash that has not repeated is worth knowing, but is not an incident. */
+function reportRestart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cause {
+	const {restarts, startedAt, lastRun} = findContainer(pod)!;
+	const uptime = formatShortDuration(Math.max(0, (facts.now ?? 0) - (startedAt ?? lastRun?.finishedAt ?? 0)) / 1000);
+	return createCause({
+		code: 'recent-restart',
+		rule: 'not-ready',
+		resource: workload,
+		summary: `${formatResource(workload)} has been up for ${uptime} after ${formatCount(restarts, 'restart')}`,
+		impact: {level: 'info', summary: 'The container has not crashed since.'},
+		evidence: observePod(facts, workload, pod).evidence,
+		survivedMs: pod.survivedMs,
+		fixes: [],
+		recommended: null,
+		avoid: [],
+	});
+}
+
+function diagnoseWorkload(facts: Facts, workload: Workload): ReadonlyArray<Cause | null> {
+	const {kind, health} = workload;
+	// The pods that decide the rollout come first.
+	const pods = evaluateWorkloadPods(facts, workload)
+		.filter(pod => pod.problem !== null && !awaitsReplacement(facts, workload, pod))
+		.toSorted((a, b) => Number(isObsoletePod(a)) - Number(isObsoletePod(b)));
+	const failing = pods.filter(pod => isWorkloadFailure({kind, status: health.status}, pod, hasHelmStopped(facts)));
+	const observation =
+		observeController(facts, workload, failing.length > 0) ??
+		(failing[0] && observePod(facts, workload, failing[0]));
+	if (observation !== undefined) {
+		return [reportFailure(facts, workload, observation, failing)];
+	}
+
+	const pod = pods.find(candidate => !isObsoletePod(candidate) && !isBatch(workload));
+	const diagnose = pod?.status === 'ready' ? reportRestart : diagnoseStart;
+	return [diagnoseLogErrors(facts, workload), pod === undefined ? null : diagnose(facts, workload, pod)];
+}
+
+/** Application errors often follow from other failures, and errors of running containers from any. */
+function rankCause({code, error, rule}: Cause): number {
+	if (error?.isApplication === false || code === 'oom-killed') {
+		return 0;
+	}
+
+	return code === 'crash-loop' ? 1 : rule === 'log-errors' ? 3 : 2;
+}
+
+/** Explains each failing workload and hook, likely root causes first. */
+export const detectPodFailures = (facts: Facts): readonly Cause[] =>
+	getWorkloads(facts)
 		.filter(workload => !workload.isHook || isCurrentHook(facts, workload))
-		.flatMap(workload => diagnoseWorkload(facts, workload) ?? [])
+		.flatMap(workload => diagnoseWorkload(facts, workload))
+		.filter(cause => cause !== null)
 		.toSorted((a, b) =>
 			chainComparisons(
-				rank(a.failure) - rank(b.failure),
-				Number(isConnectionError(a.failure)) - Number(isConnectionError(b.failure)),
+				rankCause(a) - rankCause(b),
+				Number(isConnectionError(a.summary)) - Number(isConnectionError(b.summary)),
 			),
-		)
-		.map(({cause}) => cause);
-};
+		);
+
+/** Whether a workload is unready only because its pods are still starting. */
+export function isStarting(facts: Facts, {kind, name}: Pick<Workload, 'kind' | 'name'>): boolean {
+	const workload = getWorkloads(facts).find(other => other.kind === kind && other.name === name);
+	return workload !== undefined && diagnoseWorkload(facts, workload).some(cause => cause?.code === 'pod-starting');
+}

@@ -5,19 +5,32 @@ import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {CachedSession} from '../../../session/types.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import {drainSteps} from '../../../shared/progress.ts';
-import type {Workload} from '../../types.ts';
+import type {Workload} from './types.ts';
 
-/** Joins resources and hooks with their pods and events. The drift check has already cached most of these reads. */
-export async function readWorkloads(
+type WorkloadQuery = {
+	readonly resources: readonly ObjectDrift[];
+	readonly hooks: readonly HealthTarget[];
+	/** Also reads the logs of ready pods. */
+	readonly sampleLogs: boolean;
+};
+
+export const readWorkloads = async (
 	session: CachedSession,
 	resources: readonly ObjectDrift[],
 	hooks: readonly HealthTarget[],
+	signal: AbortSignal,
+): Promise<readonly Workload[]> => collectWorkloads(session, {resources, hooks, sampleLogs: false}, signal);
+
+/** Joins resources and hooks with their pods, events and logs. The drift check has already cached the lists. */
+export async function collectWorkloads(
+	session: CachedSession,
+	{resources, hooks, sampleLogs}: WorkloadQuery,
 	signal: AbortSignal,
 ): Promise<readonly Workload[]> {
 	const targets = [...resources.filter(({state}) => state !== 'unlisted'), ...hooks].filter(
 		target => target.live !== null && mayHavePods(target),
 	);
-	const inspection = await drainSteps(inspectHealth(session, targets, signal));
+	const inspection = await drainSteps(inspectHealth(session, targets, signal, sampleLogs ? 'all' : 'failing'));
 	if (!inspection.ok) {
 		return [];
 	}
@@ -48,6 +61,8 @@ export async function readWorkloads(
 					pods: related.pods === null && kind !== 'Pod' ? null : pods,
 					podOwners,
 					events: related.warnings,
+					logs: inspection.value.logs.get(address) ?? [],
+					logErrors: inspection.value.readErrors,
 				},
 			];
 		});

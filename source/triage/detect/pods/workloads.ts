@@ -1,10 +1,22 @@
 import type {ObjectDrift} from '../../../drift/types.ts';
+import {indexWarnings} from '../../../health/events.ts';
+import {evaluatePods} from '../../../health/owned-pods.ts';
+import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {getStringField} from '../../../shared/json.ts';
-import type {Facts, ResourceReference, Workload} from '../../types.ts';
+import type {Facts, ResourceReference} from '../../types.ts';
+import type {Workload} from './types.ts';
 
 export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
 	health.known ? (health.value.workloads ?? []) : [];
+
+/** Classifies a workload's pods by the server's clock, least healthy first. */
+export const evaluateWorkloadPods = (
+	{now}: Pick<Facts, 'now'>,
+	{live, pods, podOwners, events}: Workload,
+): readonly EvaluatedPod[] => evaluatePods(live, {pods: pods ?? [], between: podOwners}, indexWarnings(events), now);
+
+export const isBatch = ({kind}: Workload): boolean => kind === 'Job' || kind === 'CronJob';
 
 export const isSameResource = (a: ResourceReference, b: ResourceReference): boolean =>
 	a.kind === b.kind &&

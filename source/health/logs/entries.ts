@@ -1,0 +1,254 @@
+/** Groups the lines of any application's log into entries, by conventions that languages and log libraries share. */
+import {textAt} from '../../kubernetes/fields.ts';
+import type {LogLine} from '../../kubernetes/log-lines.ts';
+import {isApiObject, parseJson, type ApiObject} from '../../shared/json.ts';
+
+type LogLevel = 'fatal' | 'error' | 'warning' | 'info' | 'debug';
+
+export type LogEntry = {
+	readonly time: number | null;
+	/** The level that the application gave. An entry with a stack trace and no level is fatal. */
+	readonly level: LogLevel | null;
+	/** What happened, on one line and without timestamps or stack frames. */
+	readonly message: string;
+	/** The entry as it was logged. */
+	readonly lines: readonly string[];
+	/** What the entry says beyond its message, such as further fields or lines, without stack frames. */
+	readonly context: readonly string[];
+	/** Set for an entry of an HTTP access log. */
+	readonly request: {readonly path: string; readonly status: number} | null;
+};
+
+const maxLineLength = 4000;
+const maxMessageLength = 180;
+
+const levelNames: ReadonlyArray<readonly [LogLevel, RegExp]> = [
+	['fatal', /^(?:f|ftl|fata|fatal|panic|crit|critical|emerg|emergency|alert|60)$/iv],
+	['error', /^(?:e|err|erro|eror|error|severe|fail|50)$/iv],
+	['warning', /^(?:w|wrn|warn|warning|40)$/iv],
+	['info', /^(?:i|inf|info|information|notice|note|log|system|30)$/iv],
+	['debug', /^(?:d|dbg|dbug|debu|debug|trace|fine|[12]0)$/iv],
+];
+
+const parseLevel = (name: string): LogLevel | null => levelNames.find(([, pattern]) => pattern.test(name))?.[0] ?? null;
+
+const clockPattern = String.raw`\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+\-]\d\d:?\d\d| (?:UTC|GMT|[A-Z]{1,2}[DES]T)\b)?`;
+const datePattern = String.raw`(?:\d{4}[\-\/]\d\d[\-\/]\d\d[ T]+|\d\d[ \-]\w{3}[ \-]\d{4} |(?:\w{3} )?\w{3} +\d+ )`;
+
+/** Timestamps, process IDs and klog headers. */
+const prefixPattern = new RegExp(
+	String.raw`^(?:[EFIW]\d{4} [^\]]+\]|(?:\d+:[CMSX] )?\[?${datePattern}?${clockPattern}(?: \d{4})?\]?)[\s\|:\-]*(?:(?:\[\d+\]|\d+(?= \[)|[#*]) )?`,
+	'v',
+);
+
+/** A level is in capitals or brackets, or leads the line with a colon or tab. In prose, `error` is only a word. */
+const levelPattern = /\b(?<!\w[\/\-])([A-Z]{3,9})\b|[\[<](?:\w+:)?([A-Za-z]+) *[\]>]|^([A-Za-z]{3,9})(?::| {2})/gv;
+const maxLevelOffset = 80;
+
+function findLevel(line: string, message: string): LogLevel | null {
+	const names = message
+		.slice(0, maxLevelOffset)
+		.matchAll(levelPattern)
+		.map(match => match[1] ?? match[2] ?? match[3]!);
+	const klogLevel = /^[EFIW](?=\d{4} )/v.exec(line) ?? [];
+	return [...klogLevel, ...names].map(name => parseLevel(name)).find(level => level !== null) ?? null;
+}
+
+const logfmtPattern = /(?<=^| )([\w.@]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))/gv;
+
+/** Parses a line of JSON or logfmt. */
+function parseFields(line: string): ApiObject | null {
+	if (/^[\w.@]+=/v.test(line)) {
+		const pairs = Array.from(line.matchAll(logfmtPattern), ([, key, quoted, bare]): [string, string] => [
+			key!,
+			bare ?? quoted!.replaceAll(String.raw`\n`, ' ').replaceAll(/\\(["\\])/gv, '$1'),
+		]);
+		return pairs.length > 1 ? Object.fromEntries(pairs) : null;
+	}
+
+	const value = line.startsWith('{') ? parseJson(line) : null;
+	return isApiObject(value) ? value : null;
+}
+
+const fieldNames = {
+	level: ['level', 'lvl', 'severity', 'levelname', 'level_name', 'log.level', 'LogLevel', '@level', '@l', 's'],
+	message: ['msg', 'message', 'Message', '@message', '@m', '@mt', 'event', 'fields.message'],
+	error: ['err', 'error', 'err.message', 'error.message', 'attr.error', 'exception', 'Exception', 'reason', 'cause'],
+	status: ['status', 'status_code', 'statusCode', 'response_code', 'res.statusCode', 'DownstreamStatus', 'code'],
+	path: ['path', 'uri', 'url', 'request_uri', 'req.url', 'request.uri', 'RequestPath', 'route', 'request'],
+};
+
+const standardFields = new Set([
+	...fieldNames.level,
+	...fieldNames.message,
+	...fieldNames.error,
+	'ts',
+	'time',
+	'timestamp',
+	'@timestamp',
+	'caller',
+	'source',
+	'stacktrace',
+	'pid',
+	'hostname',
+]);
+
+type EntryHeader = Pick<LogEntry, 'level' | 'message' | 'context' | 'request'>;
+
+function parseStructuredLine(line: string, fields: ApiObject): EntryHeader {
+	const find = (names: readonly string[]): string =>
+		names.map(name => (typeof fields[name] === 'string' ? fields[name] : textAt(fields, name))).find(Boolean) ?? '';
+	const parts = new Set([find(fieldNames.message), find(fieldNames.error)].filter(part => part !== ''));
+	const status = find(fieldNames.status);
+	const path = find(fieldNames.path);
+	const error = find(fieldNames.error);
+	return {
+		level: parseLevel(find(fieldNames.level)) ?? (error === '' || error === 'false' ? null : 'error'),
+		message: parts.size === 0 ? line : [...parts].join(': '),
+		context: Object.keys(fields)
+			.filter(key => !standardFields.has(key))
+			.flatMap(key => textAt(fields, key) ?? []),
+		request: /^[1-5]\d\d$/v.test(status) && path !== '' ? {path, status: Number(status)} : null,
+	};
+}
+
+const requestPattern = String.raw`\b(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) +"?(?<path>\/[^\s"]*)`;
+const statusPattern = String.raw`(?<status>[1-5]\d\d)(?![\w.\/]| ?ms)`;
+
+/** The status follows the request in the Common Log Format and its relatives, and precedes it in HAProxy and Gin. */
+const accessLogPatterns = [
+	new RegExp(String.raw`${requestPattern}(?: HTTP\/[\d.]+)?"?(?: [\-=>]+)? (?:status[=:] ?)?${statusPattern}`, 'v'),
+	new RegExp(String.raw`(?:\/\+?\d+|\|) ${statusPattern} .*${requestPattern}`, 'v'),
+];
+
+function parseHeader(line: string): EntryHeader {
+	const message = line.trim().replace(prefixPattern, '');
+	const fields = parseFields(message);
+	if (fields !== null) {
+		return parseStructuredLine(message, fields);
+	}
+
+	const {path, status} = accessLogPatterns.map(pattern => pattern.exec(line)?.groups).find(Boolean) ?? {};
+	return {
+		level: findLevel(line, message),
+		message: message.replace(/^(\[\w+\]) +(?:\d+#\d+:(?: \*\d+)?|\(\d+\) :)/v, '$1'),
+		context: [],
+		request: path === undefined ? null : {path, status: Number(status)},
+	};
+}
+
+const stackFramePattern =
+	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$)/v;
+const detailPattern = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LINE \d+|Caused by|Require stack|Stack trace):/v;
+const tracebackPattern = /^Traceback \(most recent/v;
+const chainedTracebackPattern = /^(?:During handling of|The above exception was)/v;
+
+/** What runtimes and shells print around an error, and lines without text, such as rulers and progress bars. */
+const noisePattern =
+	/^\P{Letter}*$|^Node\.js v\d|^note: run with|^\[signal |no job control|can't access tty|cannot set terminal process|TERM environment|^tput: |not a tty|^\s*\d+%|^\++ /v;
+
+/** A Python traceback ends with its first unindented line, which is the exception. */
+const isInsideTraceback = (lines: readonly string[]): boolean =>
+	tracebackPattern.test(lines.findLast(line => !/^\s/v.test(line)) ?? '');
+
+function continuesEntry(lines: readonly string[], line: string): boolean {
+	const message = line.replace(prefixPattern, '');
+	if (detailPattern.test(message) || stackFramePattern.test(line) || chainedTracebackPattern.test(line)) {
+		return true;
+	}
+
+	if (prefixPattern.test(line.trim()) || line.startsWith('{')) {
+		return false;
+	}
+
+	if (/^\s|^- /v.test(line) || isInsideTraceback(lines)) {
+		return true;
+	}
+
+	// Loggers print an exception below their own message.
+	if (tracebackPattern.test(line) || /^(?:\w+\.)+\w*(?:Exception|Error)(?::|$)/v.test(line)) {
+		const isAnnounced = lines.length === 1 && /error|exception|warn|fail/iv.test(lines[0]!);
+		return isAnnounced || chainedTracebackPattern.test(lines.at(-1)!);
+	}
+
+	const isBanner = /^\*{3} .*(?:ERROR|FATAL)|^[A-Z ]*FAILED[A-Z ]*$/v.test(lines[0]!);
+	return (isBanner || lines.at(-1)!.endsWith(':')) && findLevel(line, message) === null;
+}
+
+/** Puts the innermost cause and as much detail as fits after the first line. */
+function summarizeLines(header: string, lines: readonly string[]): string {
+	const traceback = lines.findLastIndex(line => tracebackPattern.test(line));
+	const exception = traceback === -1 ? undefined : lines.slice(traceback + 1).find(line => !/^\s/v.test(line));
+	if (exception !== undefined) {
+		return exception;
+	}
+
+	const cause = lines.slice(1).findLast(line => /^Caused by: |^(?:\w+\.)+\w*(?:Exception|Error)(?::|$)/v.test(line));
+	if (cause !== undefined) {
+		return cause.replace('Caused by: ', '');
+	}
+
+	let message = header;
+	for (const line of lines.slice(1)) {
+		const detail = line.replace(prefixPattern, '').trim();
+		const isFull = !/[:\]*]$/v.test(message) && message.length + detail.length > maxMessageLength;
+		if (isFull || stackFramePattern.test(line) || /^(?:STATEMENT|Require stack|Stack trace):/v.test(detail)) {
+			break;
+		}
+
+		message += ` ${detail}`;
+	}
+
+	return message;
+}
+
+/** Node.js and compilers quote the source above an error, and mark the position on the next line. */
+const isSourceExcerpt = (lines: readonly LogLine[], index: number): boolean =>
+	/^\S+:\d+$/v.test(lines[index]?.text ?? '') && /^\s*\^+$/v.test(lines[index + 2]?.text ?? '');
+
+export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
+	const groups: Array<{readonly time: number | null; readonly lines: string[]}> = [];
+	for (const [index, {time, text}] of log.entries()) {
+		const line = text.slice(0, maxLineLength).trimEnd();
+		if (noisePattern.test(line) || isSourceExcerpt(log, index) || isSourceExcerpt(log, index - 1)) {
+			continue;
+		}
+
+		const last = groups.at(-1);
+		if (last !== undefined && continuesEntry(last.lines, line)) {
+			last.lines.push(line);
+		} else {
+			groups.push({time, lines: [line]});
+		}
+	}
+
+	return groups.map(({time, lines}) => {
+		const {level, message, context, request} = parseHeader(lines[0]!);
+		const hasStackTrace = lines.slice(1).some(line => stackFramePattern.test(line));
+		return {
+			time,
+			level: hasStackTrace && (level === null || lines[0]!.startsWith('Error:')) ? 'fatal' : level,
+			message: summarizeLines(message, lines).replaceAll(/\s+/gv, ' '),
+			lines,
+			context: [
+				...context,
+				...lines
+					.slice(1)
+					.filter(line => !stackFramePattern.test(line))
+					.map(line => line.replace(prefixPattern, '')),
+			],
+			request,
+		};
+	});
+}
+
+const maskVariables = (text: string): string => text.replaceAll(/[\w\-]+/gv, word => (/\d/v.test(word) ? '*' : word));
+
+/** Entries with the same template differ only in numbers, addresses and IDs. */
+export const getTemplate = ({message, request}: LogEntry): string =>
+	request === null ? maskVariables(message) : `${request.status} ${maskVariables(request.path.split('?')[0]!)}`;
+
+/** Groups entries by template, in order of first appearance. */
+export const groupByTemplate = (entries: readonly LogEntry[]): ReadonlyArray<readonly LogEntry[]> => [
+	...Map.groupBy(entries, getTemplate).values(),
+];

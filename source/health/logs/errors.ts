@@ -1,0 +1,161 @@
+/** Finds the entry of a log that explains a failure. */
+import type {LogEntry} from './entries.ts';
+
+/** Wording that reports a failure in an entry without a level. */
+const errorPattern =
+	/(?:error|exception)\b|\b(?:fatal|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iv;
+
+/** Wording that is common in healthy logs too, but explains an exit. */
+const complaintPattern =
+	/\b(?:unknown|missing|required?s?|must|not set|no longer|incompatible|corrupt\w*|expired|bad)\b/iv;
+
+/** Counters, settings and file names, such as `0 failed`, `error=nil` or `/var/log/error.log`. */
+const harmlessMentionPattern =
+	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giv;
+
+const toleratedPattern =
+	/\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|optional|deprecat\w+)\b/iv;
+const retryPattern = /\b(?:retrying|will retry|trying again)\b/iv;
+const usagePattern = /^(?:usage\b|options\b|flags:|-)|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iv;
+const successPattern =
+	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iv;
+
+/** Words that say that something failed, but not what or why. */
+const genericWords = new Set(
+	(
+		'a abort aborted aborting above after alert all an and app application are at attempts be below boot bye cache caches ' +
+		'can cannot check child code command complete config configuration container continue could crit critical details down ' +
+		'due during emerg encountered err error errors exception exit exited exiting fail failed failure fatal file for found ' +
+		'giving goodbye has in info init initialization initialize internal is load log logs main master more not now npm ' +
+		'occurred of on panic previous process program quitting request run running s see server service shut shutdown shutting ' +
+		'some something start starting startup status stopped stopping sync system terminated terminating test the there to ' +
+		'unable uncaught unexpected unhandled unrecoverable up wait was went were while will with worker wrong'
+	).split(' '),
+);
+
+/** False for messages such as `Aborting` or `Fatal errors found in configuration`. */
+export const isSpecific = ({message}: LogEntry): boolean =>
+	(message.toLowerCase().match(/\p{Letter}+/gv) ?? []).some(word => !genericWords.has(word));
+
+export const reportsSuccess = (entry: LogEntry): boolean => successPattern.test(entry.message) && !isError(entry);
+
+const mentionsError = ({message}: LogEntry): boolean =>
+	errorPattern.test(message.replaceAll(harmlessMentionPattern, ''));
+
+/** Whether the application says that it carries on without what failed. */
+export const isTolerated = ({message, level}: LogEntry): boolean => level !== 'fatal' && toleratedPattern.test(message);
+
+export function isError(entry: LogEntry): boolean {
+	const {level, request, message} = entry;
+	if (request !== null) {
+		return request.status >= 500;
+	}
+
+	return level === null
+		? mentionsError(entry) && !/\bwarn|Warning\b/iv.test(message)
+		: level === 'error' || level === 'fatal';
+}
+
+const maxEntriesBetweenErrors = 8;
+const maxPauseBetweenErrorsMs = 5000;
+
+/** Returns the errors with which a log ends. The application has outlived the earlier ones. */
+function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
+	const errors: LogEntry[] = [];
+	let distance = 0;
+	for (const entry of entries.toReversed()) {
+		const pauseMs = ((errors[0] ?? entries.at(-1)!).time ?? 0) - (entry.time ?? 0);
+		const isExplained = errors.some(error => isSpecific(error));
+		const isDistant = pauseMs > maxPauseBetweenErrorsMs && (isExplained || distance > 1);
+		if (
+			isDistant ||
+			(isExplained && distance > maxEntriesBetweenErrors) ||
+			(errors.length > 0 && reportsSuccess(entry))
+		) {
+			break;
+		}
+
+		const isComplaint =
+			entry.level === null && distance === 0 && errors.length === 0 && complaintPattern.test(entry.message);
+		if ((isError(entry) || isComplaint) && !isTolerated(entry)) {
+			errors.unshift(entry);
+			distance = 0;
+		} else if (entry.level !== 'warning') {
+			distance++;
+		}
+	}
+
+	return errors;
+}
+
+/** `starting`, `Loaded 3 plugins` or `web v1.2.3`. */
+const progressPattern =
+	/^\W*(?!missing|nothing|refusing|expected|need)\w+(?:ing|ed)\b|^\S+ (?:version )?v?\d+\.\d|\b(?:starting|done|ok)\W*$|\.{3}$/iv;
+const maxParagraphLines = 6;
+const maxParagraphDurationMs = 100;
+
+/** A program that gives no error often prints a few plain lines at once, and starts with the cause. */
+function findLastParagraph(entries: readonly LogEntry[]): LogEntry | null {
+	const last = entries.at(-1);
+	if (last === undefined) {
+		return null;
+	}
+
+	const isPlain = ({level, message, lines, time}: LogEntry): boolean =>
+		level === null &&
+		lines[0]!.startsWith(message.slice(0, 3)) &&
+		!progressPattern.test(message) &&
+		(last.time ?? 0) - (time ?? 0) <= maxParagraphDurationMs;
+	const paragraph = entries.slice(entries.findLastIndex(entry => !isPlain(entry)) + 1);
+	return paragraph.length === 0 || paragraph.length > maxParagraphLines
+		? last
+		: {
+				...last,
+				message: paragraph.map(({message}) => message).join(' '),
+				lines: paragraph.flatMap(({lines}) => lines),
+			};
+}
+
+export type ExitExplanation = {
+	readonly entry: LogEntry;
+	/** False if the entry is only the last thing that the application said. */
+	readonly isError: boolean;
+	/** The other errors with which the log ends. */
+	readonly related: readonly LogEntry[];
+};
+
+/** Picks the first specific error with which a run ended, or else its last meaningful entry. */
+export function explainExit(log: readonly LogEntry[]): ExitExplanation | null {
+	const entries = log.filter(({message, request}) => request === null && !usagePattern.test(message));
+	const errors = listFinalErrors(entries);
+	const specific = errors.filter(error => isSpecific(error));
+	const meaningful = entries.filter(item => isSpecific(item) && item.level !== 'debug');
+	// Some programs log the cause as a warning or notice, and only the exit as an error.
+	const understated = meaningful
+		.slice(-3)
+		.find(item => errors.length > 0 && mentionsError(item) && !isTolerated(item));
+	const error = chooseError(specific) ?? understated;
+	const entry = error ?? findLastParagraph(meaningful) ?? errors[0] ?? log.at(-1);
+	return entry === undefined
+		? null
+		: {
+				entry,
+				isError: error !== undefined || mentionsError(entry),
+				related: errors.filter(other => other !== entry),
+			};
+}
+
+const maxConsequenceDelayMs = 1000;
+
+/** A fatal error outranks earlier ones, unless it follows one at once and so is likely to be its consequence. */
+function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
+	const final = errors.filter(({message}) => !retryPattern.test(message));
+	const fatal = final.find(({level}) => level === 'fatal');
+	if (fatal === undefined) {
+		return final[0] ?? errors[0];
+	}
+
+	const isImmediateCause = ({time, level}: LogEntry): boolean =>
+		level === 'error' && time !== null && fatal.time! - time <= maxConsequenceDelayMs;
+	return final.find(error => error === fatal || (fatal.lines.length === 1 && isImmediateCause(error)));
+}

@@ -1,0 +1,164 @@
+/** Decides whether the errors of a running container are a trend or noise. */
+import {getTemplate, groupByTemplate, type LogEntry} from './entries.ts';
+import {isError, isSpecific, isTolerated, reportsSuccess} from './errors.ts';
+
+const windowMs = 15 * 60_000;
+const maxRecentErrors = 20;
+const minErrors = 5;
+const minFailedRequestsInARow = 3;
+const minErrorShare = 0.15;
+const minDurationMs = 10_000;
+const maxMeanIntervalMs = 90_000;
+const burstRelevanceMs = 60_000;
+
+/** Servers log the mistakes of their clients, including probes and port scanners, as errors. */
+const clientErrorPattern =
+	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:closed|disconnected)|^FATAL: (?:role|database) "|^ERROR: duplicate key/iv;
+const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[\/?]|$)/v;
+
+const isRoutine = ({level, request, lines}: LogEntry): boolean =>
+	level === 'debug' ||
+	(request !== null && (probePathPattern.test(request.path) || lines[0]!.includes('kube-probe')));
+
+const isApplicationError = (entry: LogEntry): boolean =>
+	isError(entry) && (entry.request !== null || !clientErrorPattern.test(entry.message));
+
+export type ErrorTrend = {
+	/** Whether errors are frequent and still occur. */
+	readonly isSustained: boolean;
+	/** Failed requests if they are the trend, and otherwise error entries. */
+	readonly errors: readonly LogEntry[];
+	/** The number of requests or entries since the first of `errors`. */
+	readonly total: number;
+	/** The error that best explains the trend. Null if the log has only failed requests. */
+	readonly cause: LogEntry | null;
+};
+
+type LogWindow = {
+	/** The end of the window in milliseconds since the epoch. */
+	readonly now: number | null;
+	readonly startedAt: number | null;
+};
+
+/** Describes the latest errors of a series by the entries between and after them. */
+function measureSeries(
+	series: readonly LogEntry[],
+	errors: readonly LogEntry[],
+): {readonly share: number; readonly trailing: readonly LogEntry[]; readonly hasPaused: boolean} {
+	const positions = errors.slice(-maxRecentErrors).map(error => series.indexOf(error));
+	const longestRun = Math.max(0, ...positions.slice(1).map((position, index) => position - positions[index]! - 1));
+	const trailing = series.slice(positions.at(-1)! + 1);
+	const getShare = (count: number): number => count / (series.length - positions.at(-count)!);
+	return {
+		// An isolated error long ago must not dilute a trend that has just begun.
+		share: Math.max(getShare(positions.length), getShare(Math.min(minErrors, positions.length)) / 2),
+		trailing,
+		hasPaused: trailing.length > 2 * longestRun,
+	};
+}
+
+/** Silence does not end this trend, because clients may have given up. */
+function areRequestsFailing(requests: readonly LogEntry[], errors: readonly LogEntry[]): boolean {
+	if (errors.length < minFailedRequestsInARow) {
+		return false;
+	}
+
+	const {share, hasPaused} = measureSeries(requests, errors);
+	const areAllFailing = requests.slice(-minFailedRequestsInARow).every(request => isError(request));
+	return areAllFailing || (errors.length >= minErrors && share >= minErrorShare && !hasPaused);
+}
+
+function areErrorsSustained(
+	entries: readonly LogEntry[],
+	errors: readonly LogEntry[],
+	{now, startedAt}: LogWindow,
+): boolean {
+	if (errors.length < minErrors) {
+		return false;
+	}
+
+	const {share, trailing, hasPaused} = measureSeries(entries, errors);
+	if (
+		share < minErrorShare ||
+		(hasPaused && (trailing.length >= 3 || trailing.some(entry => reportsSuccess(entry))))
+	) {
+		return false;
+	}
+
+	const times = errors.flatMap(({time}) => time ?? []);
+	if (now === null || times.length === 0) {
+		return !hasPaused;
+	}
+
+	const silenceMs = now - times.at(-1)!;
+	if (times.at(-1)! - times[0]! < minDurationMs) {
+		const isStartup = times.at(-1)! - (startedAt ?? 0) < minDurationMs + 2000;
+		return !isStartup && !hasPaused && silenceMs <= burstRelevanceMs;
+	}
+
+	const intervals = times
+		.slice(1)
+		.map((time, index) => time - times[index]!)
+		.slice(-maxRecentErrors);
+	const isFrequent = times.at(-1)! - times.at(-minErrors)! <= (minErrors - 1) * maxMeanIntervalMs;
+	return isFrequent && silenceMs <= (hasPaused ? 1.5 : 3) * Math.max(...intervals) + 2000;
+}
+
+/** Prefers the most frequent error, unless it says little and another one came just before it. */
+function findCause(errors: readonly LogEntry[]): LogEntry | null {
+	const isInformative = (entry: LogEntry): boolean => isSpecific(entry) && entry.message.includes(' ');
+	const groups = groupByTemplate(errors.slice(-maxRecentErrors));
+	const maxCount = Math.max(...groups.map(({length}) => length));
+	const frequent = groups.filter(({length}) => length > maxCount / 2).map(group => group.at(-1)!);
+	return (
+		frequent.find(entry => isInformative(entry)) ??
+		errors.findLast(entry => isInformative(entry)) ??
+		frequent[0] ??
+		null
+	);
+}
+
+/** Returns null if the container logged no error in the last 15 minutes. */
+export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): ErrorTrend | null {
+	const relevant = log.filter(entry => !isRoutine(entry));
+	const entries = relevant.filter(({time}) => time === null || time >= (window.now ?? 0) - windowMs);
+	const requests = entries.filter(({request}) => request !== null);
+	const failedRequests = requests.filter(request => isError(request));
+	const isLoggedError = (entry: LogEntry): boolean => entry.request === null && isApplicationError(entry);
+	const logged = entries.filter(entry => isLoggedError(entry));
+	const cause = logged.length === 0 ? null : findCause(relevant.filter(entry => isLoggedError(entry)));
+	const isFailing = areRequestsFailing(requests, failedRequests);
+	const [series, errors] = isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, logged];
+	if (errors.length === 0) {
+		return null;
+	}
+
+	return {
+		isSustained:
+			isFailing ||
+			areErrorsSustained(
+				entries,
+				logged.filter(entry => !isTolerated(entry)),
+				window,
+			),
+		errors,
+		total: series.length - series.indexOf(errors[0]!),
+		cause,
+	};
+}
+
+/** Whether an earlier log already had the same errors until its end, at no less than half the rate. */
+export function continuesTrend(trend: ErrorTrend, earlierLog: readonly LogEntry[]): boolean {
+	const earlier = findErrorTrend(earlierLog, {now: null, startedAt: null});
+	if (earlier?.isSustained !== true) {
+		return false;
+	}
+
+	const templates = new Set(earlier.errors.map(error => getTemplate(error)));
+	const newErrors = trend.errors.filter(error => !templates.has(getTemplate(error)));
+	return (
+		newErrors.length < minFailedRequestsInARow &&
+		trend.errors.length / trend.total <=
+			(2 * earlier.errors.length) / earlierLog.filter(entry => !isRoutine(entry)).length
+	);
+}

@@ -1,0 +1,135 @@
+/** Finds workloads whose pods are ready but do not work. */
+import {groupByTemplate} from '../../../health/logs/entries.ts';
+import {continuesTrend, findErrorTrend, type ErrorTrend} from '../../../health/logs/trends.ts';
+import type {ContainerLog} from '../../../health/types.ts';
+import {getContainerStartTime, getName} from '../../../kubernetes/fields.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import {formatCount} from '../../../shared/format.ts';
+import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {isRollback} from '../../revisions.ts';
+import type {Facts} from '../../types.ts';
+import {buildInspection, createCause, formatResource} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
+import type {Cause} from '../types.ts';
+import {findCommonFix, getLogEntries, joinEntries, quoteEntries, shortenError} from './crash-output.ts';
+import type {Workload} from './types.ts';
+
+const longStandingMs = 24 * 60 * 60_000;
+
+type Sample = {readonly log: ContainerLog; readonly trend: ErrorTrend; readonly isLongStanding: boolean};
+
+const findPod = ({pods}: Workload, {source}: ContainerLog) => pods?.find(pod => getName(pod) === source.pod) ?? {};
+
+/** Whether a log of the same container had the same errors a day ago, or from its start until the latest upgrade. */
+function isLongStanding(facts: Facts, workload: Workload, {source}: ContainerLog, trend: ErrorTrend): boolean {
+	const last = getLastRevision(facts.history);
+	// Errors that a rollback did not end, and failing requests, are an incident whenever they began.
+	const isOutage = trend.errors[0]!.request !== null && trend.errors.length > trend.total / 2;
+	const changedAt = last === null || isRollback(last) ? null : parseTimestamp(last.created);
+	const cutoff = Math.max(changedAt ?? 0, (facts.now ?? 0) - longStandingMs);
+	return (
+		!isOutage &&
+		(workload.logs ?? [])
+			.filter(log => log.purpose !== 'failure' && log.source.container === source.container)
+			.some(log =>
+				continuesTrend(
+					trend,
+					getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff),
+				),
+			)
+	);
+}
+
+function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
+	const samples = (workload.logs ?? [])
+		.filter(({purpose}) => purpose === 'sample')
+		.flatMap(log => {
+			const startedAt = getContainerStartTime(findPod(workload, log), log.source.container);
+			const trend = findErrorTrend(getLogEntries(facts, log), {now: facts.now, startedAt});
+			return trend === null
+				? []
+				: {log, trend, isLongStanding: trend.isSustained && isLongStanding(facts, workload, log, trend)};
+		});
+	const sustained = samples.filter(({trend}) => trend.isSustained);
+	return sustained.find(sample => !sample.isLongStanding) ?? sustained[0] ?? samples[0];
+}
+
+function describeSample({trend: {errors, isSustained, total}, isLongStanding: isOld}: Sample): {
+	readonly symptom: string;
+	readonly impact: Cause['impact'];
+} {
+	const {request} = errors.at(-1)!;
+	const rate =
+		request === null
+			? `${errors.length} of its last ${total} log entries are errors`
+			: `${errors.length} of its last ${total} requests failed`;
+	if (!isSustained) {
+		return {
+			symptom: `logged ${formatCount(errors.length, request === null ? 'error' : 'failed request')}`,
+			impact: {level: 'info', summary: 'The errors are occasional or have stopped.'},
+		};
+	}
+
+	const symptom = request === null ? 'keeps logging errors' : `answers HTTP ${request.status}`;
+	return isOld
+		? {
+				symptom: `${symptom}, as it did before`,
+				impact: {level: 'info', summary: `${rate}. They predate the latest revision or the last 24 hours.`},
+			}
+		: {
+				symptom: `is ready but ${symptom}`,
+				impact: {level: 'degraded', summary: `The pod passes as ready, but ${rate}.`},
+			};
+}
+
+export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | null {
+	const sample = findWorstSample(facts, workload);
+	if (sample === undefined) {
+		return null;
+	}
+
+	const {pod, container, namespace} = sample.log.source;
+	const {errors, cause, isSustained} = sample.trend;
+	const {symptom, impact} = describeSample(sample);
+	const entries = [...(cause === null ? [] : [cause]), ...errors];
+	const detail =
+		cause === null ? ` on ${shortenError(errors.at(-1)!.request?.path ?? '')}` : `: ${shortenError(cause.message)}`;
+	const times = entries.flatMap(({time}) => time ?? []);
+	const formatAgo = (time: number): string => formatShortDuration(Math.max(0, (facts.now ?? time) - time) / 1000);
+	const period =
+		times.length === 0 ? '' : ` from ${formatAgo(Math.min(...times))} to ${formatAgo(Math.max(...times))} ago`;
+	// In a full sample, the errors may have begun before its first line.
+	const log = getLogEntries(facts, sample.log);
+	const isOnsetKnown = times.length > 0 && log.indexOf(errors[0]!) > (3 * sample.trend.total) / errors.length;
+	const inspection = buildInspection(
+		findCommonFix(cause?.message ?? '') ?? `Fix the error in the log of container ${container}`,
+		buildKubectlCommand(facts, ['logs', pod, `--container=${container}`, '--tail=100'], namespace),
+		'Shows the errors in context.',
+	);
+	return createCause({
+		code: isSustained ? 'log-errors' : 'occasional-log-errors',
+		rule: 'log-errors',
+		resource: workload,
+		summary: `${formatResource(workload)} ${symptom}${detail}`,
+		confidence: 'likely',
+		impact,
+		evidence: [
+			...quoteEntries(facts, sample.log, entries),
+			createEvidence(`pod ${pod} is ready and logged errors${period}`, formatResource(workload)),
+		],
+		fixes: [inspection],
+		...(impact.level === 'info'
+			? {recommended: null, avoid: []}
+			: {
+					error: {
+						text: joinEntries(groupByTemplate(entries).map(group => group[0]!)),
+						pod,
+						container,
+						isApplication: true,
+					},
+					since: isOnsetKnown ? Math.min(...times) : null,
+					wasHealthy: isOnsetKnown,
+				}),
+	});
+}
