@@ -1,6 +1,9 @@
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {maxEventsPerNamespace} from '../../health/collect.ts';
-import {getObjectList} from '../../kubernetes/object-fields.ts';
+import {listContainers} from '../../health/containers.ts';
+import {logLimits} from '../../health/logs/collect.ts';
+import {learnPodSecrets} from '../../health/logs/secrets.ts';
+import {parseLogLine, selectLogLines} from '../../kubernetes/log-lines.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {createRedactor} from '../../redact/redactor.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
@@ -14,8 +17,7 @@ import {readReleaseJournal} from '../../session/journal.ts';
 import {listReleases} from '../../session/list-releases.ts';
 import {readStoredManifest} from '../../session/stored-objects.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
-import {takeLastLinesByBytes} from '../../shared/format.ts';
-import {getObjectField, getStringField, parseJson, truncateToDisplayDepth, type JsonValue} from '../../shared/json.ts';
+import {parseJson, truncateToDisplayDepth, type JsonValue} from '../../shared/json.ts';
 import {createProgressStep, drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {getWorkloads} from '../../triage/detect/pods/workloads.ts';
@@ -28,7 +30,6 @@ import {failSnapshotTooLarge, type Snapshot} from './archive.ts';
 import {redactSnapshot} from './redact.ts';
 import {replaySnapshot} from './replay.ts';
 
-const logLimits = {lines: 200, bytes: 64 * 1024};
 const maxExtraLogsPerRelease = 20;
 
 type Section = 'listings' | 'records' | 'reads' | 'lists' | 'logs' | 'permissions';
@@ -121,18 +122,19 @@ class Recorder {
 				this.#save('lists', query, result, items => items.map(item => this.#addObject(item)));
 				return result;
 			},
-			log: async ({namespace, pod, container, previous, lines, bytes}, signal) => {
-				const query = {namespace, pod, container, previous, ...logLimits};
+			log: async (request, signal) => {
+				const {namespace, pod, container, previous, fromStart = false} = request;
+				const query = {namespace, pod, container, previous, fromStart, timestamps: true, ...logLimits};
 				const result = await cluster.log(query, signal);
 				this.#save('logs', query, result, log => log);
 				if (!result.ok || result.value === null) {
 					return result;
 				}
 
-				const log = result.value.join('\n');
+				const log = result.value.map(line => parseLogLine(line).text).join('\n');
 				this.bytes += log.length;
 				redactor.learnJson({log});
-				return ok(takeLastLinesByBytes(result.value.slice(-lines), bytes));
+				return ok(selectLogLines(result.value, request));
 			},
 			checkAccess: async (queries, signal) => {
 				const result = await cluster.checkAccess(queries, signal);
@@ -146,8 +148,11 @@ class Recorder {
 	}
 }
 
-/** Reads what other commands and screens show: resources of older revisions, normal events and further logs. */
-async function readBeyondTriage(session: CachedSession, facts: Facts, signal: AbortSignal): Promise<void> {
+/**
+ * Reads what other commands and screens show: resources of older revisions, normal events and further logs.
+ * @returns Warnings about Secrets whose values cannot be removed from the logs.
+ */
+async function readBeyondTriage(session: CachedSession, facts: Facts, signal: AbortSignal): Promise<readonly string[]> {
 	const cluster = session.cluster!;
 	const discovery = await cluster.discover(signal);
 	const scope = {
@@ -157,22 +162,27 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 	const namespaces = new Set([scope.namespace, ...getWorkloads(facts).flatMap(({namespace}) => namespace ?? [])]);
 	const logs = getWorkloads(facts).flatMap(({pods, namespace}) =>
 		(pods ?? []).flatMap(pod =>
-			['initContainerStatuses', 'containerStatuses']
-				.flatMap(key => getObjectList(getObjectField(pod, 'status'), key))
-				.flatMap(status =>
-					(Number(status['restartCount']) > 0 ? [false, true] : status['ready'] === true ? [] : [false]).map(
-						previous => ({
-							namespace: namespace ?? scope.namespace,
-							pod: getName(pod),
-							container: getStringField(status, 'name') ?? '',
-							previous,
-							...logLimits,
-						}),
-					),
-				),
+			listContainers(pod).flatMap(({name, restarts, status}) =>
+				(restarts > 0 ? [false, true] : status['ready'] === true ? [] : [false]).map(previous => ({
+					namespace: namespace ?? scope.namespace,
+					pod: getName(pod),
+					container: name,
+					previous,
+					...logLimits,
+				})),
+			),
 		),
 	);
-	await Promise.all([
+	const [secretErrors] = await Promise.all([
+		learnPodSecrets(
+			session,
+			getWorkloads(facts)
+				.flatMap(({pods}) => pods ?? [])
+				.filter(pod =>
+					listContainers(pod).some(({startedAt, lastRun}) => startedAt !== null || lastRun !== null),
+				),
+			signal,
+		),
 		...facts.history.revisions
 			.flatMap(({record}) => record.decoded?.release ?? [])
 			.map(async release => {
@@ -194,6 +204,7 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 		),
 		...logs.slice(0, maxExtraLogsPerRelease).map(async query => cluster.log(query, signal)),
 	]);
+	return secretErrors.map(({what}) => `The saved ${what}.`);
 }
 
 const summarizeFindings = ({findings}: Triage): string =>
@@ -204,6 +215,7 @@ type CapturedRelease = {
 	readonly release: ReleaseQuery;
 	readonly log: LogFacts | null;
 	readonly findings: string;
+	readonly warnings: readonly string[];
 	readonly deniedVerbs: readonly string[];
 	readonly journal: readonly JournalEntry[];
 };
@@ -219,12 +231,13 @@ async function captureRelease(
 		return read;
 	}
 
-	await readBeyondTriage(cached, read.value.facts, signal);
+	const warnings = await readBeyondTriage(cached, read.value.facts, signal);
 	const journal = await readReleaseJournal({...session, readOnly: true}, release);
 	const diagnosis = triage(read.value.facts);
 	return ok({
 		release,
 		log,
+		warnings,
 		findings: summarizeFindings(diagnosis),
 		deniedVerbs: diagnosis.unknown.flatMap(({verb}) =>
 			verb !== null && /^(?:get|list) /v.test(verb) ? [verb] : [],
@@ -329,6 +342,7 @@ export async function* takeSnapshot(
 				...results.flatMap(([release, result]) =>
 					result.ok ? [] : [`${formatReleaseName(release)} was not saved: ${result.problem.message}`],
 				),
+				...new Set(captured.flatMap(({warnings}) => warnings)),
 				...(denied.length === 0 ? [] : [`The snapshot was taken without permission to ${denied.join(', ')}.`]),
 			],
 			discovery,

@@ -6,6 +6,7 @@
  */
 import {Buffer} from 'node:buffer';
 import {createHmac} from 'node:crypto';
+import {redactLogLines} from '../../kubernetes/log-lines.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import {splitAtDocumentMarkers} from '../../redact/documents.ts';
@@ -296,9 +297,7 @@ function redactOnce(snapshot: Snapshot, redact: SnapshotRedactor): Snapshot {
 		objects: snapshot.objects.map(object => redact.json(object)),
 		reads: mapAll(snapshot.reads),
 		lists: mapAll(snapshot.lists),
-		logs: mapAll(snapshot.logs, lines =>
-			lines !== null && lines.length > 0 ? redact.text(lines.join('\n')).split('\n') : lines,
-		),
+		logs: mapAll(snapshot.logs, lines => lines && redactLogLines(lines, text => redact.text(text))),
 		permissions: mapAll(snapshot.permissions),
 	};
 }

@@ -1,3 +1,4 @@
+import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {parseFieldSelector, parseLabelSelector} from '../../kubernetes/selectors.ts';
@@ -7,7 +8,6 @@ import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import type {RedactedRecord} from '../../release/record/decode-record.ts';
 import type {ReleaseStore} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
-import {takeLastLinesByBytes} from '../../shared/format.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {createProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -118,13 +118,11 @@ function replayCluster(snapshot: Snapshot): Cluster {
 			return ok(result.value.found === 'here' ? parseLiveObjectMetadata(result.value.value) : null);
 		},
 		async log(query) {
-			const keys = ['namespace', 'pod', 'container', 'previous'] as const;
+			const keys = ['namespace', 'pod', 'container', 'previous', 'fromStart'] as const;
 			const saved =
-				snapshot.logs.find(log => keys.every(key => log.query[key] === query[key]))?.result ??
-				failNotSaved(`this log of ${query.pod}/${query.container}`);
-			return saved.ok && saved.value !== null
-				? ok(takeLastLinesByBytes(saved.value.slice(-query.lines), query.bytes))
-				: saved;
+				snapshot.logs.find(log => keys.every(key => (log.query[key] ?? false) === (query[key] ?? false)))
+					?.result ?? failNotSaved(`this log of ${query.pod}/${query.container}`);
+			return saved.ok && saved.value !== null ? ok(selectLogLines(saved.value, query)) : saved;
 		},
 		async checkAccess(queries) {
 			const answers = queries.map(query => permissions.get(getPermissionKey(query)) ?? ok(null));

@@ -263,7 +263,7 @@ function selectBody(state: LogsState, context: ScreenContext): LogsModel['body']
 	const status =
 		log.value?.length === 0
 			? 'The container was deleted or restarted. These were its last lines.'
-			: [describeContainer(selected), ...(containers.value?.notChecked ?? [])].join(' · ');
+			: [...(containers.value?.notChecked ?? []), describeContainer(selected)].join(' · ');
 	return {
 		kind: 'text',
 		title: `${formatName(selected)}${selected.previous ? ' (previous run)' : ''}`,
