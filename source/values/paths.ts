@@ -1,6 +1,6 @@
 /** Reads and edits values by path. */
 import type {Release} from '../helm/types.ts';
-import {lookupSegment} from '../shared/field-path.ts';
+import {lookupField, lookupSegment} from '../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
 
 export type ValuePath = ReadonlyArray<string | number>;
@@ -81,3 +81,14 @@ export const readStoredValues = (release: Pick<Release, 'config' | 'json'> | nul
 	const {config = release.config} = parseJson(quoted) as {config?: Mapping};
 	return config;
 };
+
+/** Lists the leaves that were added, changed or removed. A list is one leaf. */
+export const listChangedPaths = (before: Mapping, after: Mapping): readonly ValuePath[] =>
+	[
+		...listLeaves(after, false).filter(({path, value}) => !isJsonEqual(lookupField(before, path), {value})),
+		...listLeaves(before, false).filter(({path}) => lookupField(after, path) === null),
+	].map(({path}) => path);
+
+/** Whether one path equals or contains the other. */
+export const overlaps = (path: ValuePath, other: ValuePath): boolean =>
+	path.slice(0, other.length).every((key, index) => key === other[index]);
