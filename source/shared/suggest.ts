@@ -1,5 +1,5 @@
 /** Counts insertions, deletions, substitutions and swaps of adjacent characters. */
-const getEditDistance = (from: string, to: string): number => {
+export const getEditDistance = (from: string, to: string): number => {
 	const rows: number[][] = Array.from({length: from.length + 1}, (_, row) => [
 		row,
 		...Array.from({length: to.length}, () => 0),

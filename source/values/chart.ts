@@ -1,42 +1,77 @@
 import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
-import {getObjectField, parseJson, type ApiObject, type Mapping} from '../shared/json.ts';
+import {getStringField, parseJson, type Mapping} from '../shared/json.ts';
 import type {ChartFiles, Release} from '../helm/types.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {getObjectList} from '../kubernetes/object-fields.ts';
 import {listChartFiles} from '../release/record/chart-files.ts';
 import {printYaml} from '../shared/print-yaml.ts';
 import {readArchive} from '../release/input/archive.ts';
+import {listLeaves} from './paths.ts';
+import {readStoredChart, type Subchart} from './subcharts.ts';
 
 /** Helm's own limit for a decompressed chart. */
 const maxChartBytes = 100 * 1024 * 1024;
 
 const encode = (content: string | Uint8Array): string => Buffer.from(content).toString('base64');
 
-/** Lock files have a timestamp, and `.helmignore` has already been applied. */
-const isNeeded = (name: string): boolean => !['Chart.lock', 'requirements.lock', '.helmignore'].includes(name);
+/** `.helmignore` has already been applied. */
+const isNeeded = (name: string): boolean => name !== '.helmignore';
 
-const readStoredChart = (release: Release): Record<'metadata' | 'lock', ApiObject> => {
-	const chart = getObjectField(parseJson(release.json) as Mapping, 'chart');
-	return {metadata: getObjectField(chart, 'metadata'), lock: getObjectField(chart, 'lock')};
+/** A lock file does not affect rendering, and has the time of the last dependency update. */
+export const withoutLockFiles = (chart: ChartFiles): ChartFiles =>
+	Object.fromEntries(Object.entries(chart).filter(([name]) => !['Chart.lock', 'requirements.lock'].includes(name)));
+
+const listDependencies = (subcharts: readonly Subchart[]): readonly Mapping[] =>
+	subcharts.map(({dependency}) => dependency).filter(dependency => dependency !== null);
+
+/** A chart that only depends on the subcharts, for Helm to fetch them. */
+export const createDependencyChart = (subcharts: readonly Subchart[]): ChartFiles => ({
+	'Chart.yaml': encode(
+		printYaml({
+			apiVersion: 'v2',
+			name: 'dependencies',
+			version: '0.0.0',
+			dependencies: listDependencies(subcharts),
+		}),
+	),
+});
+
+/** Empty charts in place of subcharts. Their defaults are already part of the stored ones. */
+export const stubSubcharts = (subcharts: readonly Subchart[]): ChartFiles =>
+	Object.fromEntries(
+		listDependencies(subcharts).map(dependency => {
+			const name = getStringField(dependency, 'name') ?? '';
+			const version =
+				/\d+(?:\.\d+){0,2}(?:-[\w.\-]+)?/v.exec(getStringField(dependency, 'version') ?? '')?.[0] ?? '0.0.0';
+			return [`charts/${name}/Chart.yaml`, encode(printYaml({apiVersion: 'v2', name, version}))];
+		}),
+	);
+
+/** Drops the Kubernetes version constraint, and any schema that is not wanted or would make Helm download another. */
+export const prepareForTemplate = (chart: ChartFiles, keepsSchema: boolean): ChartFiles => {
+	const canValidate = (data: string): boolean =>
+		keepsSchema &&
+		listLeaves(parseJson(atob(data)), true).every(({path, value}) => {
+			const key = String(path.at(-1));
+			return (
+				!/^\$(?:schema|ref|\w+Ref)$/v.test(key) ||
+				(typeof value === 'string' && /^(?:#|https?:\/\/json-schema\.org\/)/v.test(value))
+			);
+		});
+	return {
+		...Object.fromEntries(
+			Object.entries(chart).filter(([name, data]) => !name.includes('values.schema.json') || canValidate(data)),
+		),
+		'Chart.yaml': btoa(atob(chart['Chart.yaml'] ?? '').replace(/^kubeVersion:.*/mv, '')),
+	};
 };
 
-/** Pins each dependency to its locked version. Helm stores only enabled ones, and overwrites a name with its alias. */
-export const listStoredDependencies = (release: Release): readonly ApiObject[] => {
-	const {metadata, lock} = readStoredChart(release);
-	return getObjectList(metadata, 'dependencies').map(dependency => {
-		const candidates = getObjectList(lock, 'dependencies').filter(
-			({repository}) => repository === dependency['repository'],
-		);
-		const isUnambiguous = new Set(candidates.map(({name}) => name)).size === 1;
-		return {...dependency, ...candidates.find(({name}) => isUnambiguous || name === dependency['name'])};
-	});
-};
-
+/** Keeps the lock file, which the next upgrade needs to identify aliased and disabled subcharts. */
 export const rebuildChart = (release: Release): ChartFiles => {
-	const dependencies = listStoredDependencies(release) as readonly Mapping[];
+	const {metadata, subcharts} = readStoredChart(release);
+	const dependencies = listDependencies(subcharts);
 	const replacements = new Map([
-		['Chart.yaml', printYaml({...(readStoredChart(release).metadata as Mapping), dependencies})],
+		['Chart.yaml', printYaml({...metadata, dependencies})],
 		['requirements.yaml', printYaml({dependencies})],
 	]);
 	return Object.fromEntries(

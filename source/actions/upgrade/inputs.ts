@@ -1,4 +1,4 @@
-import type {ChartFiles, Release} from '../../helm/types.ts';
+import type {ChartFiles, ChartRequest, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {isJsonEqual, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -11,7 +11,9 @@ import {decodeValuesFile, parseValuesFile, type ValuesFile} from '../../values/f
 import {failStalePlan} from '../execute/verify.ts';
 import {findStoredRelease, type BaseRollbackFacts} from '../rollback/facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
-import {rebuildChart, unpackChart} from '../../values/chart.ts';
+import {listMissingSubcharts} from './subcharts.ts';
+import {readStoredChart} from '../../values/subcharts.ts';
+import {createDependencyChart, rebuildChart, stubSubcharts, unpackChart, withoutLockFiles} from '../../values/chart.ts';
 import {selectReadableRevision} from '../../session/load-history.ts';
 
 const maxValuesFileBytes = 16 * 1024 * 1024;
@@ -110,20 +112,32 @@ export const resolveValues = async (
 	return edited.ok ? ok({values: edited.value, warnings: files.value.flatMap(({warnings}) => warnings)}) : edited;
 };
 
-/** Loads the whole chart into memory, so that Helm deploys the same files that it rendered. */
-export const resolveChart = async (
-	{helm}: Session,
-	stored: Release | null,
-	{chart, version = null, dependencyUpdate = false}: UpgradeRequest,
-	signal: AbortSignal,
-): Promise<Result<ChartFiles>> => {
-	const source = chart ?? rebuildChart(stored!);
-	if (typeof source !== 'string' && !dependencyUpdate) {
-		return ok(source);
-	}
-
+const fetchChart = async ({helm}: Session, request: ChartRequest, signal: AbortSignal): Promise<Result<ChartFiles>> => {
 	const archive =
-		(await helm?.fetchChart?.({source, version, dependencyUpdate}, signal)) ??
+		(await helm?.fetchChart?.(request, signal)) ??
 		fail('usage', 'The demo can only use the stored chart.', 'Leave out --chart and --dependency-update.');
 	return archive.ok ? unpackChart(archive.value) : archive;
+};
+
+/** Loads the whole chart into memory, so that Helm deploys the same files that it rendered. */
+export const resolveChart = async (
+	session: Session,
+	stored: Release | null,
+	request: UpgradeRequest,
+	signal: AbortSignal,
+): Promise<Result<ChartFiles>> => {
+	const {chart = null, version = null, dependencyUpdate = false} = request;
+	if (chart !== null) {
+		return fetchChart(session, {source: chart, version, dependencyUpdate}, signal);
+	}
+
+	const missing = listMissingSubcharts(stored!, request);
+	const wanted = readStoredChart(stored!).subcharts.filter(subchart => !missing.includes(subchart));
+	const fetched =
+		wanted.length === 0
+			? ok({})
+			: await fetchChart(session, {source: createDependencyChart(wanted), version, dependencyUpdate}, signal);
+	return fetched.ok
+		? ok({...stubSubcharts(missing), ...withoutLockFiles(fetched.value), ...rebuildChart(stored!)})
+		: fetched;
 };

@@ -29,6 +29,9 @@ import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
+import {withoutLockFiles} from '../../values/chart.ts';
+import {predictApplyConsequences} from '../rollback/consequences.ts';
+import {toConsequenceWarnings} from '../plan/consequences.ts';
 
 type UpgradeContext = {readonly request: UpgradeRequest; readonly preview: UpgradePreview; readonly redactor: Redactor};
 
@@ -107,7 +110,7 @@ const listRecoveryWarnings = (facts: RollbackFacts, objects: readonly PlannedObj
 
 const listWarnings = (
 	facts: RollbackFacts,
-	{release, changes, inputs}: UpgradePreview,
+	{release, changes, inputs, ignored}: UpgradePreview,
 	objects: readonly PlannedObject[],
 ): readonly string[] => {
 	const {history, policy} = facts;
@@ -128,7 +131,9 @@ const listWarnings = (
 				({hook}) => !hook.events.some(event => event.endsWith('-upgrade')),
 			);
 	return [
-		...(changes.every(({state}) => state === 'equal') && !isJsonEqual(readStoredValues(stored), inputs.values)
+		...(ignored.length === 0 &&
+		changes.every(({state}) => state === 'equal') &&
+		!isJsonEqual(readStoredValues(stored), inputs.values)
 			? ['The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.']
 			: []),
 		...warn(
@@ -187,6 +192,7 @@ export const assembleUpgradePlan = (
 	const from = history.believed.last;
 	const stored = findStoredRelease(history, from);
 	const pods = planRollbackPods(facts, objects);
+	const consequences = predictApplyConsequences(facts, changes, objects);
 	const hooks = listPlannedHookLabels(facts);
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);
 	const images = findImageUsage(
@@ -195,7 +201,7 @@ export const assembleUpgradePlan = (
 	);
 	const recovery = selectRecovery(facts);
 	const checksums = {
-		chart: hashJson(inputs.chart),
+		chart: hashJson(withoutLockFiles(inputs.chart)),
 		values: hashJson(inputs.values),
 		'rendered output': hashRenderedOutput(repeated),
 		'action on failure': hashJson(recovery),
@@ -220,10 +226,13 @@ export const assembleUpgradePlan = (
 		toPlanBlocker(blocker, facts.acknowledge),
 	);
 	const randomlyNamed = new Set(repeated.filter(({state}) => state === 'added').map(({address}) => address));
+	const changesNothing =
+		formatChart(stored) === formatChart(release) && preview.changes.every(({state}) => state === 'equal');
 	const resolvedRequest = {...request, resolved: {values: inputs.values, revision: from}};
 	return {
 		...buildBasePlan(facts.rendered!.operation, facts.release, facts, {
 			reasons,
+			consequences,
 			steps,
 			checksums,
 			objects: objects.filter(({address}) => !randomlyNamed.has(address)),
@@ -241,7 +250,11 @@ export const assembleUpgradePlan = (
 		resolvedRequest,
 		...(request.edit === true && release !== null && {request: resolvedRequest}),
 		expectedManifest: repeated.every(({state}) => state === 'equal') ? (release?.manifest ?? null) : null,
-		values: listValueChanges(readStoredValues(stored), inputs.values, redactor),
+		values: listValueChanges(readStoredValues(stored), inputs.values, redactor).map(value =>
+			value.change !== 'removed' && (changesNothing || preview.ignored.includes(value.path))
+				? {...value, hasEffect: false}
+				: value,
+		),
 		hookChanges: stored === null ? [] : listHookChanges(context),
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
 		method: getRollbackApplyMethod(facts),
@@ -251,6 +264,7 @@ export const assembleUpgradePlan = (
 			...listWarnings(facts, preview, objects),
 			...listRecoveryWarnings(facts, objects),
 			...pods.warnings,
+			...toConsequenceWarnings(consequences),
 		],
 		notes:
 			release === null

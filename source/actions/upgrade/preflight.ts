@@ -12,7 +12,6 @@ import type {Blocker, RollbackCheck} from '../preflight/blocker.ts';
 import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Release} from '../../helm/types.ts';
 import type {UpgradePreview} from './types.ts';
 import {
 	checkApiVersionDeletionBug,
@@ -31,12 +30,11 @@ import {
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {getNonEmptyStringField, getStringField, isMapping} from '../../shared/json.ts';
+import {isMapping} from '../../shared/json.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {isPending} from '../../release/history/status.ts';
-import {limitItems, shortenAddress} from '../../diff/condense.ts';
+import {limitItems} from '../../diff/condense.ts';
 import {listDeclaredKinds} from '../../manifest/address.ts';
-import {listStoredDependencies} from '../../values/chart.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
@@ -86,38 +84,6 @@ export const checkCanRender = (facts: BaseRollbackFacts): readonly Blocker[] => 
 	...checkUpgradeStatus(facts),
 	...checkHelmSupported(facts).filter(({isFatal}) => isFatal === true),
 ];
-
-const getSubchart = ({source}: ObjectDiff): string | null =>
-	/^[^\/]+\/charts\/(?<name>[^\/]+)\//v.exec(source ?? '')?.groups?.['name'] ?? null;
-
-export const checkSubcharts = (
-	stored: Release,
-	resources: readonly ObjectDiff[],
-	dependencyUpdate: boolean,
-): readonly Blocker[] => {
-	const repositories = new Map(
-		listStoredDependencies(stored).map(dependency => [
-			getNonEmptyStringField(dependency, 'alias') ?? getStringField(dependency, 'name'),
-			getStringField(dependency, 'repository'),
-		]),
-	);
-	const bySubchart = Map.groupBy(resources, resource => getSubchart(resource));
-	return [...new Set([...repositories.keys(), ...bySubchart.keys()])].flatMap((name): Blocker[] => {
-		const repository = repositories.get(name) ?? '';
-		const canFetch = /^(?:https?:|oci:|alias:|@)/v.test(repository);
-		if (name === null || (canFetch && dependencyUpdate)) {
-			return [];
-		}
-
-		const lost = (bySubchart.get(name) ?? []).map(resource => shortenAddress(getDiffLabel(resource)));
-		const message =
-			`Helm does not store subcharts, so the release record lacks ${name}. ` +
-			(lost.length === 0 ? '' : `Without it the release would lose ${formatList(lost)}. `) +
-			'Pass the complete chart with --chart' +
-			(canFetch ? `, or fetch it from ${repository} with --dependency-update.` : '.');
-		return [{code: 'subchart-missing', message, object: name}];
-	});
-};
 
 /** Helm 4 drops null defaults that Helm 3 renders. The API server treats them as absent. */
 const isNullOnly = ({before, after}: DiffChange): boolean =>

@@ -7,13 +7,11 @@ import {
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {findStoredRelease, findStoredRevision, getOperation, type BaseRollbackFacts} from '../rollback/facts.ts';
 import type {Blocker} from '../preflight/blocker.ts';
-import type {CachedSession} from '../../session/types.ts';
 import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
-import type {JsonValue} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import type {UpgradePreview, UpgradeRequest} from './types.ts';
-import {checkCanRender, checkStableRender, checkStoredManifest, checkSubcharts} from './preflight.ts';
+import type {RenderContext, UpgradePreview, UpgradeRequest} from './types.ts';
+import {checkCanRender, checkStableRender, checkStoredManifest} from './preflight.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
 import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
 import {createSecretCheck, maskQuotedSecrets} from '../../values/secrets.ts';
@@ -24,8 +22,12 @@ import {listKnownKinds} from '../../manifest/address.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import {pinChartRevision, shiftChartClock} from '../../values/chart.ts';
 import {readHookDocuments} from '../../manifest/objects.ts';
-
-type RenderContext = {readonly session: CachedSession; readonly facts: BaseRollbackFacts; readonly signal: AbortSignal};
+import {blockSubchart, checkSubchartResources, checkSubchartValues, listMissingSubcharts} from './subcharts.ts';
+import {floatErrorPattern, missingTemplatePattern} from '../../values/experiment.ts';
+import {joinManifests} from '../../values/fields.ts';
+import {containsAsFloat, isInt64} from '../../values/mistakes.ts';
+import type {Subchart} from '../../values/subcharts.ts';
+import {nameMistypedValues, reviewValues} from './review-values.ts';
 
 type Rendered = {readonly release: Release; readonly flags: readonly string[]};
 
@@ -66,26 +68,8 @@ const render = async (
 	return ok({release, flags});
 };
 
-const joinManifests = (release: Release | null): string =>
-	release === null ? '' : [release, ...release.hooks].map(({manifest}) => manifest).join('\n---\n');
-
 const decodeEmbeddedBase64 = (text: string): string =>
 	text.replaceAll(/[\d+\/A-Za-z]{7,}={0,2}/gv, token => `${token} ${decodeBase64Text(token) ?? ''}`);
-
-const isInt64 = (value: JsonValue): value is number => Number.isInteger(value) && Math.abs(value as number) < 2 ** 63;
-
-/** What Go templates report when a comparison, a function or `printf "%d"` gets a float. */
-const floatErrorPattern = /incompatible types for comparison|got float64|%!\w\(float64=/v;
-
-/** Go prints 1000000 as `1e+06` if it is a float. */
-const containsAsFloat = (text: string, value: JsonValue): boolean => {
-	if (!isInt64(value) || Math.abs(value) < 1e6) {
-		return false;
-	}
-
-	const float = value.toExponential().replace(/\+(?=\d$)/v, '+0');
-	return text.includes(float) || text.includes(btoa(float));
-};
 
 /**
  * Helm reads every number in a values file as a float, and only `--set` gives an integer. If that changes the output,
@@ -216,53 +200,46 @@ const explainRenderError = (error: AppError, facts: BaseRollbackFacts): Result<n
 	);
 };
 
+const createBlockedPreview = (stored: Release | null, blockers: readonly Blocker[]): Result<UpgradePreview> =>
+	ok({
+		inputs: {chart: {}, values: readStoredValues(stored)},
+		release: null,
+		flags: [],
+		blockers,
+		warnings: [],
+		ignored: [],
+		repeated: [],
+		changes: [],
+	});
+
 /** Renders the new revision twice, and a stored chart also with its stored values. The renders run concurrently. */
-export const previewUpgrade = async (
+const renderPreview = async (
 	context: RenderContext,
 	request: UpgradeRequest,
+	inputs: HelmInputs,
+	stubs: readonly Subchart[],
 ): Promise<Result<UpgradePreview>> => {
-	const {session, facts, signal} = context;
-	const {history} = facts;
-	const stored = findStoredRelease(history, history.believed.last);
+	const {session, facts} = context;
+	const stored = findStoredRelease(facts.history, facts.history.believed.last);
 	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
 	const flags = getOperation(facts) === 'upgrade' ? ['--reset-values'] : stored === null ? [] : ['--replace'];
-	const blockers = [
-		...checkCanRender(facts),
-		...(usesStoredChart
-			? checkSubcharts(stored, await compareReleases(context, stored, null), request.dependencyUpdate ?? false)
-			: []),
-	];
-	if (blockers.length > 0) {
-		return ok({
-			inputs: {chart: {}, values: readStoredValues(stored)},
-			release: null,
-			flags,
-			blockers,
-			warnings: [],
-			repeated: [],
-			changes: [],
-		});
-	}
-
-	const values = await resolveValues(session, facts, request, signal);
-	if (!values.ok) {
-		return values;
-	}
-
-	session.redactor.learnJson(values.value.values);
-	const chart = await resolveChart(session, stored, request, signal);
-	if (!chart.ok) {
-		return chart;
-	}
-
-	const inputs = {chart: chart.value, values: values.value.values};
 	const [first, second, mismatches] = await Promise.all([
 		renderKeepingIntegers(context, inputs, flags),
 		renderKeepingIntegers(context, {...inputs, chart: shiftChartClock(inputs.chart)}, flags),
 		usesStoredChart ? verifyStoredChart(context, stored, inputs.chart) : [],
 	]);
+	if (
+		stubs.length > 0 &&
+		(mismatches.length > 0 || (!first.ok && missingTemplatePattern.test(first.problem.message)))
+	) {
+		return createBlockedPreview(
+			stored,
+			stubs.map(subchart => blockSubchart(subchart, 'The chart does not render the same without its subcharts.')),
+		);
+	}
+
 	if (!first.ok) {
-		return explainRenderError(first.problem, facts);
+		return explainRenderError(nameMistypedValues(first.problem, inputs, stored), facts);
 	}
 
 	// A chart may reject the shifted clock, for example when it checks an expiry date.
@@ -289,8 +266,44 @@ export const previewUpgrade = async (
 		...first.value,
 		inputs,
 		repeated,
-		warnings: values.value.warnings,
+		...(await reviewValues(context, release, usesStoredChart ? undefined : inputs.chart)),
 		blockers: [...mismatches, ...checkStableRender(repeated, getOperation(facts) === 'install')],
 		changes: await compareReleases(context, stored, release),
 	});
+};
+
+/** Resolves the values and the chart, and renders them unless something rules that out. */
+export const previewUpgrade = async (
+	context: RenderContext,
+	request: UpgradeRequest,
+): Promise<Result<UpgradePreview>> => {
+	const {session, facts, signal} = context;
+	const stored = findStoredRelease(facts.history, facts.history.believed.last);
+	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
+	const missing = usesStoredChart ? listMissingSubcharts(stored, request) : [];
+	const blockers = [
+		...checkCanRender(facts),
+		...(missing.length === 0 ? [] : checkSubchartResources(missing, await compareReleases(context, stored, null))),
+	];
+	if (blockers.length > 0) {
+		return createBlockedPreview(stored, blockers);
+	}
+
+	const resolved = await resolveValues(session, facts, request, signal);
+	if (!resolved.ok) {
+		return resolved;
+	}
+
+	const {values, warnings} = resolved.value;
+	session.redactor.learnJson(values);
+	const subcharts = usesStoredChart ? checkSubchartValues(stored, missing, values) : {blockers: [], warnings: []};
+	if (subcharts.blockers.length > 0) {
+		return createBlockedPreview(stored, subcharts.blockers);
+	}
+
+	const chart = await resolveChart(session, stored, request, signal);
+	const preview = chart.ok ? await renderPreview(context, request, {chart: chart.value, values}, missing) : chart;
+	return preview.ok
+		? ok({...preview.value, warnings: [...warnings, ...subcharts.warnings, ...preview.value.warnings]})
+		: preview;
 };

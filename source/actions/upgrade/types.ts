@@ -4,6 +4,14 @@ import type {Mapping} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
 import type {Plan, PlannedValue} from '../plan/types.ts';
 import type {Policy, PolicyFlags} from '../../config/policy.ts';
+import type {CachedSession} from '../../session/types.ts';
+import type {BaseRollbackFacts} from '../rollback/facts.ts';
+
+export type RenderContext = {
+	readonly session: CachedSession;
+	readonly facts: BaseRollbackFacts;
+	readonly signal: AbortSignal;
+};
 
 export type UpgradeRequest = {
 	readonly kind: 'upgrade';
@@ -36,6 +44,8 @@ export type UpgradePreview = {
 	readonly flags: readonly string[];
 	readonly blockers: readonly Blocker[];
 	readonly warnings: readonly string[];
+	/** The keys of the values that have no effect. */
+	readonly ignored: readonly string[];
 	/** Compares two renders of the same inputs, resource by resource. */
 	readonly repeated: readonly ObjectDiff[];
 	/** Compares the latest revision with the new one. */

@@ -1,0 +1,54 @@
+import {Buffer} from 'node:buffer';
+import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
+import {capitalize} from '../../shared/format.ts';
+import type {AppError} from '../../shared/result.ts';
+import {checkValues} from '../../values/collect.ts';
+import {limitRenderTime} from '../../values/experiment.ts';
+import {parseValuesFile} from '../../values/file.ts';
+import {describeIgnoredValue, findSuspects} from '../../values/ignored.ts';
+import {explainTypeError, findValueMistakes} from '../../values/mistakes.ts';
+import {formatValuePath, listChangedPaths, overlaps, type ValuePath} from '../../values/paths.ts';
+import {createValuesSubject} from '../../values/revisions.ts';
+import {findStoredRelease} from '../rollback/facts.ts';
+import type {RenderContext, UpgradePreview} from './types.ts';
+
+/** Puts the key of a value with the wrong type before Go's error. */
+export const nameMistypedValues = (error: AppError, {chart, values}: HelmInputs, stored: Release | null): AppError => {
+	const defaults = parseValuesFile(Buffer.from(chart['values.yaml'] ?? '', 'base64').toString(), 'values.yaml', 4);
+	const changed = listChangedPaths(stored?.config ?? {}, values);
+	const isChanged = (path: ValuePath): boolean =>
+		changed.length === 0 || changed.some(other => overlaps(path, other));
+	const mistakes = explainTypeError(error.message, values, defaults.ok ? defaults.value.values : {}, isChanged);
+	return {
+		...error,
+		message: [...mistakes.map(({message, advice}) => `${message}. ${advice}.`), error.message].join('\n'),
+	};
+};
+
+/** Warns about the values that this upgrade changes or stops reading. Another chart may ignore any of them. */
+export const reviewValues = async (
+	{session, facts: {history}, signal}: RenderContext,
+	release: Release,
+	chart?: ChartFiles,
+): Promise<Pick<UpgradePreview, 'ignored' | 'warnings'>> => {
+	const subject = {...createValuesSubject(history, release), ...(chart && {chart})};
+	const changed = listChangedPaths(findStoredRelease(history, history.believed.last)?.config ?? {}, release.config);
+	const isRelevant = ({path}: {readonly path: ValuePath}): boolean =>
+		chart !== undefined || changed.some(other => overlaps(path, other));
+	const check = findSuspects(subject).some(suspect => isRelevant(suspect))
+		? await checkValues(session, subject, limitRenderTime(signal))
+		: {ignored: [], notChecked: []};
+	const ignored = check.ignored
+		.filter(item => isRelevant(item))
+		.toSorted((a, b) => b.changes.length - a.changes.length);
+	return {
+		ignored: ignored.filter(({confidence}) => confidence === 'certain').map(({path}) => formatValuePath(path)),
+		warnings: [
+			...ignored.map(item => describeIgnoredValue(session.redactor, item)),
+			...findValueMistakes(subject)
+				.filter(item => isRelevant(item))
+				.map(({message, advice}) => `${message}. ${advice}.`),
+			...check.notChecked.map(what => `${capitalize(what)}.`),
+		],
+	};
+};

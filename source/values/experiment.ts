@@ -1,0 +1,208 @@
+/**
+ * Finds out what a change of values does by rendering the chart with and without it. `helm template` runs without the
+ * cluster, so a stored chart gets no credentials and `lookup` finds nothing.
+ */
+import pLimit from 'p-limit';
+import {hasControlCharacters} from '../helm/command.ts';
+import type {ChartFiles, HelmRunner, Release} from '../helm/types.ts';
+import {scanManifestKinds} from '../manifest/objects.ts';
+import type {Redactor} from '../redact/types.ts';
+import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
+import {prepareForTemplate, rebuildChart, shiftChartClock, stubSubcharts} from './chart.ts';
+import {containsField, joinManifests, listChangedFields, type FieldChange} from './fields.ts';
+import {formatValuePath, listLeaves, readStoredValues} from './paths.ts';
+import {createSecretCheck, maskQuotedSecrets} from './secrets.ts';
+import {readStoredChart} from './subcharts.ts';
+
+export type RenderSession = {readonly helm: Pick<HelmRunner, 'template'> | null; readonly redactor: Redactor};
+
+export type Outcome = {
+	readonly fields: readonly FieldChange[];
+	/** Helm's error if the chart rejects the changed values. */
+	readonly error: string | null;
+	/** Whether fields that differ in every render were left out, which could hide an effect. */
+	readonly hasUnstableFields: boolean;
+};
+
+type TrialOptions = {
+	/** Also leaves out fields that any key changes, such as a copy or checksum of all values. */
+	readonly ignoresCopies?: boolean;
+	/** Validates the values against the chart's schema. */
+	readonly validates?: boolean;
+};
+
+/** Fails with the reason why the chart cannot be rendered at all. */
+export type Experiment = (values: Mapping, options?: TrialOptions) => Promise<Result<Outcome>>;
+
+const renderTimeLimitMs = 15_000;
+const maxConcurrentRenders = 3;
+
+/** Helm's own default is as old as 1.20 in some builds, which current charts reject. */
+const kubeVersion = '1.33.0';
+
+/** One limit covers all renders of a check. */
+export const limitRenderTime = (signal: AbortSignal): AbortSignal => {
+	// `AbortSignal.any` holds its sources weakly, so an `AbortSignal.timeout` could be collected before it fires.
+	const controller = new AbortController();
+	setTimeout(() => {
+		controller.abort();
+	}, renderTimeLimitMs).unref();
+	return AbortSignal.any([signal, controller.signal]);
+};
+
+/** What Go templates report when a comparison, a function or `printf "%d"` gets a float. */
+export const floatErrorPattern = /incompatible types for comparison|got float64|%!\w\(float64=/v;
+
+export const missingTemplatePattern = /no template "|template ".*" not defined/v;
+
+/** Returns another value of the same type and, as far as possible, format. */
+export function perturb(value: JsonValue): JsonValue {
+	if (isList(value)) {
+		return value.length === 0 ? ['x'] : value.map(item => perturb(item));
+	}
+
+	if (isMapping(value)) {
+		const entries = Object.entries(value).map(([key, child]) => [key, perturb(child)] as const);
+		return entries.length === 0 ? {x: 'x'} : Object.fromEntries(entries);
+	}
+
+	if (typeof value === 'string') {
+		return /\d/v.test(value) ? value.replace(/\d(?=\D*$)/v, digit => String((Number(digit) % 9) + 1)) : `x${value}`;
+	}
+
+	return typeof value === 'number' ? value + 1 : value === null ? 'x' : !value;
+}
+
+/** A resource with a random name is added and removed in every render. */
+const isSameUnstableField = (unstable: FieldChange, field: FieldChange): boolean =>
+	containsField(unstable, field) ||
+	([unstable, field].every(({difference}) => difference.state === 'added') &&
+		unstable.kind === field.kind &&
+		unstable.difference.source === field.difference.source);
+
+type Render = (values: Mapping, variant: 'plain' | 'later' | 'validated') => Promise<Result<string>>;
+
+function createRenderer(
+	{helm, redactor}: RenderSession,
+	release: Release,
+	signal: AbortSignal,
+	complete?: ChartFiles,
+): Render {
+	const limit = pLimit(maxConcurrentRenders);
+	const files = complete ?? {...rebuildChart(release), ...stubSubcharts(readStoredChart(release).subcharts)};
+	// The kinds that the release has are the ones that its templates found to be served.
+	const served = scanManifestKinds(joinManifests(release)).flatMap(({apiVersion, kind}) => [
+		apiVersion,
+		`${apiVersion}/${kind}`,
+	]);
+	const capabilities = [`--kube-version=${kubeVersion}`, ...new Set(served.map(name => `--api-versions=${name}`))];
+	return async (values, variant) => {
+		const chart = prepareForTemplate(variant === 'later' ? shiftChartClock(files) : files, variant === 'validated');
+		const run = async (flags: readonly string[]): Promise<Result<string>> =>
+			limit(async () =>
+				signal.aborted
+					? fail('interrupted', 'Interrupted.')
+					: helm!.template!(
+							{
+								chart,
+								values,
+								release: release.name ?? '',
+								namespace: release.namespace ?? 'default',
+								flags: [...capabilities, ...flags],
+							},
+							signal,
+						),
+			);
+		const rendered = await run([]);
+		if (rendered.ok || !floatErrorPattern.test(rendered.problem.message)) {
+			return rendered;
+		}
+
+		// Only --set gives Helm integers.
+		const isSecret = createSecretCheck(redactor, values, release.config);
+		return run(
+			listLeaves(values, true)
+				.filter(({path, value}) => Number.isSafeInteger(value) && !isSecret(path))
+				.map(({path, value}) => `--set=${formatValuePath(path)}=${Number(value)}`)
+				.filter(flag => !hasControlCharacters(flag)),
+		);
+	};
+}
+
+/** A record never changes, so the UI does not render again when it refreshes. */
+const outcomes = new WeakMap<Release, Map<string, Result<Outcome>>>();
+
+/** Renders nothing until it is called. `chart` defaults to the stored one, with empty subcharts. */
+export function createExperiment(
+	session: RenderSession,
+	release: Release,
+	signal: AbortSignal,
+	chart?: ChartFiles,
+): Experiment {
+	const stored = readStoredValues(release);
+	const renders = new Map<string, Promise<Result<string>>>();
+	let renderer: Render | undefined;
+	const renderOnce: Render = async (values, variant) => {
+		const key = JSON.stringify([values, variant]);
+		renderer ??= createRenderer(session, release, signal, chart);
+		const rendered = renders.get(key) ?? renderer(values, variant);
+		renders.set(key, rendered);
+		return rendered;
+	};
+
+	const describeError = (message: string, values: Mapping): string =>
+		maskQuotedSecrets(message, session.redactor, values, stored)
+			.replaceAll(/^Helm failed: |\s*Use --debug.*/gv, '')
+			.replaceAll(/\s+/gv, ' ');
+
+	const run: Experiment = async (values, {ignoresCopies = false, validates = false} = {}) => {
+		const baseline = await renderOnce(stored, 'plain');
+		if (!baseline.ok) {
+			const {code, message} = baseline.problem;
+			const needsLibrary = missingTemplatePattern.test(message);
+			return fail(
+				code,
+				needsLibrary
+					? 'the chart needs templates from a subchart, which Helm does not store'
+					: describeError(message, stored),
+			);
+		}
+
+		const changed = await renderer!(values, validates ? 'validated' : 'plain');
+		if (!changed.ok) {
+			return changed.problem.code === 'usage'
+				? ok({fields: [], error: describeError(changed.problem.message, values), hasUnstableFields: false})
+				: changed;
+		}
+
+		const fields = listChangedFields(baseline.value, changed.value);
+		const control =
+			fields.length === 0
+				? baseline
+				: await renderOnce(ignoresCopies ? {...stored, helmTriageControl: 'x'} : stored, 'later');
+		const unstable = control.ok ? listChangedFields(baseline.value, control.value) : [];
+		return ok({
+			fields: fields.filter(field => !unstable.some(other => isSameUnstableField(other, field))),
+			error: null,
+			hasUnstableFields: unstable.length > 0,
+		});
+	};
+
+	const cache = outcomes.get(release) ?? new Map<string, Result<Outcome>>();
+	outcomes.set(release, cache);
+	return async (values, options) => {
+		if (session.helm?.template === undefined) {
+			return fail('helm-missing', 'charts are not rendered for files or the demo');
+		}
+
+		const key = JSON.stringify([values, options, chart === undefined]);
+		const outcome = cache.get(key) ?? (await run(values, options));
+		if (signal.aborted && !cache.has(key)) {
+			return fail('interrupted', `the renders took more than ${renderTimeLimitMs / 1000} seconds`);
+		}
+
+		cache.set(key, outcome);
+		return outcome;
+	};
+}

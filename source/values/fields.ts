@@ -1,0 +1,69 @@
+/** Compares rendered manifests field by field. */
+import {compareDocuments, pairDocuments, resolveDocumentAddresses, type AddressedDocument} from '../diff/documents.ts';
+import {createObjectDiffRedactor} from '../diff/format.ts';
+import type {DiffChange, ObjectDiff} from '../diff/types.ts';
+import type {Release} from '../helm/types.ts';
+import {splitManifest, splitRawDocuments} from '../manifest/split.ts';
+import type {Redactor} from '../redact/types.ts';
+import {formatFieldPath, formatPathScalar, isPathPrefix} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
+import {listLeaves} from './paths.ts';
+
+/** Unredacted. An empty path means the whole resource. */
+export type FieldChange = DiffChange & {readonly kind: string; readonly name: string; readonly difference: ObjectDiff};
+
+export const joinManifests = (release: Release | null): string =>
+	release === null ? '' : [release, ...release.hooks].map(({manifest}) => manifest).join('\n---\n');
+
+/** Parses only the documents whose text differs. */
+export function listChangedFields(before: string, after: string): readonly FieldChange[] {
+	const read = (manifest: string, other: string): readonly AddressedDocument[] => {
+		const unchanged = new Set(splitRawDocuments(other).map(({text}) => text));
+		return resolveDocumentAddresses(
+			{manifest: splitManifest(manifest, text => !unchanged.has(text)), hooks: [], namespace: ''},
+			[],
+		);
+	};
+
+	return pairDocuments(read(before, after), read(after, before)).flatMap(pair => {
+		const difference = compareDocuments(pair);
+		const {kind, name} = (difference.before ?? difference.after)!;
+		return difference.changes.map(change => ({...change, kind: kind ?? '', name: name ?? '', difference}));
+	});
+}
+
+/** Whether `inner` is the field `outer` or lies inside it. */
+export const containsField = (outer: FieldChange, inner: FieldChange): boolean =>
+	outer.kind === inner.kind && outer.name === inner.name && isPathPrefix(outer.path, inner.path);
+
+export const isChecksumField = ({path}: FieldChange): boolean =>
+	/annotations.*(?:checksum|hash)/iv.test(formatFieldPath(path));
+
+/** Whether one of the scalars in `value` appears in `content`, and not as part of a longer word or number. */
+export function mentionsValue(content: JsonValue, value: JsonValue): boolean {
+	const listTexts = (root: JsonValue): readonly string[] =>
+		listLeaves([root], true).flatMap(leaf =>
+			typeof leaf.value === 'object' || leaf.value === ''
+				? []
+				: [` ${String(leaf.value).replaceAll(/[^\w.\-]/gv, ' $& ')} `],
+		);
+	const text = listTexts(content).join('');
+	return listTexts(value).some(wanted => text.includes(wanted));
+}
+
+export const formatField = ({kind, name, path}: Pick<FieldChange, 'kind' | 'name' | 'path'>): string =>
+	`${kind}/${name} ${formatFieldPath(path)}`.trimEnd();
+
+const maxQuotedLength = 60;
+
+/** Example: `Ingress/web spec.rules[0].host a.test → b.test`. */
+export function describeFieldChange(redactor: Pick<Redactor, 'json' | 'fingerprint'>, field: FieldChange): string {
+	if (field.change !== 'changed') {
+		return `${formatField(field)} is ${field.change}`;
+	}
+
+	const {before, after} = createObjectDiffRedactor(redactor, field.difference)(field);
+	const texts = [before, after].map(side => (side === '' ? '""' : formatPathScalar(side)));
+	const isShort = texts.every(text => text.length <= maxQuotedLength && !text.includes('\n'));
+	return `${formatField(field)}${isShort ? ` ${texts.join(' → ')}` : ' is changed'}`;
+}
