@@ -1,6 +1,6 @@
 /**
  * Measures the wall and CPU time from a key press to the end of the frame, with 10,000 releases in the list. `npm
- * run bench keys ROWS` sets the number of releases.
+ * run bench keys [RELEASES [COLUMNSxROWS…]]` changes that and the terminal sizes.
  */
 import {execFileSync} from 'node:child_process';
 import {rmSync} from 'node:fs';
@@ -8,6 +8,8 @@ import path from 'node:path';
 import process from 'node:process';
 import {build} from 'esbuild';
 import {bundleOptions} from '../scripts/bundle-options.ts';
+
+const [releases = '10000', ...sizes] = process.argv.slice(2);
 
 // Node cannot run TSX, so the UI is bundled first with the production options.
 const folder = path.join('node_modules', '.cache', `keys-${process.pid}`);
@@ -23,10 +25,14 @@ await build({
 	},
 });
 try {
-	execFileSync(process.execPath, [...process.execArgv, path.join(folder, 'press.mjs'), ...process.argv.slice(2)], {
-		stdio: 'inherit',
-		env: {...process.env, FORCE_COLOR: '3', NODE_ENV: 'production', NO_COLOR: undefined},
-	});
+	// Each size gets its own process, so that it does not pay for collecting the previous session.
+	for (const size of sizes.length > 0 ? sizes : ['80x24', '160x50']) {
+		execFileSync(
+			process.execPath,
+			[...process.execArgv, path.join(folder, 'press.mjs'), releases, ...size.split('x')],
+			{stdio: 'inherit', env: {...process.env, FORCE_COLOR: '3', NODE_ENV: 'production', NO_COLOR: undefined}},
+		);
+	}
 } finally {
 	rmSync(folder, {recursive: true});
 }

@@ -9,7 +9,7 @@ import {startWorker} from '../../source/tui/runtime/worker-thread.ts';
 import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../../test/support/ui/demo-session.ts';
 
-const releases = Number(process.argv[2] ?? 10_000);
+const [releases = 0, columns = 0, rows = 0] = process.argv.slice(2).map(Number);
 const frameBudgetMs = 16;
 
 const pickReleaseStatus = (release: number): string =>
@@ -192,29 +192,18 @@ const pressRepeatedly = async (
 
 process.stdout.write(`key to frame with ${releases} releases; target: under ${frameBudgetMs} ms at p99\n`);
 const fleet = Array.from({length: releases}, (_, index) => buildLatestRecord(index));
-for (const size of [
-	{columns: 80, rows: 24},
-	{columns: 160, rows: 50},
-]) {
-	const screen = await openScreen(size, fleet);
-	await screen.shows('● live');
-	const name = `${size.columns}×${size.rows}`;
-	// A key at the end of the list would draw no frame.
-	const pages = Math.ceil(releases / size.rows / 2);
-	// Warm up the JIT compiler.
-	await pressRepeatedly(screen, 'jk', 100);
-	printLatencies(`${name} down and up`, await pressRepeatedly(screen, 'jk', 200));
-	printLatencies(`${name} down, scrolling`, await pressRepeatedly(screen, 'j', Math.min(300, releases / 4)));
-	printLatencies(
-		`${name} paging`,
-		await pressRepeatedly(screen, '\u{4}'.repeat(pages) + '\u{15}'.repeat(pages), 200),
-	);
-	printLatencies(`${name} bottom and top`, await pressRepeatedly(screen, 'Gg', 100));
-	const filter = 'release-9 status:failed';
-	await screen.press('/');
-	printLatencies(
-		`${name} typing a filter`,
-		await pressRepeatedly(screen, filter + '\u{7F}'.repeat(filter.length), 200),
-	);
-	await screen.close();
-}
+const screen = await openScreen({columns, rows}, fleet);
+await screen.shows('● live');
+const name = `${columns}×${rows}`;
+// A key at the end of the list would draw no frame.
+const pages = Math.ceil(releases / rows / 2);
+// Warm up the JIT compiler.
+await pressRepeatedly(screen, 'jk', 100);
+printLatencies(`${name} down and up`, await pressRepeatedly(screen, 'jk', 200));
+printLatencies(`${name} down, scrolling`, await pressRepeatedly(screen, 'j', Math.min(300, releases / 4)));
+printLatencies(`${name} paging`, await pressRepeatedly(screen, '\u{4}'.repeat(pages) + '\u{15}'.repeat(pages), 200));
+printLatencies(`${name} bottom and top`, await pressRepeatedly(screen, 'Gg', 100));
+const filter = 'release-9 status:failed';
+await screen.press('/');
+printLatencies(`${name} typing a filter`, await pressRepeatedly(screen, filter + '\u{7F}'.repeat(filter.length), 200));
+await screen.close();

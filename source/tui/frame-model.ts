@@ -52,14 +52,18 @@ export const createModelSanitizer = (
 			return value.map(item => sanitizeValue(item));
 		}
 
-		return typeof value === 'object' && value !== null
-			? Object.fromEntries(
-					Object.entries(value).map(([key, item]) => [
-						key,
-						modelEnumKeys.has(key) ? item : sanitizeValue(item),
-					]),
-				)
-			: value;
+		if (typeof value !== 'object' || value === null) {
+			return value;
+		}
+
+		const copy: Record<string, unknown> = {...value};
+		for (const key of Object.keys(copy)) {
+			if (!modelEnumKeys.has(key)) {
+				copy[key] = sanitizeValue(copy[key]);
+			}
+		}
+
+		return copy;
 	};
 
 	return {

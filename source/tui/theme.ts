@@ -1,4 +1,4 @@
-import type {TextProps} from 'ink';
+import type {ForegroundColorName} from 'chalk';
 import {createContext, useContext} from 'react';
 import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
 
@@ -136,7 +136,9 @@ export const useGlyphs = (): Glyphs => useContext(GlyphContext);
 /** Semantic text styles. Components use these names instead of colors. */
 export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
 
-type Palette = Readonly<Record<Tone, Omit<TextProps, 'children'>>>;
+export type TextStyle = {readonly color?: ForegroundColorName; readonly bold?: true; readonly dimColor?: true};
+
+type Palette = Readonly<Record<Tone, TextStyle>>;
 
 /**
  * Uses only the 16 standard terminal colors and no background. Color never conveys meaning on its own.

@@ -1,8 +1,9 @@
-import {Box, Text} from 'ink';
+import chalk from 'chalk';
+import {Box, Text, Transform} from 'ink';
 import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
-import {useGlyphs, usePalette, type Glyphs, type Tone} from '../theme.ts';
+import {useGlyphs, usePalette, type Glyphs, type TextStyle, type Tone} from '../theme.ts';
 import {
 	blankLine,
 	gap,
@@ -55,38 +56,42 @@ type LineProperties = {readonly spec: LineSpec; readonly columns: number};
 const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boolean =>
 	a.length === b.length && a.every((span, index) => span.text === b[index]!.text && span.tone === b[index]!.tone);
 
-/** Each line is a single memoized `Text`, so a key press re-renders only changed lines and needs no per-cell layout. */
+const applyStyle = (text: string, {color, bold, dimColor}: TextStyle): string => {
+	const colored = color === undefined ? text : chalk[color](text);
+	return bold ? chalk.bold(colored) : dimColor ? chalk.dim(colored) : colored;
+};
+
+/** Ink expands tabs and places zero-width characters itself. */
+const needsInkLayoutPattern = /[\p{Control}\p{Default_Ignorable_Code_Point}\p{Mark}]/v;
+
+/**
+ * A line is already cut to its width, so Ink only lays out a placeholder, which `Transform` replaces. Measuring and
+ * caching the text of every row took most of a frame on a large terminal.
+ */
 export const Line = memo(
 	({spec, columns}: LineProperties): ReactElement => {
 		const {draw} = useGlyphs();
 		const palette = usePalette();
 		// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
 		const pieces = truncatePieces(
-			spec.pieces.map(({text, tone}) => ({text: draw(text), tone})),
+			spec.pieces.map(({text, tone}) => piece(draw(text), tone)),
 			columns,
-		).map(({text, tone}) => ({text: draw(text), tone}));
-		if (spec.selected === true) {
-			return (
-				<Text inverse wrap="truncate">
-					{joinSafeText([...pieces, gap(columns - measurePieces(pieces))].map(({text}) => text))}
-				</Text>
-			);
+		);
+		let plain = '';
+		let styled = '';
+		for (const {text, tone} of mergePieces(pieces)) {
+			plain += draw(text);
+			styled += applyStyle(draw(text), palette[tone]);
 		}
 
-		return (
-			<Text wrap="truncate">
-				{pieces.length === 0
-					? ' '
-					: mergePieces(pieces).map(({text, tone}, index) =>
-							tone === 'plain' ? (
-								text
-							) : (
-								<Text key={index} {...palette[tone]}>
-									{text}
-								</Text>
-							),
-						)}
-			</Text>
+		const output =
+			spec.selected === true ? chalk.inverse(plain + gap(columns - measurePieces(pieces)).text) : styled;
+		return needsInkLayoutPattern.test(plain) ? (
+			<Text wrap="truncate">{output}</Text>
+		) : (
+			<Transform accessibilityLabel={plain} transform={() => output}>
+				{' '}
+			</Transform>
 		);
 	},
 	(before, after) =>

@@ -30,13 +30,14 @@ export const measurePieces = (pieces: readonly TextPiece[]): number =>
 export const truncatePieces = (pieces: readonly TextPiece[], columns: number): TextPiece[] => {
 	const visible: TextPiece[] = [];
 	let left = columns;
-	for (const {text, tone} of pieces) {
+	for (const next of pieces) {
 		if (left <= 0) {
 			break;
 		}
 
-		visible.push({text: truncateEnd(text, left), tone});
-		left -= getDisplayWidth(text);
+		const width = getDisplayWidth(next.text);
+		visible.push(width <= left ? next : piece(truncateEnd(next.text, left), next.tone));
+		left -= width;
 	}
 
 	return visible;
