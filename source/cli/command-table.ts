@@ -6,6 +6,7 @@ export const commandTable: CommandRegistry = {
 	list: async () => import('./commands/list.ts').then(module => module.listCommand),
 	history: async () => import('./commands/history.ts').then(module => module.historyCommand),
 	show: async () => import('./commands/show.ts').then(module => module.showCommand),
+	values: async () => import('./commands/values.ts').then(module => module.valuesCommand),
 	diff: async () => import('./commands/diff.ts').then(module => module.diffCommand),
 	drift: async () => import('./commands/drift.ts').then(module => module.driftCommand),
 	sequence: async () => import('./commands/sequence.ts').then(module => module.sequenceCommand),

@@ -50,7 +50,18 @@ const helpExamples: readonly HelpEntry[] = [
 ];
 
 const diagnosisCommands = ['list', 'triage', 'status', 'scan', 'changes', 'watch', 'explain', 'runbook'];
-const inspectionCommands = ['history', 'diff', 'drift', 'sequence', 'show', 'get', 'decode', 'report', 'snapshot'];
+const inspectionCommands = [
+	'history',
+	'diff',
+	'drift',
+	'values',
+	'sequence',
+	'show',
+	'get',
+	'decode',
+	'report',
+	'snapshot',
+];
 
 const groupCommands = (commands: readonly Command[]): Record<string, readonly Command[]> => {
 	const select = (names: readonly string[]): readonly Command[] =>

@@ -44,6 +44,7 @@ import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import {triageAndWatchLock} from '../../triage/watch.ts';
+import {annotateValues} from '../../values/inspect.ts';
 import type {
 	DiffText,
 	DriftText,
@@ -318,6 +319,7 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
 	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
 	'read-part': (input, signal) => loadRecordPart(session, input, signal),
+	'annotate-values': (input, signal) => annotateValues(session, input, signal),
 	'read-drift': (input, signal) => loadDriftText(session, input, signal),
 	async *'read-sequence'(input, signal) {
 		const report = yield* forwardProgress(inspectSequence(session, input, signal));

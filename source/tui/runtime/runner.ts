@@ -18,6 +18,7 @@ const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'check-releases': 'reading release records',
 	'triage-release': 'diagnosing the release',
 	'read-part': 'reading the release record',
+	'annotate-values': 'checking the values',
 	'read-drift': 'checking for drift',
 	'read-sequence': 'reading the order',
 	'read-object': 'formatting a resource',

@@ -21,6 +21,7 @@ import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
+import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
@@ -106,6 +107,7 @@ export type EffectSignatures = {
 		readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean};
 		readonly value: DriftText;
 	};
+	'annotate-values': {readonly input: AnnotationRequest; readonly value: ValuesAnnotations};
 	'read-sequence': {readonly input: SequenceRequest; readonly value: readonly StyledLine[]};
 	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
