@@ -37,7 +37,7 @@ const tabBindings: readonly Binding[] = [
 ];
 
 const getLoadingReason = ({opened}: ReleaseState): string | null =>
-	opened.value === null ? 'the release is still loading' : null;
+	opened.value === null ? `the release ${opened.busy ? 'is still loading' : 'could not be loaded'}` : null;
 
 /** Rollback and undo are left out: each tab binds them with its own hints. */
 const getActionBindings = (state: ReleaseState): readonly Binding[] =>
@@ -55,7 +55,7 @@ const getActionBindings = (state: ReleaseState): readonly Binding[] =>
 		});
 
 const bindRollback = (state: ReleaseState, hint: boolean | string): Binding =>
-	bind('rollback', {hint, unavailable: getLoadingReason(state)});
+	bind('rollback', {hint, unavailable: state.opened.busy ? null : getLoadingReason(state)});
 
 const bindLockOverride = (state: ReleaseState): Binding => {
 	const lock = state.opened.value?.triage.lock ?? null;

@@ -28,6 +28,8 @@ export type ReleaseState = {
 	readonly tab: ReleaseTab;
 	/** The revision to select once the history has loaded. */
 	readonly requestedRevision: number | null;
+	/** The rollback key was pressed before the release had loaded. */
+	readonly isRollbackQueued: boolean;
 	readonly opened: LoadState<LoadedRelease>;
 	/** The release changed during a read. Restarting that read could keep it from finishing during a rollout. */
 	readonly isOutdated: boolean;
@@ -108,6 +110,7 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	row,
 	tab,
 	requestedRevision: null,
+	isRollbackQueued: false,
 	opened: notLoaded,
 	isOutdated: false,
 	clientDeadOverride: null,

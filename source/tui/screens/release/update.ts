@@ -313,10 +313,22 @@ const refreshIfOutdated = (update: ReleaseUpdate): ReleaseUpdate => {
 		: update;
 };
 
+/** The key acts on the diagnosis and the selected revision, so it waits for them. */
+const openQueuedRollback = (update: ReleaseUpdate, context: ScreenContext): ReleaseUpdate => {
+	const {state, effects, intents} = update;
+	if (!state.isRollbackQueued || (state.opened.value === null && state.opened.busy)) {
+		return update;
+	}
+
+	const settled = {...state, isRollbackQueued: false};
+	const opening = state.opened.value === null ? [] : handleReleaseCommand(settled, 'rollback', context).intents;
+	return nextState(settled, effects, [{kind: 'flash', tone: 'said', text: ''}, ...intents, ...opening]);
+};
+
 const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.use) {
 		case 'triage-release': {
-			return refreshIfOutdated(handleTriageEffect(state, event, context));
+			return openQueuedRollback(refreshIfOutdated(handleTriageEffect(state, event, context)), context);
 		}
 
 		case 'read-drift': {
@@ -366,7 +378,12 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'verb': {
-			return handleReleaseCommand(state, event.verb, context);
+			return event.verb === 'rollback' && state.opened.value === null
+				? withIntents(
+						{...state, isRollbackQueued: true},
+						{kind: 'flash', tone: 'said', text: 'The plan will open when the release has loaded.'},
+					)
+				: handleReleaseCommand({...state, isRollbackQueued: false}, event.verb, context);
 		}
 
 		case 'effect': {
