@@ -52,6 +52,32 @@ const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | nul
 const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null =>
 	outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;
 
+const maxOutageMs = 30_000;
+const maxOutageDelayMs = 4000;
+
+/**
+ * A server that has answered before and now refuses connections is probably restarting. All requests share one
+ * deadline, so that a scan of many releases does not wait again for each. Returns the delay before the next attempt.
+ */
+const createOutageTracker = (limitMs: number): ((outcome: HttpResult, attempt: number) => number | null) => {
+	let deadline: number | null = 0;
+	return (outcome, attempt) => {
+		if (outcome.ok) {
+			deadline = null;
+			return null;
+		}
+
+		if (outcome.why !== 'network' || getFileErrorCode(outcome.error) !== 'ECONNREFUSED') {
+			return null;
+		}
+
+		deadline ??= performance.now() + limitMs;
+		return performance.now() < deadline && attempt <= maxRetries
+			? Math.min(resetDelayMs * 2 ** attempt, maxOutageDelayMs)
+			: null;
+	};
+};
+
 /** The HTTP client for all requests to the API server. */
 export type Connection = {
 	readonly server: string;
@@ -195,6 +221,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		proxy.value,
 	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
+	const trackOutage = createOutageTracker(requestTimeout > 0 ? Math.min(requestTimeout, maxOutageMs) : maxOutageMs);
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		const {watchIdleMs} = request.stream ?? {};
 		let renewed = false;
@@ -208,9 +235,10 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 			}
 
 			const httpResult = sent.value;
+			const outageDelay = trackOutage(httpResult, attempt - redirects);
 			const delay = isWriteRequest(request)
 				? getWriteRetryDelayMs(httpResult, attempt - redirects)
-				: getReadRetryDelayMs(httpResult, attempt - redirects);
+				: (getReadRetryDelayMs(httpResult, attempt - redirects) ?? outageDelay);
 			const redirect = getRedirectPath(httpResult, request.method, new URL(`${server.origin}${path}`));
 			if (redirect !== null && redirects < maxRedirects) {
 				path = redirect;

@@ -16,6 +16,7 @@ import {
 	getScreenContext,
 	getTopModal,
 	getTopScreen,
+	isOffline,
 	type RootState,
 } from './state.ts';
 
@@ -137,6 +138,16 @@ export type FrameModel =
 
 const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fine', wrong: 'bad'};
 
+const selectStatusMessage = (state: RootState): TonedText | null => {
+	if (state.flash !== null) {
+		return withTone(state.flash.text, flashTones[state.flash.tone]);
+	}
+
+	return state.screens.length > 1 && isOffline(state)
+		? withTone('Reconnecting. This is the last known state; current health is unknown.', 'attention')
+		: null;
+};
+
 const toHintModel = ({keys, hint}: Binding): RawHintModel => ({key: formatKeyName(keys[0] ?? ''), label: hint ?? ''});
 
 /** These hints stay visible at any terminal width. */
@@ -167,7 +178,7 @@ export const selectFrame = (state: RootState): FrameModel => {
 		height,
 		foot: footHeight === 0 ? null : modalModel,
 		footHeight,
-		flash: state.flash === null ? null : {tone: flashTones[state.flash.tone], text: state.flash.text},
+		flash: selectStatusMessage(state),
 		hints: hintBindings.filter(({verb}) => !pinnedHintCommands.has(verb)).map(binding => toHintModel(binding)),
 		lastHints: hintBindings.filter(({verb}) => pinnedHintCommands.has(verb)).map(binding => toHintModel(binding)),
 	};

@@ -2,6 +2,7 @@ import type {Keystroke} from '../keys/keystroke.ts';
 import {bind, type Binding} from '../keys/table.ts';
 import {getModal, type ModalState} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
+import {getWatchStatus} from '../screens/releases/state.ts';
 import type {EffectEvent, EffectMode, EffectName, ReleaseName} from '../state/effect.ts';
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
@@ -33,6 +34,8 @@ export type RootState = {
 	readonly helm: HelmState;
 	readonly flash: FlashMessage | null;
 	readonly running: readonly RunningEffect[];
+	/** When an effect of the top screen last finished. */
+	readonly settledAt: number;
 	/** The kube context in which to start again after this UI has closed. */
 	readonly nextContext: string | null;
 };
@@ -47,6 +50,7 @@ export const createRootState = (environment: UiSettings, size: TerminalSize, now
 	helm: {found: null, problem: null},
 	flash: null,
 	running: [],
+	settledAt: now,
 	nextContext: null,
 });
 
@@ -77,6 +81,10 @@ export const getScreenContext = (state: RootState): ScreenContext => ({
 	now: state.now,
 	helm: state.helm,
 });
+
+/** Whether the watches of the release list, which keep all screens current, have lost the cluster. */
+export const isOffline = ({screens: [{state: list}]}: RootState): boolean =>
+	list.kind === 'releases' && getWatchStatus(list).kind === 'offline';
 
 /** Whether an action is currently changing the cluster. */
 export const isWriting = ({running}: RootState): boolean => running.some(({mode}) => mode === 'exclusive');
@@ -133,7 +141,11 @@ export const getActiveBindings = (state: RootState): readonly Binding[] => {
 };
 
 /** The release named on the command line, as `NAME` or `NAME@REVISION`. */
-export type InitialRelease = ReleaseName & {readonly revision: number | null};
+export type InitialRelease = ReleaseName & {
+	readonly revision: number | null;
+	/** Explains why this release was opened for the name of a pod or another resource. */
+	readonly notice?: string;
+};
 
 /** An event dispatched to the UI store. `now` is the local time in milliseconds since the epoch. */
 export type UiMessage =

@@ -1,3 +1,4 @@
+import {exitCodesByError, getErrorExitCode} from '../../shared/result.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import {findBinding, type KeyCommand} from '../keys/table.ts';
 import {explainUnboundKey} from '../keys/unbound.ts';
@@ -13,6 +14,7 @@ import {
 	getScreenContext,
 	getTopModal,
 	getTopScreen,
+	isOffline,
 	isWriting,
 	type InitialRelease,
 	type RootState,
@@ -45,9 +47,10 @@ const chainUpdates = <T>(
 
 const flashDurationMs = 5000;
 
+/** An empty text clears the message. */
 const showFlash = (state: RootState, tone: FlashTone, text: string): RootState => ({
 	...state,
-	flash: {tone, text, at: state.now},
+	flash: text === '' ? null : {tone, text, at: state.now},
 });
 
 /** Errors do not expire; they stay visible until a key is pressed. */
@@ -68,7 +71,11 @@ const trackRunningEffects = (state: RootState, owner: string, {use, key, report}
 
 		case 'ended':
 		case 'stopped': {
-			return {...state, running: others};
+			return {
+				...state,
+				running: others,
+				settledAt: owner === getTopScreen(state).id ? state.now : state.settledAt,
+			};
 		}
 
 		case 'step':
@@ -335,6 +342,28 @@ const storeHelmLookup = (state: RootState, {report}: Extract<EffectEvent, {use: 
 	return {...state, helm: result.ok ? {found: result.value, problem: null} : {found: null, problem: result.problem}};
 };
 
+const reloadScreen = (state: RootState, {id, state: screen}: RootState['screens'][number]): RootUpdate => {
+	const release = getScreen(screen.kind).watches?.(screen);
+	return release === undefined ? toUpdate(state) : sendToScreen(state, id, {kind: 'changed', release});
+};
+
+const failedReadRetryMs = 5000;
+const incompleteReadRetryMs = 30_000;
+
+/** A watch reports only changes, so nothing else would repeat a read that was throttled or denied. */
+const retryFailedReads = (state: RootState): RootUpdate => {
+	const top = getTopScreen(state);
+	const {header, isIncomplete} = getScreen(top.state.kind);
+	const {busy = false, problem = null} = header(top.state, state.environment).loading ?? {};
+	const waitedMs = state.now - state.settledAt;
+	const isDue =
+		problem !== null && getErrorExitCode(problem) === exitCodesByError.unreachable
+			? waitedMs >= failedReadRetryMs
+			: waitedMs >= incompleteReadRetryMs &&
+				(problem?.code === 'forbidden' || isIncomplete?.(top.state) === true);
+	return isDue && !busy && state.environment.backend === 'cluster' ? reloadScreen(state, top) : toUpdate(state);
+};
+
 const handleEffectEvent = (previousState: RootState, now: number, owner: string, event: EffectEvent): RootUpdate => {
 	const state = trackRunningEffects({...previousState, now}, owner, event);
 	if (event.use === 'find-helm') {
@@ -346,6 +375,10 @@ const handleEffectEvent = (previousState: RootState, now: number, owner: string,
 	}
 
 	const updated = sendToScreen(state, owner, {kind: 'effect', event});
+	if (isOffline(previousState) && !isOffline(updated.state)) {
+		return chainUpdates(updated, updated.state.screens, reloadScreen);
+	}
+
 	const findOwnerState = ({screens}: RootState): ScreenState | undefined =>
 		screens.find(({id}) => id === owner)?.state;
 	// Skip the re-render if a progress event changed nothing.
@@ -367,8 +400,8 @@ const start = (state: RootState): RootUpdate =>
 		updated => sendToTopScreen(updated, {kind: 'opened'}),
 	);
 
-const openInitialRelease = (state: RootState, {namespace, name, revision}: InitialRelease): RootUpdate =>
-	handleIntent(state, {
+const openInitialRelease = (state: RootState, {namespace, name, revision, notice}: InitialRelease): RootUpdate =>
+	handleIntent(notice === undefined ? state : showFlash(state, 'said', notice), {
 		kind: 'open-release',
 		release: {namespace, name},
 		row: null,
@@ -403,7 +436,7 @@ export const updateRoot = (previousState: RootState, message: UiMessage): RootUp
 		}
 
 		case 'passed': {
-			return toUpdate(clearExpiredFlash(state));
+			return retryFailedReads(clearExpiredFlash(state));
 		}
 
 		case 'effect': {

@@ -90,6 +90,8 @@ export type Screen<State, Model, Input> = {
 	readonly tabs?: (state: State) => readonly TabLabel[];
 	/** The screen receives `changed` whenever a watch sees this release change. */
 	readonly watches?: (state: State) => ReleaseName;
+	/** Whether some reads behind the loaded data failed. A screen that `watches` is then reloaded now and then. */
+	readonly isIncomplete?: (state: State) => boolean;
 	/** Explains why the user cannot quit while this screen is writing to the cluster. */
 	readonly busyReason?: (state: State) => string | null;
 };
