@@ -103,7 +103,7 @@ export async function* annotateValues(
 
 	const subject = createValuesSubject(history, selected.value.release);
 	const {ignored} = await checkValues(session, subject, limitRenderTime(signal));
-	const notes = new Map([
+	const notes = new Map<string, {readonly label: string; readonly message: string}>([
 		...findValueMistakes(subject).map(
 			({path, code, message, advice}) =>
 				[
