@@ -76,7 +76,12 @@ const selectDriftRevision = (history: History, requested: number | null): Result
 /** A session that can read live resources, from either a cluster or a folder. */
 type DriftSession = CachedSession & {readonly cluster: Cluster};
 
-type CompareReleaseOptions = {readonly history: History; readonly chosen: ReadableRevision; readonly server: boolean};
+type CompareReleaseOptions = {
+	readonly history: History;
+	readonly chosen: ReadableRevision;
+	readonly server: boolean;
+	readonly logs: boolean;
+};
 
 const toResourceReadErrors = (object: ManifestObject, result: Result<ResourceLookup>): readonly ReadFailure[] =>
 	result.ok ? [] : [toVerbatimReadFailure(object.address, `get ${object.kind}`, result.problem)];
@@ -95,7 +100,7 @@ const discoverApis = async (
  */
 async function* compareRelease(
 	session: DriftSession,
-	{history, chosen, server}: CompareReleaseOptions,
+	{history, chosen, server, logs}: CompareReleaseOptions,
 	signal: AbortSignal,
 ): AsyncTask<DriftReport> {
 	const {
@@ -179,7 +184,7 @@ async function* compareRelease(
 		compared.push(reportUnlistedResource(object, context));
 	}
 
-	const health = yield* forwardProgress(inspectHealth(session, compared, signal));
+	const health = yield* forwardProgress(inspectHealth(session, compared, signal, logs ? 'failing' : 'none'));
 	if (!health.ok) {
 		return health;
 	}
@@ -289,7 +294,7 @@ export async function* inspectDrift(session: Session, query: DriftQuery, signal:
 export async function* inspectDriftFromHistory(
 	session: CachedSession,
 	{history}: Pick<LoadedHistory, 'history'>,
-	{revision, server}: Pick<DriftQuery, 'revision' | 'server'>,
+	{revision, server, logs = true}: Pick<DriftQuery, 'revision' | 'server'> & {readonly logs?: boolean},
 	signal: AbortSignal,
 ): AsyncTask<DriftReport> {
 	if (session.cluster === null) {
@@ -307,7 +312,7 @@ export async function* inspectDriftFromHistory(
 
 	const report = yield* compareRelease(
 		{...session, cluster: session.cluster},
-		{history, chosen: chosen.value, server},
+		{history, chosen: chosen.value, server, logs},
 		signal,
 	);
 	return signal.aborted
