@@ -11,7 +11,9 @@ describe('the SQL connection string', () => {
 		['postgres:///helm?host=/run/postgresql', {host: '/run/postgresql', ssl: false}],
 		[String.raw` host = db password='a b\'c' dbname=x\ y `, {host: 'db', password: "a b'c", database: 'x y'}],
 		["search_path='a, b'", {options: String.raw`-c search_path=a,\ b`}],
-		['host=db', {ssl: {rejectUnauthorized: false}, isTlsOptional: false}],
+		['host=db', {ssl: {rejectUnauthorized: false}, sslmode: 'require'}],
+		['sslrootcert=/nowhere/ca.crt sslcert=/nowhere/me.crt', {ssl: {rejectUnauthorized: false}}],
+		['sslmode=verify-full host=db hostaddr=127.0.0.1', {host: '127.0.0.1', ssl: {servername: 'db'}}],
 		['sslmode=verify-full', {ssl: {rejectUnauthorized: true}}],
 		['sslmode=require sslinline=true sslrootcert=PEM', {ssl: {rejectUnauthorized: true, ca: 'PEM'}}],
 	])('reads %s', (text, value) => {
@@ -33,7 +35,7 @@ describe('the SQL connection string', () => {
 		['service=helm', 'a service'],
 		['port=hunter2', 'invalid port'],
 		['sslmode=on', 'sslmode other than'],
-		['sslrootcert=/nowhere/ca.crt', 'cannot be read'],
+		['sslmode=verify-ca sslrootcert=/nowhere/ca.crt', 'cannot be read'],
 	])('rejects "%s" without quoting it', (text, reason) => {
 		const result = JSON.stringify(read(text));
 		expect(result).toContain(reason);

@@ -24,6 +24,12 @@ const serverErrors: Readonly<Record<string, ErrorClass>> = {
 
 const isTlsUnavailable = (error: Error): boolean => error.message.includes('does not support SSL');
 
+/** All these errors precede the statement, so trying again cannot repeat a write. SQLSTATE class 28 is a failed login. */
+const shouldSwitchTls = (sslmode: string, error: Error & {readonly code?: string}): boolean =>
+	sslmode === 'allow'
+		? error.code?.startsWith('28') === true
+		: sslmode === 'prefer' && (isTlsUnavailable(error) || /CERT|UNABLE_TO_VERIFY/v.test(error.code ?? ''));
+
 const classifyError = (error: Error): ErrorClass => {
 	if (error instanceof DatabaseError) {
 		return serverErrors[error.code ?? ''] ?? ['server-error', "Check the database server's log."];
@@ -51,23 +57,24 @@ const createPool = (config: ClientConfig, timeoutSeconds: number): Pool =>
 		.on('error', () => undefined);
 
 /** Connects on the first query. */
-export const openDatabase = ({isTlsOptional, ...config}: DatabaseSettings, timeoutSeconds: number): Query => {
-	const configuredPool = createPool(config, timeoutSeconds);
-	const plainPool = isTlsOptional ? createPool({...config, ssl: false}, timeoutSeconds) : null;
-	let currentPool = configuredPool;
+export const openDatabase = ({sslmode, ...config}: DatabaseSettings, timeoutSeconds: number): Query => {
+	const firstPool = createPool(sslmode === 'allow' ? {...config, ssl: false} : config, timeoutSeconds);
+	const fallbackPool = createPool(sslmode === 'prefer' ? {...config, ssl: false} : config, timeoutSeconds);
+	let currentPool = firstPool;
 
 	const run = async <Row extends QueryResultRow>(
 		statement: string,
 		parameters: readonly unknown[],
 	): Promise<Result<readonly Row[]>> => {
+		const pool = currentPool;
 		try {
-			const {rows} = await currentPool.query<Row>(statement, [...parameters]);
+			const {rows} = await pool.query<Row>(statement, [...parameters]);
 			return ok(rows);
 		} catch (error) {
 			// Node reports one error for each address of a host name.
 			const cause = (error instanceof AggregateError ? error.errors[0] : error) as Error;
-			if (plainPool !== null && isTlsUnavailable(cause)) {
-				currentPool = plainPool;
+			if (pool === firstPool && shouldSwitchTls(sslmode, cause)) {
+				currentPool = fallbackPool;
 				return run(statement, parameters);
 			}
 

@@ -1,7 +1,9 @@
 /** Reads `HELM_DRIVER_SQL_CONNECTION_STRING` as Helm's lib/pq does. `pg` reads only URLs, with other TLS defaults. */
 import {existsSync, readFileSync} from 'node:fs';
+import {isIP} from 'node:net';
 import {userInfo} from 'node:os';
 import path from 'node:path';
+import {checkServerIdentity} from 'node:tls';
 import type {ClientConfig} from 'pg';
 import {fail, ok, type Result} from '../../../shared/result.ts';
 
@@ -9,8 +11,8 @@ type Settings = Readonly<Record<string, string | undefined>>;
 
 export type DatabaseSettings = ClientConfig & {
 	readonly password?: string;
-	/** Whether to connect without TLS if the server does not offer it. */
-	readonly isTlsOptional: boolean;
+	/** With `allow` and `prefer`, TLS is optional. `allow` tries without it first. */
+	readonly sslmode: string;
 };
 
 export const connectionVariable = 'HELM_DRIVER_SQL_CONNECTION_STRING';
@@ -71,21 +73,30 @@ const parsePairs = (text: string): Settings | null =>
 		: null;
 
 const buildTlsOptions = (settings: Settings, mode: string, home: string): NonNullable<ClientConfig['ssl']> => {
-	const read = (key: string, defaultName: string): string | undefined => {
-		const defaultFile = path.join(home, '.postgresql', defaultName);
-		const file = settings[key] ?? (existsSync(defaultFile) ? defaultFile : undefined);
-		return file === undefined || settings['sslinline'] === 'true' ? settings[key] : readFileSync(file, 'utf8');
+	const read = (key: string, defaultName: string, isRequired: boolean): string | undefined => {
+		if (settings['sslinline'] === 'true') {
+			return settings[key];
+		}
+
+		const file = settings[key] ?? path.join(home, '.postgresql', defaultName);
+		return isRequired || existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 	};
 
-	const usesSystemRoots = settings['sslrootcert'] === 'system';
-	const ca = usesSystemRoots ? undefined : read('sslrootcert', 'root.crt');
+	const {sslrootcert, host = 'localhost'} = settings;
+	const usesSystemRoots = sslrootcert === 'system';
+	const verifies = mode.startsWith('verify-');
+	const ca = usesSystemRoots ? undefined : read('sslrootcert', 'root.crt', verifies && sslrootcert !== undefined);
+	const cert = read('sslcert', 'postgresql.crt', false);
 	return {
 		ca,
-		cert: read('sslcert', 'postgresql.crt'),
-		key: read('sslkey', 'postgresql.key'),
-		// As in libpq, `require` verifies the server only if a root certificate is configured.
-		rejectUnauthorized: mode.startsWith('verify-') || usesSystemRoots || ca !== undefined,
-		...(mode !== 'verify-full' && !usesSystemRoots && {checkServerIdentity: () => undefined}),
+		cert,
+		key: cert === undefined ? undefined : read('sslkey', 'postgresql.key', true),
+		// As in libpq, `require` verifies the server only if the root certificate exists.
+		rejectUnauthorized: verifies || usesSystemRoots || ca !== undefined,
+		// The certificate must name `host`, even if the connection goes to `hostaddr`.
+		...(isIP(host) === 0 && {servername: host}),
+		checkServerIdentity: (_, certificate) =>
+			mode === 'verify-full' || usesSystemRoots ? checkServerIdentity(host, certificate) : undefined,
 	};
 };
 
@@ -141,7 +152,7 @@ export const readDatabaseSettings = (environment: Settings): Result<DatabaseSett
 			...(password !== undefined && {password}),
 			options: buildServerOptions(settings),
 			ssl: usesTls && buildTlsOptions(settings, sslmode, environment['HOME'] ?? '/'),
-			isTlsOptional: sslmode === 'allow' || sslmode === 'prefer',
+			sslmode,
 		});
 	} catch (error) {
 		return failInvalid(`names a TLS file that cannot be read (${(error as Error).message})`);
