@@ -1,16 +1,17 @@
 /** Triage for the front ends: a rollback is recommended only after the rollback action's own preflight. */
 import {createCachedSession} from '../session/cache.ts';
 import type {CachedSession, Session} from '../session/types.ts';
-import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
 	collectReleaseFacts,
+	refineFacts,
 	type ReleaseFacts,
 	type TriagedRelease,
 	type TriageQuery,
 } from '../triage/collect/facts.ts';
 import {triage} from '../triage/evaluate.ts';
-import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/recommend/rollback-check.ts';
+import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/recommend/assess.ts';
 import type {Option, Triage} from '../triage/types.ts';
 import type {PlanBlocker, RollbackPlan} from './plan/types.ts';
 import type {BlockerCode} from './preflight/blocker.ts';
@@ -56,17 +57,16 @@ function findRecommendedRollback({recommended, findings}: Triage): Option | unde
 	return candidates.filter(option => option !== null).find(option => runsRollback(option));
 }
 
-/** Evaluates collected facts. It makes further requests only if the result recommends a rollback. */
-export async function* diagnoseFacts(
+async function checkRollback(
 	session: CachedSession,
 	read: ReleaseFacts,
+	initial: Triage,
 	signal: AbortSignal,
-): AsyncTask<Triage> {
-	const initial = triage(read.facts);
+): Promise<RollbackCheck | undefined> {
 	const option = findRecommendedRollback(initial);
 	const to = option?.revision ?? null;
 	if (option === undefined || to === null) {
-		return ok(initial);
+		return undefined;
 	}
 
 	const {planRollbackFromFacts} = await import('./rollback/collect.ts');
@@ -75,12 +75,36 @@ export async function* diagnoseFacts(
 	// Triage reports a GitOps owner itself, and a forced fix applies the failed revision on purpose.
 	const acknowledge = ['owned-elsewhere', ...(isForced && option.id === 'fix' ? ['target-not-completed'] : [])];
 	const flags = isForced ? {forceConflicts: true} : {};
-	const plan = yield* forwardProgress(
+	const plan = await drainSteps(
 		planRollbackFromFacts(session, read, {namespace, name, to, acknowledge, flags}, signal),
 	);
+	return toRollbackCheck(session, to, plan);
+}
+
+/**
+ * Evaluates collected facts, then again with the preflight and the renders that the first result calls for.
+ * @yields The diagnosis before the renders have finished.
+ */
+export async function* diagnoseFacts(
+	session: CachedSession,
+	read: ReleaseFacts,
+	signal: AbortSignal,
+): AsyncTask<Triage> {
+	const initial = triage(read.facts);
+	const check = await checkRollback(session, read, initial, signal);
+	let diagnosis = check === undefined ? initial : triage(read.facts, check);
+	yield {kind: 'partial', value: diagnosis};
+	const refined = await refineFacts(session, read.facts, diagnosis, signal);
+	if (Object.values(refined).some(Boolean)) {
+		const facts = {...read.facts, ...refined};
+		const next = triage(facts);
+		const isChecked = findRecommendedRollback(next)?.revision === check?.revision;
+		diagnosis = triage(facts, isChecked ? check : await checkRollback(session, {...read, facts}, next, signal));
+	}
+
 	return signal.aborted
-		? fail('interrupted', `Triage of ${name} was interrupted.`)
-		: ok(triage(read.facts, toRollbackCheck(session, to, plan)));
+		? fail('interrupted', `Triage of ${read.history.release.name} was interrupted.`)
+		: ok(diagnosis);
 }
 
 /** Like `triageRelease`, with preflight for a recommended rollback. */
@@ -101,6 +125,13 @@ export async function* diagnoseRelease(
 	}
 
 	const {facts: _facts, ...loaded} = read.value;
-	const diagnosis = yield* forwardProgress(diagnoseFacts(cachedSession, read.value, signal));
-	return diagnosis.ok ? ok({...loaded, triage: diagnosis.value}) : diagnosis;
+	const steps = diagnoseFacts(cachedSession, read.value, signal);
+	for (;;) {
+		const {done, value} = await steps.next();
+		if (done) {
+			return value.ok ? ok({...loaded, triage: value.value}) : value;
+		}
+
+		yield value.kind === 'partial' ? {kind: 'partial', value: {...loaded, triage: value.value}} : value;
+	}
 }

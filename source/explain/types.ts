@@ -54,6 +54,7 @@ export const ruleIds = [
 	'log-errors',
 	'drift',
 	'gitops-suspended',
+	'gitops-managed',
 	'mixed-writers',
 	'history-hole',
 	'uninstalled-kept',

@@ -9,7 +9,7 @@ import {splitManifest} from '../manifest/split.ts';
 import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../release/history/revisions.ts';
 import {parseDescription} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import {isJsonEqual} from '../shared/json.ts';
 import type {Finding} from './types.ts';
 
 export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
@@ -26,6 +26,18 @@ export const toDecodedRevision = (revision: Revision | null | undefined): Decode
 /** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
 export const isRollback = (revision: Revision): boolean =>
 	getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
+
+/** Examples: `Install`, `Upgrade to revision 4`, `Rollback to revision 2`. */
+export function formatOperation(revision: Revision): string {
+	const to = getRollbackTarget(revision);
+	if (isRollback(revision) || revision.status === 'pending-rollback') {
+		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
+	}
+
+	return revision.revision === 1 || revision.status === 'pending-install'
+		? 'Install'
+		: `Upgrade to revision ${revision.revision}`;
+}
 
 /** Finds the most recent successful, decoded revision before the latest one that matches `predicate`. */
 const findLastSuccessful = (
@@ -116,58 +128,6 @@ export const hasSameUserValues = (release: Release, other: Release): boolean => 
 	const isSame = cache.get(other) ?? isJsonEqual(release.config, other.config);
 	userValuesComparisonCache.set(release, cache.set(other, isSame));
 	return isSame;
-};
-
-/** The only thing that an upgrade changed, or null if it changed several things or nothing. */
-type SingleChange = 'image' | 'values' | 'chart' | null;
-
-const stripImages = (value: JsonValue): JsonValue => {
-	if (Array.isArray(value)) {
-		return value.map((item: JsonValue) => stripImages(item));
-	}
-
-	return isMapping(value)
-		? Object.fromEntries(
-				Object.entries(value)
-					.filter(([key, inner]) => key !== 'image' || typeof inner !== 'string')
-					.map(([key, inner]) => [key, stripImages(inner)]),
-			)
-		: value;
-};
-
-const differsOnlyInImages = ({before, after}: RevisionPair): boolean => {
-	const {created, changed, dropped} = compareReleaseManifests(before.release, after.release);
-	if (created.length + dropped.length > 0 || changed.length === 0) {
-		return false;
-	}
-
-	const old = compareReleaseManifests(after.release, before.release).changed;
-	const values = new Map(old.map(({address, document}) => [address, document.value]));
-	return changed.every(({address, document}) => {
-		const value = values.get(address) ?? null;
-		return (
-			document.text.includes('image') &&
-			value !== null &&
-			document.value !== null &&
-			!isJsonEqual(value, document.value) &&
-			isJsonEqual(stripImages(value), stripImages(document.value))
-		);
-	});
-};
-
-/** Classifies an upgrade that changed only images (however they were set), only values, or only the chart. */
-export const findSingleChange = (upgrade: RevisionPair): SingleChange => {
-	if (differsOnlyInImages(upgrade)) {
-		return 'image';
-	}
-
-	const {
-		before: {release: before},
-		after: {release: after},
-	} = upgrade;
-	const sameChart = before.chart.name === after.chart.name && before.chart.version === after.chart.version;
-	const sameValues = hasSameUserValues(before, after);
-	return sameChart === sameValues ? null : sameChart ? 'values' : 'chart';
 };
 
 const maxSummarizedChanges = 3;

@@ -7,12 +7,15 @@ import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {Redactor} from '../redact/types.ts';
+import type {EvaluatedLock} from '../release/history/lock.ts';
 import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
 import type {SameNameRelease} from '../session/find-release.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './collect/cluster-conditions.ts';
+import type {GitOpsSubjectFacts} from './detect/gitops/facts.ts';
+import type {ValuesSubjectFacts} from './detect/values/facts.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
@@ -31,6 +34,8 @@ export type Evidence = {
 	readonly revision: number | null;
 	/** `log` is a line of a container log, `statement` comes from the user, and `activity` from watching a lock. */
 	readonly kind?: 'log' | 'statement' | 'activity';
+	/** Set if it only says that this resource is not ready, which a cause says better. */
+	readonly unready?: Pick<ResourceReference, 'kind' | 'name'>;
 };
 
 export type ResourceReference = {readonly kind: string; readonly namespace: string | null; readonly name: string};
@@ -113,11 +118,14 @@ export type Option = {
 	readonly revision: number | null;
 	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
 	readonly request?: OptionRequest;
+	/** Alternative --set flags for this fix, among which a render decides. */
+	readonly candidates?: readonly string[];
 	/** The resources that a manual step deletes or restarts. Their consequences can raise the risk. */
 	readonly disrupts?: ReadonlyArray<ResourceReference & {readonly how: 'delete' | 'orphan' | 'restart'}>;
 };
 
-export type Advice = Pick<Finding, 'options' | 'recommended' | 'avoid'>;
+/** `evidence` says why the options are restricted. */
+export type Advice = Pick<Finding, 'options' | 'recommended' | 'avoid'> & {readonly evidence?: readonly Evidence[]};
 
 /** A hook's state according to its live resource. Helm records a hook's completion only with its next write. */
 export type LiveHook = {
@@ -152,63 +160,58 @@ export type LiveHealth = {
  */
 export type LogFacts = {readonly name: string; readonly faults: readonly ExplainFinding[]};
 
-/**
- * The immutable input to every rule. Data beyond the release history is wrapped in `Known`, so that "not read" is never
- * mistaken for "absent".
- */
-export type Facts = {
-	readonly release: ReleaseReference;
-	readonly history: History;
-	readonly lock: Lock | null;
-	/** Server time at collection, in milliseconds since the epoch. Null for offline input without timestamps. */
-	readonly now: number | null;
-	/** Whether `now` is only a lower bound, taken from the newest timestamp in offline input. */
-	readonly nowIsFloor: boolean;
-	readonly clientDead: string | null;
-	readonly staleAfter: number;
-	readonly owners: readonly ExternalOwner[];
-	readonly helm: MaybeKnown<HelmBinary>;
-	readonly drift: MaybeKnown<LiveDrift>;
-	readonly health: MaybeKnown<LiveHealth>;
-	/** Collected only together with live resources. */
-	readonly related?: RelatedResources | null;
-	/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
-	readonly ownership: MaybeKnown<readonly OwnedObject[]>;
-	/** The APIs in stored manifests that the cluster no longer serves. */
-	readonly apis: MaybeKnown<StoredApis>;
-	/** Which of the permissions needed for triage and rollback the user has. */
-	readonly permissions: MaybeKnown<readonly Permission[]>;
-	readonly clusterContext: MaybeKnown<ClusterContext>;
-	/** Live resources with the release's ownership metadata. Collected only if it has no records. */
-	readonly leftovers: MaybeKnown<readonly ReleaseAnnotatedResource[]>;
-	/** Changes between two samples of a locked release. Collected only if the user asked to watch. */
-	readonly samples: MaybeKnown<SampleComparison>;
-	/** Pods that may be running, or may have run, the Helm client. Collected only for a locked release. */
-	readonly runners: MaybeKnown<RunnerSearchResult>;
-	/** The helm-triage run that may have created the lock, according to the local journal. */
-	readonly localRun: MaybeKnown<UnfinishedHelmRun | null>;
-	/** A log supplied by the user. It may be outdated or from another cluster. */
-	readonly log: MaybeKnown<LogFacts>;
-	/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
-	readonly elsewhere: MaybeKnown<readonly SameNameRelease[]>;
-	/** The configured Helm policy for each operation on this release. */
-	readonly policies: Readonly<Record<PolicyOperation, Policy>>;
-	/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
-	readonly target: {
-		readonly context: string | null;
-		readonly namespace: string;
-		readonly flags: readonly string[];
-	} | null;
-	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
-	readonly connectionFlags: readonly string[];
-	/** Findings quote changed values, and short secrets can be recognized only inside their document. */
-	readonly redactor: Pick<Redactor, 'text' | 'json' | 'fingerprint'>;
-};
+/** The immutable input to every detector. `MaybeKnown` keeps "not read" apart from "absent". */
+export type Facts = GitOpsSubjectFacts &
+	ValuesSubjectFacts & {
+		readonly release: ReleaseReference;
+		readonly history: History;
+		readonly lock: EvaluatedLock | null;
+		/** Server time at collection, in milliseconds since the epoch. Null for offline input without timestamps. */
+		readonly now: number | null;
+		/** Whether `now` is only a lower bound, taken from the newest timestamp in offline input. */
+		readonly nowIsFloor: boolean;
+		readonly clientDead: string | null;
+		readonly staleAfter: number;
+		readonly owners: readonly ExternalOwner[];
+		readonly helm: MaybeKnown<HelmBinary>;
+		readonly drift: MaybeKnown<LiveDrift>;
+		readonly health: MaybeKnown<LiveHealth>;
+		/** Collected only together with live resources. */
+		readonly related?: RelatedResources | null;
+		/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
+		readonly ownership: MaybeKnown<readonly OwnedObject[]>;
+		/** The APIs in stored manifests that the cluster no longer serves. */
+		readonly apis: MaybeKnown<StoredApis>;
+		/** Which of the permissions needed for triage and rollback the user has. */
+		readonly permissions: MaybeKnown<readonly Permission[]>;
+		readonly clusterContext: MaybeKnown<ClusterContext>;
+		/** Live resources with the release's ownership metadata. Collected only if it has no records. */
+		readonly leftovers: MaybeKnown<readonly ReleaseAnnotatedResource[]>;
+		/** Changes between two samples of a locked release. Collected only if the user asked to watch. */
+		readonly samples: MaybeKnown<SampleComparison>;
+		/** Pods that may be running, or may have run, the Helm client. Collected only for a locked release. */
+		readonly runners: MaybeKnown<RunnerSearchResult>;
+		/** The helm-triage run that may have created the lock, according to the local journal. */
+		readonly localRun: MaybeKnown<UnfinishedHelmRun | null>;
+		/** A log supplied by the user. It may be outdated or from another cluster. */
+		readonly log: MaybeKnown<LogFacts>;
+		/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
+		readonly elsewhere: MaybeKnown<readonly SameNameRelease[]>;
+		/** The configured Helm policy for each operation on this release. */
+		readonly policies: Readonly<Record<PolicyOperation, Policy>>;
+		/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
+		readonly target: {
+			readonly context: string | null;
+			readonly namespace: string;
+			readonly flags: readonly string[];
+		} | null;
+		/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
+		readonly connectionFlags: readonly string[];
+		/** Findings quote changed values, and short secrets can be recognized only inside their document. */
+		readonly redactor: Pick<Redactor, 'text' | 'json' | 'fingerprint'>;
+	};
 
-/**
- * The result of a rule. `row` is the rule ID. `recommended` is null if no action is needed or the evidence is
- * inconclusive.
- */
+/** A problem as it is reported. `recommended` is null if no action is needed or the evidence is inconclusive. */
 export type Finding = {
 	readonly row: RuleId;
 	readonly severity: Severity;
@@ -286,5 +289,7 @@ export type Triage = {
 		readonly folded: number;
 		readonly added: number;
 	} | null;
+	/** What was checked besides readiness and drift. */
+	readonly checked: readonly string[];
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

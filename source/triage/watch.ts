@@ -123,7 +123,7 @@ export async function* triageAndWatchLock(
 	signal: AbortSignal,
 	diagnose: typeof triageRelease = triageRelease,
 ): AsyncTask<TriagedRelease> {
-	const initial = yield* forwardProgress(diagnose(session, query, signal));
+	const initial = yield* diagnose(session, query, signal);
 	// Reading the journal recovers the outcome of an action during which helm-triage died, even if the release no
 	// longer exists.
 	const entries = await readReleaseJournal(session, initial.ok ? initial.value.history.release : query);

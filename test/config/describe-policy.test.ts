@@ -6,11 +6,12 @@ import {emptyReleasePolicies, type PolicyFlags, type ReleasePolicies} from '../.
 import {resolveAllPolicies, resolvePolicy, type PolicyRelease} from '../../source/config/resolve-policy.ts';
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {formatGoDuration} from '../../source/shared/time.ts';
-import {applyUpgradePolicy} from '../../source/triage/evaluate.ts';
-import {buildUpgradeOption} from '../../source/triage/recommend/options.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
-import type {Finding} from '../../source/triage/types.ts';
-import {helm3, helm4} from '../support/builders/facts.ts';
+import {assessOption} from '../../source/triage/recommend/assess.ts';
+import {buildUpgradeOption} from '../../source/triage/recommend/options.ts';
+import type {Facts} from '../../source/triage/types.ts';
+import {buildFacts, helm3, helm4} from '../support/builders/facts.ts';
+import {buildHistory} from '../support/builders/record.ts';
 
 const parsePolicies = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/etc/team/config.yaml', rows: []});
@@ -157,39 +158,32 @@ describe('suggested upgrade flags', () => {
 		});
 	});
 
-	const finding = (needs: string): Finding => ({
-		row: 'drift',
-		severity: 'warning',
-		confidence: 'certain',
-		title: '',
-		meaning: '',
-		evidence: [],
-		options: [{...buildUpgradeOption('It runs.'), needs}],
-		recommended: 'upgrade',
-		avoid: [],
-	});
-	const getRequirements = (text: string, needs: string): string | null =>
-		applyUpgradePolicy(finding(needs), {
-			policies: resolveAllPolicies(web, parsePolicies(text)),
-			helm: toKnown(helm4),
-		}).options[0]!.needs;
+	const getRequirements = (
+		text: string,
+		needs: string,
+		flags: string[] = [],
+		helm: Facts['helm'] = toKnown(helm4),
+	): string | null =>
+		assessOption(
+			buildFacts(buildHistory({revision: 1}), {policies: resolveAllPolicies(web, parsePolicies(text)), helm}),
+			'drift',
+			{...buildUpgradeOption('It runs.'), needs, request: {action: 'upgrade', arguments: flags}},
+		).option.needs;
 
 	it('adds policy flags and their sources to the upgrade option', () => {
 		expect(getRequirements('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart')).toBe(
 			'the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)',
 		);
-		expect(getRequirements('release: {history: {max: 5}}', 'helm upgrade with --history-max=10')).toBe(
-			'helm upgrade with --history-max=10',
-		);
+		expect(
+			getRequirements('release: {history: {max: 5}}', 'helm upgrade with --history-max=10', ['--history-max=10']),
+		).toBe('helm upgrade with --history-max=10');
 		expect(getRequirements('', 'the chart')).toBe('the chart');
 	});
 
 	it('uses portable flags when the Helm version is unknown', () => {
-		const result = applyUpgradePolicy(finding('the chart'), {
-			policies: resolveAllPolicies(web, parsePolicies('release: {upgrade: {on_failure: rollback}}')),
-			helm: notRequested,
-		});
-		expect(result.options[0]!.needs).toContain('--atomic');
+		expect(getRequirements('release: {upgrade: {on_failure: rollback}}', 'the chart', [], notRequested)).toContain(
+			'--atomic',
+		);
 	});
 });
 

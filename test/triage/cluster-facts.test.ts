@@ -347,9 +347,7 @@ describe('GitOps owners', () => {
 			ok(kind === 'HelmChart' ? [chart] : []),
 		);
 		expect(await collectClusterFacts(session)).toMatchObject({
-			gitOpsOwners: [
-				{tool: 'k3s', mark: 'HelmChart kube-system/api manages this release', where: 'live resources'},
-			],
+			owners: [{tool: 'k3s', mark: 'HelmChart kube-system/api manages this release', where: 'live resources'}],
 		});
 	});
 
@@ -364,13 +362,13 @@ describe('GitOps owners', () => {
 			return namespace === null ? forbidden : ok([{metadata: {name: 'api', namespace: 'payments'}}]);
 		});
 		expect(await collectClusterFacts(session)).toMatchObject({
-			gitOpsOwners: [{tool: 'flux', mark: 'HelmRelease payments/api manages this release'}],
+			owners: [{tool: 'flux', mark: 'HelmRelease payments/api manages this release'}],
 		});
 		expect(requests).toEqual([null, 'payments']);
 	});
 
 	it('finds no owners when no GitOps CRD is installed', async () => {
-		expect(await collectClusterFacts(await open('healthy-web-helm4'))).toMatchObject({gitOpsOwners: []});
+		expect(await collectClusterFacts(await open('healthy-web-helm4'))).toMatchObject({owners: []});
 	});
 });
 

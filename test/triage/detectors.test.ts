@@ -4,11 +4,14 @@ import os from 'node:os';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {detectors} from '../../source/triage/detect/registry.ts';
+import {objectAt} from '../../source/kubernetes/fields.ts';
 import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
+import {network} from '../../source/triage/detect/network/subject.ts';
+import {detectResourceFailures} from '../../source/triage/detect/rollouts/resource-status.ts';
+import {rollouts} from '../../source/triage/detect/rollouts/subject.ts';
+import {storage} from '../../source/triage/detect/storage/subject.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {buildKubectlCommand} from '../../source/triage/recommend/options.ts';
-import {objectAt} from '../../source/kubernetes/fields.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {
@@ -120,7 +123,11 @@ async function collect(situation: Situation, {readLive = true} = {}): Promise<Fa
 	return facts;
 }
 
-const detect = (facts: Facts) => detectors.flatMap(detector => detector(facts));
+const detect = (facts: Facts) =>
+	[storage, rollouts, network]
+		.flatMap(({detectors}) => detectors)
+		.filter(detector => detector !== detectResourceFailures)
+		.flatMap(detector => detector(facts));
 
 const web = workload();
 const served = (...more: Manifest[]): Situation => ({manifests: [web, service(), ...more]});

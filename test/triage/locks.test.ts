@@ -4,9 +4,9 @@ import type {ObjectDrift} from '../../source/drift/types.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import {toKnown} from '../../source/shared/result.ts';
+import {detectAbandonedOperation} from '../../source/triage/detect/locks/abandoned.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {RunnerPod} from '../../source/triage/lock/types.ts';
-import {pendingRollbackRule} from '../../source/triage/rules/pending-rollback.ts';
 import type {Facts, Finding, LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';
@@ -316,11 +316,11 @@ describe('interrupted rollback', () => {
 		['recommends marking it failed when the target uses a removed API', {}, [1, 3], ['mark-failed', 'high']],
 	] as const)('%s', (_, overrides, apis, [recommended, risk]) => {
 		const [one, two, three] = rollback;
-		const finding = pendingRollbackRule.evaluate!(
+		const finding = detectAbandonedOperation(
 			buildFacts(buildHistory(one!, two!, {...three!, ...overrides}), {apis: withRemovedApi(apis)}),
-		)!;
+		)[0]!;
 		expect(finding.recommended).toBe(recommended);
-		expect(finding.options.find(({id}) => id === 'rollback')?.risk).toBe(risk);
+		expect(finding.fixes.find(({id}) => id === 'rollback')?.risk).toBe(risk);
 	});
 
 	it('ignores hook runs copied from the target revision', () => {

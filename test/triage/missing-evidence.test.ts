@@ -1,5 +1,6 @@
 /** Without its key evidence, a rule must either not match or be inconclusive and say what is missing. */
 import {describe, expect, it} from 'vitest';
+import {detectState} from './detect-state.ts';
 import {toKnown} from '../../source/shared/result.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import type {Facts, Finding} from '../../source/triage/types.ts';
@@ -304,19 +305,24 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 };
 
 /** Joins the title, meaning, unchecked evidence and warnings of a finding. */
-const getFindingText = ({title, meaning, evidence, avoid}: Finding): string =>
+const getFindingText = ({
+	title,
+	meaning,
+	evidence,
+	avoid,
+}: Pick<Finding, 'title' | 'meaning' | 'evidence' | 'avoid'>): string =>
 	[title, meaning, ...evidence.filter(({seen}) => !seen).map(({what}) => what), ...avoid].join('\n');
 
 describe.each(runbookRules.filter(({id}) => !detectedSituations.includes(id)))('$id', rule => {
 	const testCase = cases[rule.id as keyof typeof cases];
 
 	it(`reaches a conclusion based on ${testCase?.keyEvidence ?? '(missing test case)'}`, () => {
-		expect(rule.evaluate(testCase.withEvidence)).toMatchObject({row: rule.id});
-		expect(rule.evaluate(testCase.withEvidence)?.confidence).not.toBe('cannot-tell');
+		expect(detectState(rule.id, testCase.withEvidence)).toMatchObject({row: rule.id});
+		expect(detectState(rule.id, testCase.withEvidence)?.confidence).not.toBe('cannot-tell');
 	});
 
 	it('draws no conclusion without its key evidence', () => {
-		const finding = rule.evaluate(testCase.withoutEvidence);
+		const finding = detectState(rule.id, testCase.withoutEvidence);
 		if (testCase.missingEvidenceHint === null) {
 			expect(finding).toBeNull();
 		} else {

@@ -2,8 +2,6 @@
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
-import {ruleSuppressions} from '../../source/triage/link/rank.ts';
-import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildLog} from '../support/builders/log.ts';
@@ -108,17 +106,5 @@ describe('rule precedence', () => {
 		],
 	])('%s', (_, found, expected) => {
 		expect(found.filter(row => !row.endsWith('-alone'))).toEqual(expected);
-	});
-});
-
-describe('ruleSuppressions', () => {
-	it('refers to known rules, without self-suppression or mutual suppression', () => {
-		const known = new Set<string>(runbookRules.map(({id}) => id));
-		expect(
-			ruleSuppressions.flatMap(({of, rows: hidden}) => [of, ...hidden]).filter(row => !known.has(row)),
-		).toEqual([]);
-		expect(ruleSuppressions.filter(({of, rows: hidden}) => hidden.includes(of))).toEqual([]);
-		const pairs = ruleSuppressions.flatMap(({of, rows: hidden}) => hidden.map(row => `${of} ${row}`));
-		expect(pairs.filter(pair => pairs.includes(pair.split(' ').toReversed().join(' ')))).toEqual([]);
 	});
 });

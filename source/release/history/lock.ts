@@ -62,6 +62,13 @@ type LockEvaluation = {
 	readonly timeout: EffectiveTimeout;
 };
 
+export type EvaluatedLock = Lock & {
+	/** The reasons that qualify the verdict. */
+	readonly caveats: readonly string[];
+	/** The verdict before live resources were considered. */
+	readonly byClient: LockVerdict;
+};
+
 const describeOperationProgress = (
 	verdict: LockVerdict,
 	{live = null}: LockInput,
@@ -141,7 +148,7 @@ const describeLockSignals = (
 	];
 };
 
-/** Explains how to resolve an inconclusive verdict. The runbook matches the start of these messages. */
+/** Explains how to resolve an inconclusive verdict. */
 const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string =>
 	createdAt === null || now === null
 		? "The lock's age is unknown without its creation time. " +
@@ -276,7 +283,7 @@ const evaluateAbandonedOperation = (history: History, last: Revision, {live = nu
  * If an abandoned revision is fully applied and ready, only its final write was lost. If that cannot be checked for an
  * upgrade, the verdict is inconclusive, since a rollback might undo a working release.
  */
-export const evaluateLock = (history: History, input: LockInput): Lock | null => {
+export const evaluateLock = (history: History, input: LockInput): EvaluatedLock | null => {
 	const last = getLastRevision(history);
 	const revision = last?.revision ?? null;
 	// A running Helm also holds the release before its first write, and during an uninstall.
@@ -294,6 +301,14 @@ export const evaluateLock = (history: History, input: LockInput): Lock | null =>
 		verdict,
 		since: formatApiTimestamp(createdAt),
 		reasons: listLockReasons(history, last, {since: createdAt, byClient: clientVerdict, verdict, timeout}, input),
+		caveats: [
+			...describeSkippedNewerRecord(history, last),
+			...(clientVerdict === 'stale' && verdict !== 'final-write-lost'
+				? describeOperationProgress(verdict, input, last)
+				: []),
+			...(clientVerdict === 'cannot-tell' ? [describeUnknownLockAge(input, createdAt)] : []),
+		],
+		byClient: clientVerdict,
 	};
 };
 

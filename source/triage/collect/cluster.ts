@@ -15,7 +15,7 @@ import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {readManagingControllers, readOwnership} from '../ownership/collect.ts';
-import {getPendingDeletion, type ExternalOwner, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
+import {getPendingDeletion, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
 import {listRequiredPermissions, parseGroupResource} from '../rbac.ts';
 import type {Facts, LogFacts} from '../types.ts';
 import {
@@ -254,18 +254,7 @@ const readClusterContext = async (
 	});
 };
 
-/** The cluster state that affects a release, including any controllers that manage it. */
-export type RelatedClusterFacts = Pick<Facts, 'ownership' | 'apis' | 'permissions' | 'clusterContext'> & {
-	readonly gitOpsOwners: readonly ExternalOwner[];
-};
-
-export const uncheckedClusterFacts: RelatedClusterFacts = {
-	ownership: notRequested,
-	apis: notRequested,
-	permissions: notRequested,
-	clusterContext: notRequested,
-	gitOpsOwners: [],
-};
+export type RelatedClusterFacts = Pick<Facts, 'ownership' | 'apis' | 'permissions' | 'clusterContext' | 'owners'>;
 
 /**
  * Reads resource ownership, removed APIs, permissions and cluster context concurrently, sharing cached reads with drift
@@ -280,7 +269,13 @@ export const readRelatedClusterFacts = async (
 ): Promise<RelatedClusterFacts> => {
 	const {cluster} = session;
 	if (cluster === null) {
-		return uncheckedClusterFacts;
+		return {
+			ownership: notRequested,
+			apis: notRequested,
+			permissions: notRequested,
+			clusterContext: notRequested,
+			owners: [],
+		};
 	}
 
 	const addressesFromLog = [
@@ -297,7 +292,7 @@ export const readRelatedClusterFacts = async (
 		readClusterContext(session, cluster, history, signal),
 		readManagingControllers(cluster, release, signal),
 	]);
-	return {ownership, apis, permissions, clusterContext, gitOpsOwners: controllers};
+	return {ownership, apis, permissions, clusterContext, owners: controllers};
 };
 
 /** These limits keep the search bounded on clusters with a thousand CRDs. */

@@ -1,46 +1,28 @@
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
-import {inspectDriftFromHistory, loadHistoryForDrift} from '../../drift/collect.ts';
-import {computeMatchScore} from '../../drift/match-score.ts';
-import type {DriftReport} from '../../drift/types.ts';
-import type {HealthTarget} from '../../health/collect.ts';
+import {loadHistoryForDrift} from '../../drift/collect.ts';
 import type {HelmBinary} from '../../helm/types.ts';
-import type {Cluster} from '../../kubernetes/types.ts';
 import {buildHistory} from '../../release/history/build.ts';
-import {getTargetNamespace, isMisplacedRecord} from '../../release/history/identity.ts';
+import {isMisplacedRecord} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';
-import {
-	getDeployedRevision,
-	getLastRevision,
-	getRevisionByNumber,
-	getRevisionsVisibleToHelm,
-} from '../../release/history/revisions.ts';
-import {recommendRevision} from '../../release/history/rollback-target.ts';
-import {isPending} from '../../release/history/status.ts';
 import {getLockPolicyTimeout} from '../../release/history/timeout.ts';
 import type {History} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
 import {loadHistory, type LoadedHistory} from '../../session/load-history.ts';
-import {readStoredManifest} from '../../session/stored-objects.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
-import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown} from '../../shared/result.ts';
-import {readWorkloads} from '../detect/pods/read-workloads.ts';
-import {
-	readOrphanedResources,
-	readRelatedClusterFacts,
-	uncheckedClusterFacts,
-	type RelatedClusterFacts,
-} from './cluster.ts';
-import {triage} from '../evaluate.ts';
-import {hasErrorsForRelease, suggestsWrongLocation} from '../detect/operations/failure.ts';
-import {getCreationTimeMs, getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
+import {fail, notRequested, ok, toKnown, type MaybeKnown} from '../../shared/result.ts';
 import {checkFullyApplied} from '../detect/live-state.ts';
 import {getLockActivity} from '../detect/locks/evidence.ts';
+import {hasErrorsForRelease, suggestsWrongLocation} from '../detect/operations/failure.ts';
+import {subjects} from '../detect/registry.ts';
+import {triage} from '../evaluate.ts';
 import {findLocalHelmRun, readRunners} from '../lock/collect.ts';
 import {findExternalOwners} from '../ownership/gitops.ts';
 import {readRelatedResources} from '../resources/collect.ts';
-import type {Facts, LiveHook, LogFacts, Triage} from '../types.ts';
+import type {Facts, LogFacts, Triage} from '../types.ts';
+import {readOrphanedResources, readRelatedClusterFacts} from './cluster.ts';
+import {readLiveFacts} from './live.ts';
 
 /**
  * Returns whether a missing release record can be trusted not to exist. This is always true for a cluster.
@@ -75,131 +57,6 @@ const includesReleaseStorage = async (
 	return storageObjects?.ok === true;
 };
 
-type LiveFacts = Pick<Facts, 'drift' | 'health'>;
-
-const emptyLiveFacts: LiveFacts = {drift: notRequested, health: notRequested};
-
-/** Returns the latest revision. If it is pending or failed, adds the deployed, recommended and previous revisions. */
-const selectRevisionsToCompare = (history: History, apis: Facts['apis']): readonly number[] => {
-	const last = getLastRevision(history);
-	if (last?.revision === undefined || last.revision === null) {
-		return [];
-	}
-
-	const otherRevisions =
-		isPending(last.status) || last.status === 'failed'
-			? [
-					getDeployedRevision(history)?.revision ?? null,
-					recommendRevision(history, apis).revision,
-					getRevisionsVisibleToHelm(history)[1]?.revision ?? null,
-				]
-			: [];
-	return [...new Set([last.revision, ...otherRevisions.filter(revision => revision !== null)])];
-};
-
-/** True for a folder that contains release records but no live resources. */
-const hasNoLiveData = ({objects}: DriftReport): boolean =>
-	objects.length > 0 && objects.every(({state}) => state === 'unknown');
-
-const readLiveHooks = async (
-	session: CachedSession,
-	cluster: Cluster,
-	history: History,
-	signal: AbortSignal,
-): Promise<{readonly hooks: readonly LiveHook[]; readonly targets: readonly HealthTarget[]}> => {
-	const last = getLastRevision(history);
-	const release = last?.record.decoded?.release ?? null;
-	if (release === null || release.hooks.length === 0) {
-		return {hooks: [], targets: []};
-	}
-
-	const discovery = await cluster.discover(signal);
-	const {hooks} = await readStoredManifest(
-		session,
-		release,
-		{
-			namespace: getTargetNamespace(history.release) ?? session.location.namespace,
-			served: discovery.ok ? discovery.value.kinds : null,
-		},
-		signal,
-	);
-	const results = await cluster.read(hooks, signal);
-	const liveHooks: LiveHook[] = [];
-	const targets: HealthTarget[] = [];
-	for (const [index, resource] of hooks.entries()) {
-		const {kind, name} = resource;
-		const result = results[index]!;
-		const found = result.ok ? result.value : null;
-		const live = found?.found === 'here' ? found.value : null;
-		if (live !== null) {
-			session.redactor.learnJson(live);
-			targets.push({...resource, live});
-		}
-
-		liveHooks.push({
-			kind,
-			name,
-			events: release.hooks.find(hook => hook.kind === kind && hook.name === name)?.events ?? [],
-			outcome: live === null ? (found?.found === 'absent' ? 'absent' : 'unknown') : getLiveHookOutcome(live),
-			created: getCreationTimeMs(live),
-		});
-	}
-
-	return {hooks: liveHooks, targets};
-};
-
-/**
- * Collects drift and health for the latest revision. If it is pending or failed, earlier revisions are scored against
- * the same cluster state.
- *
- * Read errors never abort the diagnosis: they are recorded as unknown facts, with the missing permission. For a folder
- * without live resources, the facts are marked as not requested.
- */
-async function* readLiveFacts(
-	session: CachedSession,
-	{history}: Pick<LoadedHistory, 'history'>,
-	signal: AbortSignal,
-): AsyncTask<LiveFacts> {
-	const [newest, ...otherRevisions] = selectRevisionsToCompare(history, await session.apis(history, signal));
-	if (session.cluster === null || newest === undefined) {
-		return ok(emptyLiveFacts);
-	}
-
-	const liveHooks = readLiveHooks(session, session.cluster, history, signal);
-	const driftResult = yield* forwardProgress(
-		inspectDriftFromHistory(session, {history}, {revision: newest, server: false}, signal),
-	);
-	if (!driftResult.ok) {
-		const unreadableFact = toUnknown(driftResult.problem);
-		return ok({drift: unreadableFact, health: unreadableFact});
-	}
-
-	const report = driftResult.value;
-	if (session.backend === 'folder' && hasNoLiveData(report)) {
-		return ok(emptyLiveFacts);
-	}
-
-	const scores = [computeMatchScore(newest, report.objects)];
-	for (const revision of otherRevisions) {
-		const otherDrift =
-			getRevisionByNumber(history, revision) === null
-				? null
-				: yield* forwardProgress(
-						inspectDriftFromHistory(session, {history}, {revision, server: false}, signal),
-					);
-		if (otherDrift?.ok === true) {
-			scores.push(computeMatchScore(revision, otherDrift.value.objects));
-		}
-	}
-
-	const objects = report.objects.flatMap(({address, kind, name, health, state}) =>
-		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
-	);
-	const {hooks, targets} = await liveHooks;
-	const workloads = await readWorkloads(session, report.objects, targets, signal);
-	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, workloads})});
-}
-
 type FactCollectionSession = Pick<
 	Session,
 	'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config' | 'redactor'
@@ -214,81 +71,58 @@ const detectLocalHelm = async ({helm}: FactCollectionSession, signal: AbortSigna
 	return found.ok ? toKnown(found.value) : {known: false, why: 'failed'};
 };
 
-/** Facts from a user-supplied log and from other releases with the same name. */
-type ExternalFacts = Pick<Facts, 'log' | 'elsewhere'>;
-
-/** Evidence about whether the Helm client that holds the lock is still running. */
-type LockClientFacts = Pick<Facts, 'samples' | 'runners' | 'localRun'>;
-
-const emptyLockClientFacts: LockClientFacts = {samples: notRequested, runners: notRequested, localRun: notRequested};
-
-const emptyExternalFacts: ExternalFacts = {log: notRequested, elsewhere: notRequested};
-
-/** Facts that the caller has already collected. */
-type CollectedFacts = {
-	readonly live?: LiveFacts;
-	readonly around?: RelatedClusterFacts;
-	readonly leftovers?: Facts['leftovers'];
-	readonly userInput?: ExternalFacts;
-	readonly client?: LockClientFacts;
+const unreadFacts = {
+	drift: notRequested,
+	health: notRequested,
+	ownership: notRequested,
+	apis: notRequested,
+	permissions: notRequested,
+	clusterContext: notRequested,
+	leftovers: notRequested,
+	samples: notRequested,
+	runners: notRequested,
+	localRun: notRequested,
+	log: notRequested,
+	elsewhere: notRequested,
 };
 
 /**
- * Assembles the input to the runbook rules: history, live resources, lock state, owners, the local Helm version and log
- * findings.
- * Anything that was not collected is `not-asked`, so that rules do not mistake it for absent. `target` is null for a
- * dump, because there is no cluster to run commands against.
+ * Completes what was read with the lock verdict, owners, policies and the local Helm version. Anything that was not
+ * read is `not-asked`, so that no detector mistakes it for absent.
  */
-export const gatherFacts = async (
+export async function gatherFacts(
 	session: FactCollectionSession,
-	loaded: LoadedHistory,
+	{history, serverTime, serverTimeIsFloor}: LoadedHistory,
 	signal: AbortSignal,
-	collected: CollectedFacts = {},
-): Promise<Facts> => {
-	const {
-		live = emptyLiveFacts,
-		around: contextFacts = uncheckedClusterFacts,
-		leftovers: orphanedResources = notRequested,
-		userInput: externalFacts = emptyExternalFacts,
-		client = emptyLockClientFacts,
-	} = collected;
-	const {gitOpsOwners: makers, ...otherContextFacts} = contextFacts;
-	const {history, serverTime, serverTimeIsFloor} = loaded;
-	const {backend, location, connectionFlags, staleAfter, clientDead, config} = session;
+	collected: Partial<Facts> = {},
+): Promise<Facts> {
+	const {backend, location, connectionFlags, staleAfter, clientDead, config, redactor} = session;
 	const time = {now: serverTime, nowIsFloor: serverTimeIsFloor, staleAfter, clientDead};
-	const owners = findExternalOwners(
-		history,
-		live.drift.known ? live.drift.value.report.objects.map(({live: object}) => object) : [],
-		makers,
-	);
+	const read = {...unreadFacts, ...collected, ...time, history};
+	const objects = read.drift.known ? read.drift.value.report.objects.map(({live}) => live) : [];
+	const owners = findExternalOwners(history, objects, collected.owners ?? []);
 	const namespace = history.release.namespace ?? location.namespace;
 	const policies = resolveAllPolicies(
 		{context: location.context, namespace, name: history.release.name, isOwned: owners.length > 0},
 		config.policies,
 	);
-	return Object.freeze({
+	return {
+		...read,
 		release: history.release,
-		history,
 		lock: evaluateLock(history, {
 			...time,
 			policyTimeout: getLockPolicyTimeout(policies, history),
-			live: checkFullyApplied(history, {...live, apis: contextFacts.apis}),
-			signs: getLockActivity({history, now: serverTime, ...live, ...client}),
+			live: checkFullyApplied(history, read),
+			signs: getLockActivity(read),
 		}),
-		...time,
 		owners,
 		helm: await detectLocalHelm(session, signal),
-		...live,
-		...otherContextFacts,
-		leftovers: orphanedResources,
-		...client,
-		...externalFacts,
 		policies,
 		target: backend === 'folder' ? null : {context: location.context, namespace, flags: location.helmFlags},
 		connectionFlags,
-		redactor: session.redactor,
-	});
-};
+		redactor,
+	};
+}
 
 export type TriageQuery = ReleaseQuery & {
 	/** Also reads live resources. By default only release records are read, which is fast enough for list previews. */
@@ -337,7 +171,7 @@ async function* readExternalFacts(
 	{history}: LoadedHistory,
 	{log = null, live = false}: Pick<TriageQuery, 'log' | 'live'>,
 	signal: AbortSignal,
-): AsyncGenerator<TaskUpdate<never>, ExternalFacts, void> {
+): AsyncGenerator<TaskUpdate<never>, Pick<Facts, 'log' | 'elsewhere'>, void> {
 	const shouldSearch =
 		history.revisions.length === 0 ||
 		(live && history.revisions.some(revision => isMisplacedRecord(revision))) ||
@@ -350,12 +184,65 @@ async function* readExternalFacts(
 
 export type ReleaseFacts = LoadedHistory & {readonly facts: Facts};
 
+const mergeFacts = (parts: ReadonlyArray<Partial<Facts> | undefined>): Partial<Facts> =>
+	Object.assign({}, ...parts) as Partial<Facts>;
+
+const collectSubjectFacts = async (
+	session: CachedSession,
+	history: History,
+	signal: AbortSignal,
+): Promise<Partial<Facts>> =>
+	mergeFacts(await Promise.all(subjects.map(async ({collect}) => collect?.(session, history, signal))));
+
+/** Collects the slow facts that a first diagnosis calls for. */
+export const refineFacts = async (
+	session: CachedSession,
+	facts: Facts,
+	diagnosis: Triage,
+	signal: AbortSignal,
+): Promise<Partial<Facts>> =>
+	mergeFacts(await Promise.all(subjects.map(async ({refine}) => refine?.(session, facts, diagnosis, signal))));
+
+async function* readClusterFacts(
+	session: CachedSession,
+	loaded: LoadedHistory,
+	query: TriageQuery,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, Partial<Facts>, void> {
+	const others = Promise.all([
+		readRelatedClusterFacts(session, loaded, signal, query.log),
+		collectSubjectFacts(session, loaded.history, signal),
+		drainSteps(readRunners(session, loaded.history, signal)),
+	]);
+	const live = yield* forwardProgress(readLiveFacts(session, loaded, signal));
+	const [context, subjectFacts, runners] = await others;
+	return {...(live.ok && live.value), ...context, ...subjectFacts, ...(runners.ok && {runners: runners.value})};
+}
+
+/** Collects everything but the release records. Unreadable resources become unknown facts. */
+export async function* collectFactsForHistory(
+	session: CachedSession,
+	loaded: LoadedHistory,
+	query: TriageQuery & Partial<Pick<Facts, 'leftovers'>>,
+	signal: AbortSignal,
+): AsyncTask<ReleaseFacts> {
+	const {live = false, samples = notRequested, leftovers = notRequested} = query;
+	const facts = await gatherFacts(session, loaded, signal, {
+		...(live && (yield* readClusterFacts(session, loaded, query, signal))),
+		...(yield* readExternalFacts(session, loaded, query, signal)),
+		samples,
+		leftovers,
+		localRun: await findLocalHelmRun(session, loaded.history),
+	});
+	const related = await readRelatedResources(session, facts, signal);
+	return signal.aborted
+		? fail('interrupted', `Triage of ${query.name} was interrupted.`)
+		: ok({...loaded, facts: Object.freeze({...facts, related})});
+}
+
 /**
- * Collects the facts for a diagnosis: release records, live resources, cluster context and log findings. Pass
- * `cachedSession` to share reads with the caller.
- * A release without records is still diagnosed if resources carry its ownership metadata or the log mentions it.
- * Unreadable resources are reported as unknown.
- * Errors: `interrupted` and errors from `loadHistory`.
+ * Collects the facts for a diagnosis. Pass `cachedSession` to share reads with the caller. A release without records
+ * is still diagnosed if the log, a live resource or a GitOps object refers to it.
  */
 export async function* collectReleaseFacts(
 	session: Session,
@@ -363,52 +250,31 @@ export async function* collectReleaseFacts(
 	signal: AbortSignal,
 	cachedSession: CachedSession = createCachedSession(session),
 ): AsyncTask<ReleaseFacts> {
-	const {log = null, samples = notRequested} = query;
+	const {log = null, live = false} = query;
 	const read = yield* forwardProgress(
-		query.live === true ? loadHistoryForDrift(cachedSession, query, signal) : loadHistory(session, query, signal),
+		live ? loadHistoryForDrift(cachedSession, query, signal) : loadHistory(session, query, signal),
 	);
-	const isMissing = !read.ok && read.problem.code === 'not-found';
-	const orphanedResources =
-		isMissing && query.live === true ? await collectOrphanedResources(cachedSession, query, signal) : notRequested;
-	const emptyHistory = createEmptyHistory(session, query);
-	const isMentionedInLog = log !== null && hasErrorsForRelease(log, emptyHistory.history.release);
-	const loaded =
-		isMissing && (isMentionedInLog || (orphanedResources.known && orphanedResources.value.length > 0))
-			? ok(emptyHistory)
-			: read;
-	if (!loaded.ok) {
-		return loaded;
+	if (read.ok) {
+		return yield* collectFactsForHistory(cachedSession, read.value, query, signal);
 	}
 
-	const contextPromise =
-		query.live === true ? readRelatedClusterFacts(cachedSession, loaded.value, signal, log) : uncheckedClusterFacts;
-	const runnersPromise =
-		query.live === true ? drainSteps(readRunners(cachedSession, loaded.value.history, signal)) : ok(notRequested);
-	const live =
-		query.live === true
-			? yield* forwardProgress(readLiveFacts(cachedSession, loaded.value, signal))
-			: ok(emptyLiveFacts);
-	const externalFacts = yield* readExternalFacts(session, loaded.value, query, signal);
-	const runners = await runnersPromise;
-	const facts = await gatherFacts(cachedSession, loaded.value, signal, {
-		live: live.ok ? live.value : emptyLiveFacts,
-		around: await contextPromise,
-		leftovers: orphanedResources,
-		userInput: externalFacts,
-		client: {
-			samples,
-			runners: runners.ok ? runners.value : notRequested,
-			localRun: await findLocalHelmRun(cachedSession, loaded.value.history),
-		},
-	});
-	const related = await readRelatedResources(cachedSession, facts, signal);
-	return signal.aborted
-		? failTriageInterrupted(query)
-		: ok({...loaded.value, facts: Object.freeze({...facts, related})});
-}
+	if (read.problem.code !== 'not-found') {
+		return read;
+	}
 
-const failTriageInterrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> =>
-	fail('interrupted', `Triage of ${name} was interrupted.`);
+	const empty = createEmptyHistory(session, query);
+	const [leftovers, subjectFacts] = live
+		? await Promise.all([
+				collectOrphanedResources(cachedSession, query, signal),
+				collectSubjectFacts(cachedSession, empty.history, signal),
+			])
+		: [notRequested, {}];
+	const isReferenced =
+		(log !== null && hasErrorsForRelease(log, empty.history.release)) ||
+		(leftovers.known && leftovers.value.length > 0) ||
+		Object.values(subjectFacts).some(Boolean);
+	return isReferenced ? yield* collectFactsForHistory(cachedSession, empty, {...query, leftovers}, signal) : read;
+}
 
 /**
  * Diagnoses a release and recommends next steps. Yields no partial result, because a diagnosis based on labels alone
@@ -425,6 +291,5 @@ export async function* triageRelease(
 	}
 
 	const {facts, ...loaded} = read.value;
-	const diagnosis = triage(facts);
-	return signal.aborted ? failTriageInterrupted(query) : ok({...loaded, triage: diagnosis});
+	return ok({...loaded, triage: triage(facts)});
 }

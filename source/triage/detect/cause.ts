@@ -13,7 +13,7 @@ import {
 } from '../recommend/options.ts';
 import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
 import {createEvidence} from './evidence.ts';
-import type {Cause, Suspect} from './types.ts';
+import type {Cause, Detector, Suspect} from './types.ts';
 
 export const formatResource = ({kind, name}: Pick<ResourceReference, 'kind' | 'name'>): string => `${kind}/${name}`;
 
@@ -31,7 +31,7 @@ export function formatNames(names: Iterable<string>): string {
 }
 
 /** Causes are serialized, so they must not carry the live object that came with a reference. */
-const toReference = ({kind, namespace, name}: ResourceReference): ResourceReference => ({kind, namespace, name});
+export const toReference = ({kind, namespace, name}: ResourceReference): ResourceReference => ({kind, namespace, name});
 
 export const suspect = (resource: ResourceReference, path?: RegExp): Suspect => ({
 	resource: toReference(resource),
@@ -89,6 +89,31 @@ export function createReleaseCause({release: {namespace, name}}: Facts, {meaning
 		...input,
 	});
 }
+
+type StateInput = Omit<ReleaseCauseInput, 'evidence' | 'fixes' | 'avoid'> & {
+	readonly evidence: ReadonlyArray<Evidence | null>;
+	readonly fixes?: ReadonlyArray<Option | null>;
+	readonly avoid: ReadonlyArray<string | null>;
+};
+
+/** The result of a detector that found one release state. Null list items are left out. */
+export const reportState = (facts: Facts, {evidence, fixes = [], avoid, ...input}: StateInput): readonly Cause[] => [
+	createReleaseCause(facts, {
+		...input,
+		evidence: evidence.filter(item => item !== null),
+		fixes: fixes.filter(fix => fix !== null),
+		avoid: avoid.filter(text => text !== null),
+	}),
+];
+
+/** Combines detectors of which only the first with a result is of interest. */
+export const detectFirst =
+	(...detectors: readonly Detector[]): Detector =>
+	facts =>
+		detectors
+			.values()
+			.map(detect => detect(facts))
+			.find(causes => causes.length > 0) ?? [];
 
 export const buildFix = (title: string, command: OptionCommand, effect: string, undo: string): Option => ({
 	id: 'fix',

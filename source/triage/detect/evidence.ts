@@ -1,10 +1,8 @@
 import {summarizeError} from '../../explain/error-text.ts';
-import {maxRecordBytes} from '../../release/history/anomalies.ts';
-import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {getAgeSeconds} from '../../release/history/timeout.ts';
-import type {Anomaly, History, Revision} from '../../release/history/types.ts';
+import type {Anomaly, Revision} from '../../release/history/types.ts';
 import type {SameNameRelease} from '../../session/find-release.ts';
-import {formatBytes, joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../shared/time.ts';
 import type {Evidence, Facts} from '../types.ts';
 
@@ -29,7 +27,7 @@ export const createEvidence = (what: string, where = 'live resources'): Evidence
 });
 
 /** Reports that something was not checked, so that the user does not assume it is absent. */
-export const createUncheckedEvidence = (what: string, where: string): Evidence => ({
+export const createUncheckedEvidence = (what: string, where = 'not read'): Evidence => ({
 	what,
 	where,
 	seen: false,
@@ -50,6 +48,20 @@ export const summarizeDescription = ({description}: Revision): string => {
 	const line = summarizeError(description);
 	return line === '' ? 'no description' : line;
 };
+
+export const buildStatusEvidence = (revision: Revision): Evidence =>
+	createRecordEvidence(revision, `${revision.status ?? 'no status'}: ${summarizeDescription(revision)}`);
+
+/** Keeps the first items and counts the rest: `3 more differences`. */
+export const limitEvidence = (
+	items: readonly Evidence[],
+	limit: number,
+	rest: string,
+	where?: string,
+): readonly Evidence[] =>
+	items.length > limit
+		? [...items.slice(0, limit), createEvidence(`${items.length - limit} more ${rest}`, where)]
+		: items;
 
 /** Converts a history anomaly to evidence, linked to its record if it concerns exactly one that exists. */
 export const buildAnomalyEvidence = ({code, message, revisions}: Anomaly): Evidence => {
@@ -115,16 +127,8 @@ export const buildSameNameEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'
 	const {elsewhere, release} = facts;
 	const where = 'other namespaces and drivers';
 	if (!elsewhere.known) {
-		return [
-			{
-				what:
-					`whether release ${release.name} exists ` +
-					`elsewhere${elsewhere.verb === undefined ? '' : ` (missing permission: ${elsewhere.verb})`}`,
-				where,
-				seen: false,
-				revision: null,
-			},
-		];
+		const permission = elsewhere.verb === undefined ? '' : ` (missing permission: ${elsewhere.verb})`;
+		return [createUncheckedEvidence(`whether release ${release.name} exists elsewhere${permission}`, where)];
 	}
 
 	return elsewhere.value.length === 0
@@ -140,28 +144,4 @@ export const buildSameNameEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'
 						where,
 					),
 				);
-};
-
-/** `size` is the number of bytes that count toward the API server's limit. */
-export type RevisionSize = {readonly revision: Revision; readonly size: number};
-
-/** Returns the sizes of the records whose body was read, newest first. */
-export const getRevisionSizes = (history: History): readonly RevisionSize[] =>
-	getRevisionsVisibleToHelm(history).flatMap(revision => {
-		const size = revision.record.decoded?.sizes.payload ?? null;
-		return size === null ? [] : [{revision, size}];
-	});
-
-/** Returns a size as a whole percentage of the 1,048,576-byte limit. */
-export const toPercentOfLimit = (size: number): number => Math.floor((100 * size) / maxRecordBytes);
-
-/** Lists the largest parts of a record body, largest first. Example: `chart files 812.0 KiB (78 %)`. */
-export const describeLargestParts = ({record}: Revision, limit = 3): readonly string[] => {
-	const {parts = {}} = record.decoded?.sizes ?? {};
-	const total = Object.values(parts).reduce((sum, size) => sum + size, 0);
-	return Object.entries(parts)
-		.filter(([, size]) => size > 0)
-		.toSorted(([, a], [, b]) => b - a)
-		.slice(0, limit)
-		.map(([part, size]) => `${part} ${formatBytes(size)} (${Math.round((100 * size) / total)} %)`);
 };

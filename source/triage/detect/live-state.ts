@@ -6,10 +6,10 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {listRunningImages} from './pods/workloads.ts';
 import type {Evidence, Facts, LiveHealth, Triage} from '../types.ts';
+import {createEvidence, createUncheckedEvidence, limitEvidence} from './evidence.ts';
 import {getPendingOperation, getPostHookStatus} from './hooks/hook-runs.ts';
-import {createEvidence} from './evidence.ts';
+import {listRunningImages} from './pods/workloads.ts';
 
 const maxListedContainers = 3;
 
@@ -62,22 +62,14 @@ const formatImageComparison = (
 const describeImageDifferences = (
 	facts: Pick<Facts, 'drift' | 'health'>,
 	scores: readonly MatchScore[],
-): readonly string[] => {
+): readonly Evidence[] => {
 	const rows = compareImages(scores).filter(
 		({live, stored}) => live !== null && stored.some(({image}) => image !== live),
 	);
-	return [
-		...rows
-			.slice(0, maxListedContainers)
-			.map(row => formatImageComparison(row, listRunningImages(facts, row.address, row.container))),
-		...(rows.length > maxListedContainers
-			? [
-					`${rows.length - maxListedContainers} more ` +
-						`${rows.length - maxListedContainers === 1 ? 'container uses' : 'containers use'} an image ` +
-						'that differs from at least one of these revisions',
-				]
-			: []),
-	];
+	const lines = rows.map(row =>
+		createEvidence(formatImageComparison(row, listRunningImages(facts, row.address, row.container))),
+	);
+	return limitEvidence(lines, maxListedContainers, 'with an image that differs from one of these revisions');
 };
 
 type ResourceHealthEntry = LiveHealth['objects'][number];
@@ -135,30 +127,18 @@ export const formatKindAndName = ({kind, name}: Pick<ResourceHealthEntry, 'kind'
 	`${kind}/${name}`;
 
 /** Explains why resources are not ready, worst first. Empty if all are ready or health was not checked. */
-export const buildUnreadyEvidence = (facts: Pick<Facts, 'health'>): readonly Evidence[] => {
-	const objects = findUnreadyResources(facts);
-	return [
-		...objects
-			.slice(0, maxListedUnreadyResources)
-			.map(object =>
-				createEvidence(
-					`${formatKindAndName(object)} is ` +
-						`${object.health.status === 'failed' ? 'failing' : 'not ready'}: ` +
-						describeUnreadyReason(object),
-					object.address,
-				),
-			),
-		...(objects.length > maxListedUnreadyResources
-			? [
-					createEvidence(
-						`${objects.length - maxListedUnreadyResources} more ` +
-							`${objects.length - maxListedUnreadyResources === 1 ? 'resource is' : 'resources are'} ` +
-							'not ready',
-					),
-				]
-			: []),
-	];
-};
+export function buildUnreadyEvidence(facts: Pick<Facts, 'health'>): readonly Evidence[] {
+	const items = findUnreadyResources(facts).map(object => {
+		const {kind, name, address, health} = object;
+		const what = `${kind}/${name} is ${health.status === 'failed' ? 'failing' : 'not ready'}`;
+		return {...createEvidence(`${what}: ${describeUnreadyReason(object)}`, address), unready: {kind, name}};
+	});
+	return limitEvidence(items, maxListedUnreadyResources, 'not ready');
+}
+
+/** Says that a question stays open if live resources were not read. */
+export const noteIfNotLive = ({drift}: Facts, question: string): Evidence | null =>
+	drift.known ? null : createUncheckedEvidence(question);
 
 const buildReadyCountEvidence = ({drift}: Pick<Facts, 'drift'>): readonly Evidence[] => {
 	const newest = drift.known ? drift.value.scores[0] : undefined;
@@ -179,7 +159,7 @@ export const buildMatchEvidence = (facts: Pick<Facts, 'drift' | 'health'>): read
 					createEvidence(`${formatMatchCount(score.equal, score.objects)} revision ${score.revision}`),
 				),
 				...buildReadyCountEvidence(facts),
-				...describeImageDifferences(facts, scores).map(what => createEvidence(what)),
+				...describeImageDifferences(facts, scores),
 			];
 };
 

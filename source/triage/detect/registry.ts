@@ -1,36 +1,51 @@
-import {detectConfigurationChanges} from './rollouts/configuration.ts';
-import {detectOutdatedCrds} from './rollouts/crds.ts';
-import {detectErasedEnv, detectRejectedDuplicateEnv} from './rollouts/duplicate-env.ts';
-import {detectEndlessWaits} from './rollouts/endless-waits.ts';
-import {detectFailedCreates} from './rollouts/failed-creates.ts';
-import {detectMisspelledValues} from './values/ignored-values.ts';
-import {detectMonitorsWithoutTargets} from './network/monitors.ts';
-import {detectPolicyProblems} from './network/policies.ts';
-import {detectRolledBackUpgrade} from './operations/rolled-back.ts';
-import {detectRolloutDeadlocks, detectRejectedStrategy} from './rollouts/rollout-deadlock.ts';
-import {detectStalledRollouts} from './rollouts/rollouts.ts';
-import {detectBrokenRoutes} from './network/routes.ts';
-import {detectBrokenServices, detectPendingLoadBalancers} from './network/services.ts';
-import {detectStorageProblems} from './storage/storage.ts';
-import type {Detector} from './types.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import type {Facts} from '../types.ts';
+import {changes} from './changes/subject.ts';
+import {getTerminatingNamespace} from './cluster/conditions.ts';
+import {cluster} from './cluster/subject.ts';
+import {dependencies} from './dependencies/subject.ts';
+import {gitops} from './gitops/subject.ts';
+import {hooks} from './hooks/subject.ts';
+import {locks} from './locks/subject.ts';
+import {network} from './network/subject.ts';
+import {operations} from './operations/subject.ts';
+import {ownership} from './ownership/subject.ts';
+import {pods} from './pods/subject.ts';
+import {records} from './records/subject.ts';
+import {rollouts} from './rollouts/subject.ts';
+import {storage} from './storage/subject.ts';
+import type {Cause, Subject} from './types.ts';
+import {values} from './values/subject.ts';
 
 /** Causes with the same impact are reported in this order. */
-export const detectors: readonly Detector[] = [
-	detectFailedCreates,
-	detectStorageProblems,
-	detectStalledRollouts,
-	detectRolloutDeadlocks,
-	detectRejectedStrategy,
-	detectEndlessWaits,
-	detectOutdatedCrds,
-	detectErasedEnv,
-	detectRejectedDuplicateEnv,
-	detectConfigurationChanges,
-	detectBrokenServices,
-	detectPendingLoadBalancers,
-	detectBrokenRoutes,
-	detectPolicyProblems,
-	detectMonitorsWithoutTargets,
-	detectMisspelledValues,
-	detectRolledBackUpgrade,
+export const subjects: readonly Subject[] = [
+	locks,
+	records,
+	operations,
+	cluster,
+	hooks,
+	ownership,
+	gitops,
+	dependencies,
+	storage,
+	rollouts,
+	network,
+	values,
+	changes,
+	pods,
 ];
+
+export function detectCauses(facts: Facts): readonly Cause[] {
+	const status = getLastRevision(facts.history)?.status;
+	// Resources are expected to fail or disappear while their release or namespace is being removed.
+	const isBeingRemoved = status?.startsWith('uninstall') === true || getTerminatingNamespace(facts) !== null;
+	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts)));
+	const resourceCauses = detected.filter(({isReleaseState}) => !isReleaseState);
+	return [...subjects.flatMap(({trace}) => trace?.(facts, resourceCauses) ?? []), ...detected].filter(
+		({isReleaseState = false, rule}) =>
+			!isBeingRemoved ||
+			isReleaseState ||
+			(rule === 'hook-failed' && status === 'uninstalling') ||
+			rule === 'gitops-failed',
+	);
+}

@@ -1,4 +1,4 @@
-import type {Confidence, RuleId, Severity} from '../../explain/types.ts';
+import type {Confidence, ExplainFinding, RuleId, Severity} from '../../explain/types.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
@@ -31,7 +31,7 @@ export type Suspect = {
 export type Cause = {
 	/** A stable identifier that appears in JSON output, such as `oom-killed`. */
 	readonly code: string;
-	/** The rule that reports the cause, unless a finding about the failed operation already covers it. */
+	/** The rule that reports the cause, unless it explains a release state with another rule. */
 	readonly rule: RuleId;
 	readonly resource: ResourceReference;
 	/** The reason as Kubernetes prints it, such as `ImagePullBackOff`. */
@@ -53,7 +53,7 @@ export type Cause = {
 	readonly wasHealthy?: boolean;
 	/** Workloads that fail because of this cause. Their pod failures become its evidence. */
 	readonly explains?: readonly ResourceReference[];
-	/** Rules whose findings are symptoms of this cause. Such a finding keeps its rule ID and reports the cause. */
+	/** The release states that this cause explains. */
 	readonly symptoms?: readonly RuleId[];
 	/** Pod failures with the same key are reported as one finding. */
 	readonly groupKey?: string;
@@ -62,6 +62,12 @@ export type Cause = {
 	readonly severity?: Severity;
 	/** A state of the release, such as a lock or a timeout, which another cause may explain. */
 	readonly isReleaseState?: boolean;
+	/** A release state that names the rejected resource, and so is reported with its code. */
+	readonly isRejection?: boolean;
+	/** The error in the user's log that the cause was found in. */
+	readonly logError?: ExplainFinding;
+	/** Advice against a rollback that holds only while no other cause explains this one. */
+	readonly rollbackWarning?: string;
 	/** Set if the detector has weighed the options itself. Nothing is then added to `fixes`. */
 	readonly recommended?: OptionId | null;
 	/** The redacted, complete error, by which changes are ranked and dependencies are found. */
@@ -101,11 +107,7 @@ export type Subject = {
 	/** Links two causes that `Cause.explains` does not. */
 	readonly dependsOn?: (facts: Facts, effect: Cause, cause: Cause) => boolean;
 	/** Constrains the options for any cause, and may add evidence that says why. */
-	readonly advise?: (
-		facts: Facts,
-		cause: Cause,
-		advice: Advice,
-	) => Advice & {readonly evidence?: readonly Evidence[]};
+	readonly advise?: (facts: Facts, cause: Cause, advice: Advice) => Advice;
 	/** Phrases for the verdict on a healthy release, such as `no errors in 2 logs`. */
 	readonly listChecked?: (facts: Facts) => readonly string[];
 	readonly listUnchecked?: (facts: Facts) => readonly ReadFailure[];

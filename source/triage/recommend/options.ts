@@ -14,7 +14,9 @@ import {
 	getLastRevision,
 	getRevisionByNumber,
 } from '../../release/history/revisions.ts';
+import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
+import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
@@ -129,6 +131,28 @@ export const buildRollbackOption = (
 	undo: 'Run another upgrade or rollback.',
 	revision: to,
 });
+
+/** Returns null if the history has no revision to return to. */
+export function offerLastGoodRevision(
+	facts: Facts,
+	warning: string | null = null,
+	risk: Risk = 'medium',
+): Option | null {
+	const {revision: to} = recommendRevision(facts.history, facts.apis);
+	return to === null ? null : buildRollbackOption(facts, {to, risk, warning});
+}
+
+/** Warns if the latest revision started a hook for one of these events. */
+export function warnAboutHooks({history}: Facts, events: readonly string[]): string | null {
+	const last = getLastRevision(history);
+	const hooks = last === null ? [] : findStartedHooks(history, last, events);
+	return hooks.length === 0
+		? null
+		: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
+}
+
+export const implicitTargetWarning =
+	'Do not run helm rollback without a revision: it picks the previous one, even if that failed.';
 
 /** An upgrade that needs input which no release record contains. `offerUpgrade` builds complete commands. */
 export const buildUpgradeOption = (effect: string, helmCommand = 'helm upgrade'): Option => ({
@@ -288,7 +312,7 @@ type RepairOptionInput = {
 	readonly more?: readonly string[];
 	readonly title: string;
 	readonly effect: string;
-	readonly revision: number | null;
+	readonly revision?: number | null;
 	readonly needs?: string | null;
 	readonly risk?: Risk;
 	readonly undo?: string;
@@ -301,7 +325,7 @@ export const buildRepairOption = (
 		more: extraArguments = [],
 		title,
 		effect,
-		revision,
+		revision = null,
 		needs = null,
 		risk = 'medium',
 		undo = 'helm-triage undo restores the records, unless the release has changed since.',

@@ -8,17 +8,18 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import type {Blame, ManualEdit} from '../blame/blame.ts';
+import {findStoredDocument} from '../blame/field-changes.ts';
 import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
-import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
+import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import {formatKindAndName} from '../detect/live-state.ts';
-import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from './options.ts';
-import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
-import {offerValueRestore} from './upgrade-options.ts';
-import {findStoredDocument, type Blame, type ManualEdit} from '../blame/blame.ts';
-import type {Cause} from '../detect/types.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
+import type {Cause} from '../detect/types.ts';
+import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
+import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
+import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from './options.ts';
+import {offerValueRestore} from './upgrade-options.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
 function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevision): boolean {

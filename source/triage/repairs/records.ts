@@ -124,10 +124,10 @@ export const deployedOffers = (facts: Facts): readonly RepairSuggestion[] => {
 };
 
 /** The default `--history-max` of Helm 3 and 4. */
-const defaultHistoryMax = 10;
+export const defaultHistoryMax = 10;
 
 /** Completed revisions that are always kept as rollback targets. */
-const minCompletedRevisions = 3;
+export const minCompletedRevisions = 3;
 
 type ProtectedRevision = {readonly revision: Revision; readonly why: string};
 

@@ -50,6 +50,12 @@ export const detectedSituations: readonly string[] = [
 	'stale-config',
 	'resource-misconfigured',
 	'upgrade-rolled-back',
+	'log-errors',
+	'dependency-failed',
+	'values-ineffective',
+	'gitops-failed',
+	'gitops-suspended',
+	'gitops-managed',
 	// No released Helm can produce it; see test/cluster/sequence.test.ts.
 	'sequence-stuck',
 ];

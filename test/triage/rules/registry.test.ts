@@ -1,6 +1,5 @@
 import {describe, expect, it} from 'vitest';
 import {runbookRules} from '../../../source/explain/catalog/runbook.ts';
-import {releaseRules} from '../../../source/triage/rules/registry.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {
@@ -12,6 +11,7 @@ import {
 	type LiveInput,
 } from '../../support/builders/live.ts';
 import {at, buildHistory, type RecordInput} from '../../support/builders/record.ts';
+import {detectState} from '../detect-state.ts';
 import {failureCases} from './failure-cases.ts';
 import {historyCases} from './history-cases.ts';
 import {additionalLiveCases, liveCases} from './live-cases.ts';
@@ -25,6 +25,14 @@ const createDumpFacts = (...inputs: readonly RecordInput[]): Facts =>
 
 const interruptedUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
 const failed: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'failed'}];
+const rejected: readonly RecordInput[] = [
+	{revision: 1},
+	{
+		revision: 2,
+		status: 'failed',
+		description: 'Upgrade "web" failed: cannot patch "web" with kind Deployment: field is immutable',
+	},
+];
 const timedOut: readonly RecordInput[] = [
 	{revision: 1},
 	{
@@ -574,7 +582,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'critical',
 					recommended: 'upgrade',
-					title: 'Revision 1, the only revision, failed: nothing was ever deployed.',
+					title: 'Revision 1, the only revision, failed: nothing was ever deployed. Helm reported: x.',
 				},
 			],
 			[
@@ -711,7 +719,7 @@ const cases: Readonly<Record<string, Case>> = {
 		fires: [
 			[
 				'a failed upgrade after a deployed revision',
-				facts({revision: 1}, {revision: 2, status: 'failed'}),
+				facts(...rejected),
 				{
 					severity: 'warning',
 					confidence: 'cannot-tell',
@@ -721,7 +729,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a failed upgrade that is fully applied and ready',
-				createLiveFacts(failed, {2: ['equal'], 1: ['differs']}),
+				createLiveFacts(rejected, {2: ['equal'], 1: ['differs']}),
 				{
 					confidence: 'likely',
 					recommended: null,
@@ -730,7 +738,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a failed upgrade while the deployed revision is still live',
-				createLiveFacts(failed, {2: ['differs'], 1: ['equal']}),
+				createLiveFacts(rejected, {2: ['differs'], 1: ['equal']}),
 				{
 					confidence: 'likely',
 					recommended: 'upgrade',
@@ -739,12 +747,12 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a partly applied failed upgrade',
-				createLiveFacts(failed, {2: ['differs', 'equal'], 1: ['equal', 'differs']}),
+				createLiveFacts(rejected, {2: ['differs', 'equal'], 1: ['equal', 'differs']}),
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 			[
 				'forbidden live resources',
-				buildFacts(buildHistory(...failed), forbidden),
+				buildFacts(buildHistory(...rejected), forbidden),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 			[
@@ -753,7 +761,7 @@ const cases: Readonly<Record<string, Case>> = {
 					{revision: 1},
 					{revision: 2, status: 'failed', description: 'Release "web" failed: x', rollbackRevision: 1},
 				),
-				{title: 'Rollback to revision 1 failed as revision 2; revision 1 is still deployed.'},
+				{title: 'Rollback to revision 1 failed as revision 2; revision 1 is still deployed. Helm reported: x.'},
 			],
 		],
 		quiet: [
@@ -767,38 +775,24 @@ const cases: Readonly<Record<string, Case>> = {
 /** The other rules are covered by detectors.test.ts. */
 const standaloneRules = runbookRules.filter(rule => rule.id in cases);
 
-function evaluate(id: string, given: Facts) {
-	const cause = releaseRules.flatMap(detect => detect(given)).find(({rule}) => rule === id);
-	return cause
-		? {
-				...cause,
-				row: cause.rule,
-				title: `${cause.summary}.`,
-				meaning: cause.impact.summary,
-				options: cause.fixes,
-				avoid: cause.avoid ?? [],
-			}
-		: null;
-}
-
 describe.each(runbookRules)('$id', rule => {
 	const all = [cases[rule.id], additionalLiveCases[rule.id]].filter(found => found !== undefined);
 	const fires = all.flatMap(found => found.fires);
 	const quiet = all.flatMap(found => found.quiet);
 
 	it.each(fires)('matches %s', (_, given, expected) => {
-		const finding = evaluate(rule.id, given);
+		const finding = detectState(rule.id, given);
 		expect(finding).toMatchObject({row: rule.id, ...expected});
 		expect(finding?.title.length).toBeLessThan(100);
 	});
 
 	it.each(quiet)('does not match %s', (_, given) => {
-		expect(evaluate(rule.id, given)).toBeNull();
+		expect(detectState(rule.id, given)).toBeNull();
 	});
 
 	it('recommends only offered options and explains options without a command', () => {
 		for (const [, given] of fires) {
-			const finding = evaluate(rule.id, given)!;
+			const finding = detectState(rule.id, given)!;
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(
 				true,
 			);
@@ -829,7 +823,7 @@ describe('rule registry', () => {
 		for (const {fires} of Object.values(cases)) {
 			for (const [, given] of fires) {
 				const found = runbookRules
-					.map(rule => evaluate(rule.id, given))
+					.map(rule => detectState(rule.id, given))
 					.filter(finding => finding?.confidence === 'cannot-tell');
 				expect(found.map(finding => finding?.recommended)).toEqual(found.map(() => null));
 			}

@@ -89,6 +89,18 @@ export const ownershipRules = {
 		dangerous: 'Resuming while the spec still has the failing change.',
 		sources: ['docs/guides/gitops.md'],
 	},
+	'gitops-managed': {
+		title: 'Managed by GitOps, without Helm records',
+		severity: 'info',
+		meaning:
+			'Argo CD applies rendered charts and writes no release records. ' +
+			'Flux has none before its first install, or for another cluster.',
+		impact: 'Helm commands cannot see or change it.',
+		evidence: 'Read the status of the Application or HelmRelease.',
+		safe: 'Change it in Git.',
+		dangerous: 'Installing or adopting it with Helm.',
+		sources: ['docs/guides/gitops.md'],
+	},
 	'mixed-writers': {
 		title: 'Mixed tools or apply methods',
 		severity: 'warning',

@@ -1,9 +1,17 @@
+import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {podCreationFailurePrefix} from '../../../health/messages.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
-import type {Evidence, Facts, Finding} from '../../types.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {detectFirst, reportState} from '../cause.ts';
+import {buildStatusEvidence, createEvidence, createRecordEvidence, summarizeDescription} from '../evidence.ts';
+import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
+import {describeUnreadyReason, findUnreadyResources, formatKindAndName} from '../live-state.ts';
+import {createFailureCause} from '../operations/failure.ts';
+import {detectRejection} from '../operations/rejection.ts';
+import type {Cause} from '../types.ts';
 import {
 	buildNamespaceEvidence,
 	buildQuotaEvidence,
@@ -13,9 +21,6 @@ import {
 	getTerminatingNamespace,
 	getUnavailableWebhooks,
 } from './conditions.ts';
-import {describeUnreadyReason, findUnreadyResources, formatKindAndName} from '../live-state.ts';
-import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
-import {createEvidence, createRecordEvidence, summarizeDescription} from '../evidence.ts';
 
 const buildUnrecordedProblemEvidence = ({history}: Facts): readonly Evidence[] => {
 	const last = getLastRevision(history);
@@ -30,18 +35,16 @@ const buildUnrecordedProblemEvidence = ({history}: Facts): readonly Evidence[] =
 };
 
 /** Nothing can be created in a terminating namespace (verified on Kubernetes 1.37.2). */
-const checkTerminatingNamespace = (facts: Facts): Finding | null => {
+const checkTerminatingNamespace = (facts: Facts): readonly Cause[] => {
 	const state = getTerminatingNamespace(facts);
 	if (state === null) {
-		return null;
+		return [];
 	}
 
 	const hasFinalizers = state.conditions.length > 0 || findTerminatingResources(facts).length > 0;
-	return {
-		row: 'cluster-blocks',
-		severity: 'warning',
-		confidence: 'certain',
-		title: `Namespace ${state.name} is being deleted, along with the release.`,
+	return reportState(facts, {
+		rule: 'cluster-blocks',
+		summary: `Namespace ${state.name} is being deleted, along with the release`,
 		meaning:
 			'The deletion cannot be canceled. Until it finishes, every install, upgrade and rollback in the namespace is rejected.',
 		evidence: [
@@ -49,7 +52,7 @@ const checkTerminatingNamespace = (facts: Facts): Finding | null => {
 			...buildTerminatingEvidence(facts),
 			...buildUnrecordedProblemEvidence(facts),
 		],
-		options: [
+		fixes: [
 			buildWaitOption(
 				hasFinalizers
 					? 'a running controller for each blocking finalizer, which removes the finalizer after cleanup'
@@ -67,43 +70,44 @@ const checkTerminatingNamespace = (facts: Facts): Finding | null => {
 				'external resources are orphaned, and old resources may reappear if the namespace is recreated.',
 			'Do not roll back: it is rejected too, and may leave a pending revision.',
 		],
-	};
+	});
 };
 
 /** Reports unavailable admission webhooks that match a kind in the manifest. They will reject the next write. */
-const checkUnavailableWebhooks = (facts: Facts): Finding | null => {
+const checkUnavailableWebhooks = (facts: Facts): readonly Cause[] => {
 	const unavailable = getUnavailableWebhooks(facts);
 	const [first] = unavailable;
-	return first === undefined
-		? null
-		: {
-				row: 'cluster-blocks',
-				// If the release is already failed or locked for another reason, this is only context.
-				severity: getLastRevision(facts.history)?.status === 'deployed' ? 'warning' : 'info',
-				confidence: 'certain',
-				title:
-					`${unavailable.length === 1 ? `Webhook ${first.webhook} is` : `${unavailable.length} webhooks are`} ` +
-					'unavailable and will block the next write.',
-				meaning:
-					'The release itself may be healthy. The next upgrade or rollback that writes one of these ' +
-					'kinds will be rejected and may end up failed or pending.',
-				evidence: [
-					...unavailable.map(webhook => buildWebhookEvidence(webhook)),
-					...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
-					...buildUnrecordedProblemEvidence(facts),
-				],
-				options: [
-					buildWaitOption(
-						`ready pods behind Service ${first.service} before you run Helm`,
-						'Writes succeed again once the webhook responds.',
-					),
-				],
-				recommended: 'wait',
-				avoid: [
-					'Do not upgrade or roll back until the webhook is available.',
-					'Do not delete the webhook configurations of security tools.',
-				],
-			};
+	if (first === undefined) {
+		return [];
+	}
+
+	return reportState(facts, {
+		rule: 'cluster-blocks',
+		// If the release is already failed or locked for another reason, this is only context.
+		severity: getLastRevision(facts.history)?.status === 'deployed' ? 'warning' : 'info',
+		summary:
+			`${unavailable.length === 1 ? `Webhook ${first.webhook} is` : `${unavailable.length} webhooks are`} ` +
+			'unavailable and will block the next write',
+		meaning:
+			'The release itself may be healthy. The next upgrade or rollback that writes one of these ' +
+			'kinds will be rejected and may end up failed or pending.',
+		evidence: [
+			...unavailable.map(webhook => buildWebhookEvidence(webhook)),
+			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
+			...buildUnrecordedProblemEvidence(facts),
+		],
+		fixes: [
+			buildWaitOption(
+				`ready pods behind Service ${first.service} before you run Helm`,
+				'Writes succeed again once the webhook responds.',
+			),
+		],
+		recommended: 'wait',
+		avoid: [
+			'Do not upgrade or roll back until the webhook is available.',
+			'Do not delete the webhook configurations of security tools.',
+		],
+	});
 };
 
 /** Finds workloads of the latest revision whose controller reports that pod creation was rejected. */
@@ -118,23 +122,21 @@ const findRejectedWorkloads = (facts: Facts) =>
  * Reports pods rejected at admission. Helm has applied everything and is waiting or done, while the controllers keep
  * retrying (verified on Kubernetes 1.37.2 with a ResourceQuota).
  */
-const checkRejectedPods = (facts: Facts): Finding | null => {
+const checkRejectedPods = (facts: Facts): readonly Cause[] => {
 	const rejected = findRejectedWorkloads(facts);
 	const [first] = rejected;
 	if (first === undefined) {
-		return null;
+		return [];
 	}
 
 	const last = getLastRevision(facts.history);
 	const isFailed = last?.status === 'failed';
-	return {
-		row: 'cluster-blocks',
-		severity: 'warning',
-		confidence: 'certain',
-		title:
+	return reportState(facts, {
+		rule: 'cluster-blocks',
+		summary:
 			`Pods of ${formatKindAndName(first.object)}` +
 			`${rejected.length === 1 ? '' : ` and ${formatCount(rejected.length - 1, 'other')}`} are rejected: ` +
-			`${first.block}.`,
+			`${first.block}`,
 		meaning:
 			'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
 		evidence: [
@@ -142,11 +144,9 @@ const checkRejectedPods = (facts: Facts): Finding | null => {
 				createEvidence(`${formatKindAndName(object)}: ${describeUnreadyReason(object)}`, object.address),
 			),
 			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
-			...(last === null
-				? []
-				: [createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`)]),
+			last === null ? null : buildStatusEvidence(last),
 		],
-		options: [
+		fixes: [
 			isFailed
 				? offerUpgrade(facts, {
 						effect:
@@ -157,41 +157,31 @@ const checkRejectedPods = (facts: Facts): Finding | null => {
 				: buildWaitOption(first.remedy, 'The controller creates the pods as soon as they are admitted.'),
 		],
 		recommended: isFailed ? 'upgrade' : 'wait',
-		avoid: [
-			'Do not roll back to work around this: new pods face the same admission check.',
-			'Do not delete quotas, webhook configurations or policies that you do not own.',
-		],
-	};
+		rollbackWarning: 'Do not roll back to work around this: new pods face the same admission check.',
+		avoid: ['Do not delete quotas, webhook configurations or policies that you do not own.'],
+	});
 };
 
 /** An exhausted quota blocks only requests for more of the same resource, so this finding is informational. */
-const checkExhaustedQuotas = (facts: Facts): Finding | null => {
+const checkExhaustedQuotas = (facts: Facts): readonly Cause[] => {
 	const exhausted = getExhaustedQuotas(facts);
 	const [first] = exhausted;
-	return first === undefined
-		? null
-		: {
-				row: 'cluster-blocks',
-				severity: 'info',
-				confidence: 'certain',
-				title: `ResourceQuota ${first.quota} is exhausted for ${first.resource}.`,
-				meaning: 'Running workloads are not affected. An upgrade or rollback that needs more will be rejected.',
-				evidence: exhausted.map(quota => buildQuotaEvidence(quota)),
-				options: [],
-				recommended: null,
-				avoid: ['Do not roll back to work around a quota: the same quota applies.'],
-			};
+	if (first === undefined) {
+		return [];
+	}
+
+	return reportState(facts, {
+		rule: 'cluster-blocks',
+		severity: 'info',
+		summary: `ResourceQuota ${first.quota} is exhausted for ${first.resource}`,
+		meaning: 'Running workloads are not affected. An upgrade or rollback that needs more will be rejected.',
+		evidence: exhausted.map(quota => buildQuotaEvidence(quota)),
+		avoid: ['Do not roll back to work around a quota: the same quota applies.'],
+	});
 };
 
-/** Returns the most severe cluster condition that blocks the release now, even if no revision has failed yet. */
-export const checkClusterBlockers = (facts: Facts): Finding | null =>
-	checkTerminatingNamespace(facts) ??
-	checkRejectedPods(facts) ??
-	checkUnavailableWebhooks(facts) ??
-	checkExhaustedQuotas(facts);
-
 /** Lists the cluster conditions that still block the release after a recorded failure. */
-export const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] => {
+const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] => {
 	const state = getTerminatingNamespace(facts);
 	return [
 		...(state === null ? [] : buildNamespaceEvidence(state)),
@@ -199,3 +189,36 @@ export const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] =
 		...getUnavailableWebhooks(facts).map(webhook => buildWebhookEvidence(webhook)),
 	];
 };
+
+const detectClusterBlocks = detectRejection('cluster-blocks', (facts, failure) => {
+	const {block, remedy, code} = classifyClusterRejection(failure.parsed.text) ?? {
+		code: 'cluster-blocks',
+		block: 'the cluster did not accept the request',
+		remedy: 'a reachable cluster that accepts the request (see the error message)',
+	};
+	const reason = extractRejectionReason(failure.revision?.description ?? failure.parsed.text);
+	const cause = createFailureCause(facts, failure, {
+		problem: `${block}${reason === null ? '' : `: ${reason}`}`,
+		meaning:
+			'The chart may be correct. Until the cluster accepts the request, every retry or rollback fails the same way.',
+		needs: remedy,
+		effect: 'The same upgrade succeeds once the cluster accepts it.',
+		notChecked: 'whether the cluster still rejects the request',
+		liveEvidence: buildClusterBlockerEvidence(facts),
+		isRollbackIneffective: true,
+		avoid: [
+			'Do not roll back to work around this: a rollback faces the same check.',
+			'Do not delete the webhook configurations or policies of security tools.',
+		],
+	});
+	return {...cause, code};
+});
+
+/** Reports the most severe cluster condition that blocks the release, even if no revision has failed yet. */
+export const detectClusterBlockers = detectFirst(
+	detectClusterBlocks,
+	checkTerminatingNamespace,
+	checkRejectedPods,
+	checkUnavailableWebhooks,
+	checkExhaustedQuotas,
+);

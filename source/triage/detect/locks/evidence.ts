@@ -1,5 +1,5 @@
 import type {Confidence} from '../../../explain/types.ts';
-import {emptyLockSignals, type LockSignals} from '../../../release/history/lock.ts';
+import {emptyLockSignals, type EvaluatedLock, type LockSignals} from '../../../release/history/lock.ts';
 import {
 	findRevisionSupersededByPending,
 	getDeployedRevision,
@@ -21,8 +21,6 @@ import {
 import {describeRunningHelm, describeUnfinishedHelmRun} from '../../lock/local-helm.ts';
 import {startedAfterRecord} from '../../lock/runner-pods.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
-import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
 import {
 	buildDeployedEvidence,
 	buildStatusAgeEvidence,
@@ -30,7 +28,10 @@ import {
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
+	limitEvidence,
 } from '../evidence.ts';
+import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
 
 type LockActivityFacts = Pick<Facts, 'history' | 'now' | 'drift' | 'health' | 'samples' | 'runners' | 'localRun'>;
 
@@ -78,17 +79,14 @@ const buildLockWatchEvidence = ({samples, now}: Facts): readonly Evidence[] => {
 		return [];
 	}
 
-	const {moved: changes} = samples.value;
-	return changes.length === 0
-		? [createEvidence(describeInactivity(samples.value), 'lock watch')]
-		: [
-				...changes
-					.slice(0, maxListedClientEvidence)
-					.map(change => createEvidence(describeObservedChange(change, now), 'lock watch')),
-				...(changes.length > maxListedClientEvidence
-					? [createEvidence(`${changes.length - maxListedClientEvidence} more changed`, 'lock watch')]
-					: []),
-			];
+	const changes = samples.value.moved.map(change => describeObservedChange(change, now));
+	const items = (changes.length === 0 ? [describeInactivity(samples.value)] : changes).map(what =>
+		createEvidence(what, 'lock watch'),
+	);
+	return limitEvidence(items, maxListedClientEvidence, 'changed', 'lock watch').map(item => ({
+		...item,
+		kind: 'activity',
+	}));
 };
 
 const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | null): readonly Evidence[] => {
@@ -96,38 +94,25 @@ const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | nul
 		return [];
 	}
 
-	const {found, searched: searchedNamespaces} = runners.value;
-	return [
-		...found
-			.slice(0, maxListedClientEvidence)
-			.map(runner =>
-				createEvidence(
-					describeRunnerPod(runner, now) +
-						(runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs)
-							? ', after the record was created'
-							: ''),
-					'pods',
-				),
+	const {found, searched} = runners.value;
+	if (found.length === 0 && searched.length > 0) {
+		const scope = `${searched.length === 1 ? 'namespace' : `${searched.length} namespaces, including`} ${searched[0]!}`;
+		return [
+			createEvidence(
+				`no Helm client pod found in ${scope}; the client may be running outside the cluster`,
+				'pods',
 			),
-		...(found.length > maxListedClientEvidence
-			? [
-					createEvidence(
-						`${found.length - maxListedClientEvidence} more pods were running when the record was created`,
-						'pods',
-					),
-				]
-			: []),
-		...(found.length === 0 && searchedNamespaces.length > 0
-			? [
-					createEvidence(
-						'no Helm client pod found in ' +
-							`${searchedNamespaces.length === 1 ? `namespace ${searchedNamespaces[0]!}` : `${searchedNamespaces.length} namespaces, including ${searchedNamespaces[0]!}`}; ` +
-							'the client may be running outside the cluster',
-						'pods',
-					),
-				]
-			: []),
-	];
+		];
+	}
+
+	const items = found.map(runner => {
+		const isLate = runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs);
+		return createEvidence(
+			describeRunnerPod(runner, now) + (isLate ? ', after the record was created' : ''),
+			'pods',
+		);
+	});
+	return limitEvidence(items, maxListedClientEvidence, 'pods were running when the record was created', 'pods');
 };
 
 const buildLocalRunEvidence = ({localRun: ownRun}: Facts): readonly Evidence[] =>
@@ -144,7 +129,7 @@ const buildLastWriteEvidence = (facts: Facts, createdAtMs: number | null): reado
 
 	const {newest} = lastWrite.value;
 	if (newest === null || newest.at < createdAtMs) {
-		return [createEvidence('Helm has not changed any resources since the record was created', 'live resources')];
+		return [createEvidence('Helm has not changed any resources since the record was created')];
 	}
 
 	const elapsedSeconds = Math.floor((newest.at - createdAtMs) / 1000);
@@ -171,7 +156,7 @@ export const buildClientEvidence = (facts: Facts, pending: Revision): readonly E
 		...buildLastWriteEvidence(facts, createdAtMs),
 		...buildLocalRunEvidence(facts),
 		...buildClientPodEvidence(facts, createdAtMs),
-		...(facts.drift.known ? [] : [createUncheckedEvidence('live resources and hook Jobs', 'not read')]),
+		...(facts.drift.known ? [] : [createUncheckedEvidence('live resources and hook Jobs')]),
 	];
 };
 
@@ -186,19 +171,8 @@ export const getLockConfidence = (lock: Lock, facts: Facts): Confidence =>
 			? 'likely'
 			: 'certain';
 
-/** Matches the lock reasons that explain an inconclusive verdict. */
-const inconclusiveReasonPattern =
-	/^(?:Some live resources could not|All resources of revision |The lock's age is unknown )/v;
-
-/** Matches the inconclusive reasons that concern live resources rather than the lock's age. */
-const unknownLiveStatePattern = /^(?:Some live resources could not|All resources of revision )/v;
-
-/** Whether the lock is old enough to be stale, but unknown live state prevents a verdict. */
-export const isLiveStateInconclusive = ({verdict, reasons}: Lock): boolean =>
-	verdict === 'cannot-tell' && reasons.some(reason => unknownLiveStatePattern.test(reason));
-
 /** Builds the evidence shared by all lock findings: age, deployed revision, hooks, live state and client activity. */
-export const buildLockEvidence = (facts: Facts, lock: Lock, pending: Revision): readonly Evidence[] => {
+export const buildLockEvidence = (facts: Facts, lock: EvaluatedLock, pending: Revision): readonly Evidence[] => {
 	const hooks = findStartedHooks(facts.history, pending, [
 		'pre-install',
 		'post-install',
@@ -212,10 +186,13 @@ export const buildLockEvidence = (facts: Facts, lock: Lock, pending: Revision): 
 		buildStatusAgeEvidence(pending, facts),
 		...(facts.clientDead === null
 			? []
-			: [createEvidence(`the Helm client is no longer running: ${facts.clientDead}`, 'stated by you')]),
-		...lock.reasons
-			.filter(reason => reason.startsWith('Helm does not read') || inconclusiveReasonPattern.test(reason))
-			.map(what => createRecordEvidence(null, what)),
+			: [
+					{
+						...createEvidence(`the Helm client is no longer running: ${facts.clientDead}`, 'stated by you'),
+						kind: 'statement' as const,
+					},
+				]),
+		...lock.caveats.map(what => createRecordEvidence(null, what)),
 		buildDeployedEvidence(getDeployedRevision(facts.history)),
 		...(superseded === null
 			? []

@@ -131,7 +131,7 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 /** The risk of rolling back a locked release, with the most important warning. */
 type RollbackRisk = {readonly risk: Risk; readonly warning: string | null};
 
-const warnAboutHooks = (facts: Facts, pending: Revision): string | null => {
+const warnAboutPendingHooks = (facts: Facts, pending: Revision): string | null => {
 	if (toDecodedRevision(pending) === null) {
 		return `The record body of revision ${pending.revision} was not read, so it is unknown which hooks ran.`;
 	}
@@ -187,7 +187,7 @@ export const assessRollbackRisk = (facts: Facts, pending: Revision, to: number):
 
 	const warning =
 		warnAboutRemovedApis(facts, pending, to) ??
-		warnAboutHooks(facts, pending) ??
+		warnAboutPendingHooks(facts, pending) ??
 		warnAboutDataLoss(facts, pending, to);
 	return warning === null ? {risk: 'low', warning: null} : {risk: 'high', warning};
 };

@@ -3,12 +3,12 @@ import {summarizeError} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
-import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../../recommend/options.ts';
+import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../recommend/options.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {isRollback} from '../../revisions.ts';
+import {formatOperation} from '../../revisions.ts';
 import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../../types.ts';
+import {createReleaseCause} from '../cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
@@ -17,8 +17,7 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence.ts';
-import {fromRule} from '../from-rule.ts';
-import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {shortenError} from '../pods/crash-output.ts';
 import type {Cause} from '../types.ts';
 
 /** Rules for errors that Helm also prints when it runs with the wrong namespace, context or storage driver. */
@@ -86,10 +85,7 @@ const applyErrorPattern =
 const leavesRecord = ({row, text}: ExplainFinding): boolean =>
 	recordedFailureRules.has(row) || applyErrorPattern.test(text);
 
-/**
- * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the
- * parsed error.
- */
+/** Why an operation failed, according to the latest record, or to a log if the failure left no record. */
 export type OperationFailure = {
 	/** The failed revision, or null if the error appears only in a log. */
 	readonly revision: Revision | null;
@@ -187,22 +183,11 @@ const operationPatterns: ReadonlyArray<readonly [RegExp, string]> = [
 	[/uninstall/iv, 'Uninstall'],
 ];
 
-/** Examples: `Upgrade to revision 4`, `Install`. Without a record, the operation is inferred from the error text. */
-export const formatFailedOperation = ({
-	revision,
-	parsed: parsedError,
-}: Pick<OperationFailure, 'revision' | 'parsed'>): string => {
-	if (revision === null) {
-		return operationPatterns.find(([pattern]) => pattern.test(parsedError.text))?.[1] ?? 'The Helm command';
-	}
-
-	const to = getRollbackTarget(revision);
-	if (isRollback(revision)) {
-		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
-	}
-
-	return revision.revision === 1 ? 'Install' : `Upgrade to revision ${revision.revision}`;
-};
+/** Without a record, the operation is inferred from the error text. */
+export const formatFailedOperation = ({revision, parsed}: Pick<OperationFailure, 'revision' | 'parsed'>): string =>
+	revision === null
+		? (operationPatterns.find(([pattern]) => pattern.test(parsed.text))?.[1] ?? 'The Helm command')
+		: formatOperation(revision);
 
 /** The rule-specific parts of a finding about a failed operation. */
 export type FailureDetails = {
@@ -219,25 +204,10 @@ export type FailureDetails = {
 	readonly first?: readonly Option[];
 	/** Replaces the plain retry. */
 	readonly upgrade?: Option;
+	/** The open question, unless `liveEvidence` answers it. */
 	readonly notChecked: string;
+	readonly liveEvidence?: readonly Evidence[];
 	readonly avoid: readonly string[];
-};
-
-const buildFailureRollbackOptions = (facts: Facts, last: Revision): readonly Option[] => {
-	const {revision: to} = recommendRevision(facts.history, facts.apis);
-	const hooks = findStartedHooks(facts.history, last, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
-	return to === null || to === getRollbackTarget(last)
-		? []
-		: [
-				buildRollbackOption(facts, {
-					to,
-					risk: hooks.length > 0 ? 'high' : 'medium',
-					warning:
-						hooks.length === 0
-							? 'This reverts the changes that were applied.'
-							: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
-				}),
-			];
 };
 
 /** Lists the error, the resource and field that it names, and the deployed revision. */
@@ -245,6 +215,8 @@ export const buildFailureEvidence = (
 	facts: Facts,
 	{revision, parsed: parsedError, where}: OperationFailure,
 ): readonly Evidence[] => {
+	const last = getLastRevision(facts.history);
+	const status = last?.status ? `is ${last.status}` : 'has no status';
 	const toEvidence = (what: string): Evidence =>
 		revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
 	return [
@@ -252,54 +224,21 @@ export const buildFailureEvidence = (
 		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
 		...(parsedError.path === null ? [] : [toEvidence(`field: ${parsedError.path}`)]),
 		...(parsedError.manager === null ? [] : [toEvidence(`field manager: ${parsedError.manager}`)]),
-		...(revision === null ? buildUnrecordedFailureEvidence(facts) : []),
+		...(revision === null && last !== null
+			? [createRecordEvidence(last, `the latest revision ${status}: the failure is older or left no record`)]
+			: []),
 		buildDeployedEvidence(getDeployedRevision(facts.history)),
 		...(revision === null ? [] : buildWriterEvidence(revision)),
 	];
 };
 
-const buildUnrecordedFailureEvidence = ({history}: Facts): readonly Evidence[] => {
-	const last = getLastRevision(history);
-	return last === null
-		? []
-		: [
-				createRecordEvidence(
-					last,
-					`the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: ` +
-						'the failure is older or left no record',
-				),
-			];
-};
-
 export const lowercaseFirst = (text: string): string =>
 	text.replace(/^(?!Flux|Helm)./v, letter => letter.toLowerCase());
-
-/** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
-export const buildFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => {
-	const cause = findErrorCause(failure.parsed);
-	const resource = formatResourceForTitle(failure.parsed.object, '');
-	return assembleFailureFinding(
-		facts,
-		failure,
-		cause === null
-			? details
-			: {
-					...details,
-					title:
-						`${formatFailedOperation(failure)} failed: ` +
-						`${lowercaseFirst(cause.title)}${resource === '' ? '' : ` (${resource})`}.`,
-					meaning: cause.meaning,
-					needs: `a fix first: ${lowercaseFirst(cause.fix)}`,
-					effect: 'Applies the chart once the cause is gone.',
-					avoid: ['Do not force the upgrade: it does not address this error.'],
-				},
-	);
-};
 
 function offerUpgradeAfterFailure(
 	facts: Facts,
 	{row, revision}: OperationFailure,
-	{effect, needs}: FailureDetails,
+	{effect, needs}: Pick<FailureDetails, 'effect' | 'needs'>,
 ): Option {
 	// Without a record of the attempt, the stored chart and values are not the ones that failed.
 	if (revision === null) {
@@ -311,29 +250,6 @@ function offerUpgradeAfterFailure(
 		: offerUpgrade(facts, {effect, needs});
 }
 
-const assembleFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
-	row: failure.row,
-	severity: 'warning',
-	confidence: failure.confidence,
-	title: details.title,
-	meaning: details.meaning,
-	evidence: [...buildFailureEvidence(facts, failure), createUncheckedEvidence(details.notChecked, 'not read')],
-	options: [
-		...(details.first ?? []),
-		details.upgrade ?? offerUpgradeAfterFailure(facts, failure, details),
-		...(details.isRollbackIneffective === true || failure.revision === null
-			? []
-			: buildFailureRollbackOptions(facts, failure.revision)),
-	],
-	recommended:
-		failure.confidence === 'cannot-tell'
-			? null
-			: details.recommended === undefined
-				? 'upgrade'
-				: details.recommended,
-	avoid: details.avoid,
-});
-
 /** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
 export const formatResourceForTitle = (object: string | null, fallback: string): string => {
 	const [kind = '', ...rest] = object?.split('/') ?? [];
@@ -342,15 +258,96 @@ export const formatResourceForTitle = (object: string | null, fallback: string):
 	return name === '' || short.length > 50 ? fallback : short;
 };
 
-export const createFailureCause = (
+/** States that say that the latest revision failed, but not why. */
+export const failedStates: readonly RuleId[] = ['no-deployed-release', 'failed-but-serving', 'wait-timed-out'];
+
+/** Only a recorded error explains the failed revision, because a log may be out of date. */
+export const linkFailure = ({revision, parsed}: OperationFailure): Pick<Cause, 'symptoms' | 'logError'> =>
+	revision === null ? {logError: parsed} : {symptoms: failedStates};
+
+/** Reports a failed operation, with an option to retry the upgrade once the cause is fixed. */
+export function createFailureCause(
 	facts: Facts,
 	failure: OperationFailure,
-	{problem, ...details}: Omit<FailureDetails, 'title'> & {readonly problem: string},
-): Cause =>
-	fromRule({
-		evaluate: () =>
-			buildFailureFinding(facts, failure, {
-				...details,
-				title: `${formatFailedOperation(failure)} failed: ${problem}.`,
-			}),
-	})(facts)[0]!;
+	input: Omit<FailureDetails, 'title'> & {readonly problem: string},
+): Cause {
+	const {row, confidence, parsed, revision} = failure;
+	const known = findErrorCause(parsed);
+	const resource = formatResourceForTitle(parsed.object, '');
+	const details = {
+		...input,
+		...(known !== null && {
+			problem: lowercaseFirst(known.title) + (resource === '' ? '' : ` (${resource})`),
+			meaning: known.meaning,
+			needs: `a fix first: ${lowercaseFirst(known.fix)}`,
+			effect: 'Applies the chart once the cause is gone.',
+			avoid: ['Do not force the upgrade: it does not address this error.'],
+		}),
+	};
+	const {problem, meaning, avoid, first = [], liveEvidence = [], recommended = 'upgrade'} = details;
+	const hooks = warnAboutHooks(facts, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
+	const rollback = offerLastGoodRevision(
+		facts,
+		hooks ?? 'This reverts the changes that were applied.',
+		hooks === null ? 'medium' : 'high',
+	);
+	const canRollBack =
+		details.isRollbackIneffective !== true &&
+		revision !== null &&
+		rollback !== null &&
+		rollback.revision !== getRollbackTarget(revision);
+	return createReleaseCause(facts, {
+		rule: row,
+		severity: 'warning',
+		confidence,
+		...linkFailure(failure),
+		summary: `${formatFailedOperation(failure)} failed: ${problem}`,
+		meaning,
+		evidence: [
+			...buildFailureEvidence(facts, failure),
+			...(liveEvidence.length > 0 ? liveEvidence : [createUncheckedEvidence(details.notChecked)]),
+		],
+		fixes: [
+			...first,
+			details.upgrade ?? offerUpgradeAfterFailure(facts, failure, details),
+			...(canRollBack ? [rollback] : []),
+		],
+		recommended: confidence === 'cannot-tell' ? null : recommended,
+		avoid,
+	});
+}
+
+export function buildFailureFinding(facts: Facts, failure: OperationFailure, details: FailureDetails): Finding {
+	const {
+		rule,
+		summary,
+		fixes,
+		impact,
+		confidence,
+		evidence,
+		recommended = null,
+		avoid = [],
+	} = createFailureCause(facts, failure, {
+		...details,
+		problem: details.title.replace(/^.*? failed: /v, '').slice(0, -1),
+	});
+	return {
+		...linkFailure(failure),
+		row: rule,
+		severity: 'warning',
+		title: summary,
+		meaning: impact.summary,
+		options: fixes,
+		confidence,
+		evidence,
+		recommended,
+		avoid,
+	};
+}
+
+/** An error that no rule recognizes is still the best description of the failure. Returns the end of a summary. */
+export function quoteUnknownError({redactor}: Facts, revision: Revision): string {
+	const error = /^\w+ "[^"]*" failed: (.+)/sv.exec(redactor.text(revision.description ?? ''))?.[1];
+	const isRecognized = (parseRevisionError(revision)?.confidence ?? 'cannot-tell') !== 'cannot-tell';
+	return error === undefined || isRecognized ? '' : `. Helm reported: ${shortenError(error)}`;
+}

@@ -1,8 +1,10 @@
 import {joinWithAnd} from '../../../shared/format.ts';
-import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
+import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import {finalizerOffers} from '../../repairs/finalizer.ts';
-import type {Evidence, Facts, Finding, Option} from '../../types.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
+import {reportState} from '../cause.ts';
+import {buildSameNameEvidence, createEvidence, limitEvidence} from '../evidence.ts';
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
@@ -10,7 +12,7 @@ import {
 	formatResourceList,
 	listUniqueFinalizers,
 } from '../foreign-resources.ts';
-import {buildSameNameEvidence, createEvidence} from '../evidence.ts';
+import type {Cause} from '../types.ts';
 
 /** Further resources are offered once these have been deleted. */
 const maxFinalizerOptions = 3;
@@ -19,17 +21,7 @@ const maxFinalizerOptions = 3;
 export const buildFinalizerOptions = (facts: Facts): readonly Option[] =>
 	finalizerOffers(facts)
 		.slice(0, maxFinalizerOptions)
-		.map(({title, effect, more, risk}) =>
-			buildRepairOption(facts, {
-				fix: 'finalizer',
-				more,
-				title,
-				effect,
-				revision: null,
-				risk,
-				undo: 'None: deleted resources cannot be restored.',
-			}),
-		);
+		.map(offer => buildRepairOption(facts, {...offer, undo: 'None: deleted resources cannot be restored.'}));
 
 const maxListedOrphans = 8;
 
@@ -37,24 +29,17 @@ const maxListedOrphans = 8;
 const getOrphanedResources = ({history, leftovers: remains}: Facts): readonly ReleaseAnnotatedResource[] =>
 	history.revisions.length === 0 && remains.known ? remains.value : [];
 
-const buildOrphanEvidence = (objects: readonly ReleaseAnnotatedResource[], release: string): readonly Evidence[] => [
-	...objects
-		.slice(0, maxListedOrphans)
-		.map(({address, kind, name, keep}): Evidence =>
+const buildOrphanEvidence = (objects: readonly ReleaseAnnotatedResource[], release: string): readonly Evidence[] =>
+	limitEvidence(
+		objects.map(({address, kind, name, keep}) =>
 			createEvidence(
 				`${kind}/${name} exists with ownership metadata for ${release}${keep ? ' and resource-policy: keep' : ''}`,
 				address,
 			),
 		),
-	...(objects.length > maxListedOrphans
-		? [
-				createEvidence(
-					`${objects.length - maxListedOrphans} more resources have the same ownership metadata`,
-					'live resources',
-				),
-			]
-		: []),
-];
+		maxListedOrphans,
+		'resources have the same ownership metadata',
+	);
 
 const buildNoRecordEvidence = ({release}: Facts): Evidence =>
 	createEvidence(`Helm finds no record of ${release.name}`, 'records');
@@ -69,21 +54,21 @@ const buildReinstallOption = (title: string, needs: string, effect: string): Ret
  * Reports resources without release records, none of them terminating. The records were deleted or are stored
  * elsewhere.
  */
-export const checkMissingRecords = (facts: Facts): Finding | null => {
+export const checkMissingRecords = (facts: Facts): readonly Cause[] => {
 	const objects = getOrphanedResources(facts);
 	if (objects.length === 0 || findTerminatingResources(facts).length > 0) {
-		return null;
+		return [];
 	}
 
 	const {name} = facts.release;
 	const areAllKept = objects.every(({keep}) => keep);
 	const count =
 		objects.length === 1 ? '1 of its resources still exists' : `${objects.length} of its resources still exist`;
-	return {
-		row: 'history-hole',
+	return reportState(facts, {
+		rule: 'history-hole',
 		severity: areAllKept ? 'info' : 'warning',
 		confidence: areAllKept ? 'likely' : 'certain',
-		title: `${name} has no release records, but ${count}.`,
+		summary: `${name} has no release records, but ${count}`,
 		meaning: areAllKept
 			? 'All have helm.sh/resource-policy: keep, so an uninstall may have left them on purpose.'
 			: 'The resources keep running, but Helm no longer tracks them: ' +
@@ -93,7 +78,7 @@ export const checkMissingRecords = (facts: Facts): Finding | null => {
 			...buildOrphanEvidence(objects, name),
 			...buildSameNameEvidence(facts),
 		],
-		options: [
+		fixes: [
 			buildReinstallOption(
 				'Reinstall over the existing resources',
 				'the original chart and values: run helm upgrade --install with the same name and namespace. ' +
@@ -117,31 +102,29 @@ export const checkMissingRecords = (facts: Facts): Finding | null => {
 			'Do not copy a record from another release: its body, labels and name must all match.',
 			'Do not delete the resources to start over: deleting PVCs loses their data.',
 		],
-	};
+	});
 };
 
 /**
  * Reports terminating resources without release records. `helm uninstall --wait` deletes the records even if it times
  * out (verified on Helm 3.22.0 and 4.3.1).
  */
-export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
+export const checkTerminatingOrphans = (facts: Facts): readonly Cause[] => {
 	const terminating = facts.history.revisions.length === 0 ? findTerminatingResources(facts) : [];
 	if (terminating.length === 0) {
-		return null;
+		return [];
 	}
 
 	const {name} = facts.release;
 	const remaining = getOrphanedResources(facts).filter(({deletion}) => deletion === null);
 	const finalizers = listUniqueFinalizers(terminating);
 	const finalizerNames = finalizers.length === 0 ? 'an unknown finalizer' : joinWithAnd(finalizers);
-	return {
-		row: 'uninstall-stuck',
-		severity: 'critical',
-		confidence: 'certain',
-		title:
+	return reportState(facts, {
+		rule: 'uninstall-stuck',
+		summary:
 			`${name} was uninstalled, but ` +
 			`${terminating.length === 1 ? '1 resource is' : `${terminating.length} resources are`} stuck ` +
-			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}.`,
+			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}`,
 		meaning:
 			'Helm has deleted the release records and will not retry. The deletion cannot be canceled; ' +
 			'it finishes when the last finalizer is removed.',
@@ -151,7 +134,7 @@ export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
 			...buildOrphanEvidence(remaining, name),
 			...buildSameNameEvidence(facts),
 		],
-		options: [
+		fixes: [
 			buildWaitOption(
 				describeFinalizerWait(finalizerNames),
 				'The resources are deleted, and the release name can be reused.',
@@ -168,5 +151,5 @@ export const checkTerminatingOrphans = (facts: Facts): Finding | null => {
 			'Do not remove finalizers: the external resources they protect would be orphaned.',
 			'Do not install until the deletion finishes: Helm adopts the resources, but they are still deleted.',
 		],
-	};
+	});
 };

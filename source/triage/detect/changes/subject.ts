@@ -1,0 +1,5 @@
+import type {Subject} from '../types.ts';
+import {detectObjectsDeletedByUpgrade} from './deleted-resources.ts';
+import {detectSingleChange} from './single-change.ts';
+
+export const changes: Subject = {detectors: [detectObjectsDeletedByUpgrade, detectSingleChange]};

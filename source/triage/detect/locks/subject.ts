@@ -1,0 +1,8 @@
+import type {Subject} from '../types.ts';
+import {detectAbandonedOperation} from './abandoned.ts';
+import {detectOperationInProgress, detectUnattendedAction} from './running.ts';
+import {detectUninstallStuck} from './uninstall.ts';
+
+export const locks: Subject = {
+	detectors: [detectOperationInProgress, detectAbandonedOperation, detectUninstallStuck, detectUnattendedAction],
+};

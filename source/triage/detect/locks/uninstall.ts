@@ -1,0 +1,169 @@
+import {getDeployedRevision, getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
+import {recommendRevision} from '../../../release/history/rollback-target.ts';
+import {exceedsStaleThreshold, getAgeSeconds} from '../../../release/history/timeout.ts';
+import {getLastModifiedTime} from '../../../release/history/writers.ts';
+import {joinWithAnd} from '../../../shared/format.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import {
+	buildRestoreOption,
+	buildUninstallOption,
+	buildWaitOption,
+	offerLastGoodRevision,
+} from '../../recommend/options.ts';
+import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
+import {reportState} from '../cause.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+} from '../evidence.ts';
+import {
+	buildTerminatingEvidence,
+	describeFinalizerWait,
+	findTerminatingResources,
+	listUniqueFinalizers,
+} from '../foreign-resources.ts';
+import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {buildFinalizerOptions, checkTerminatingOrphans} from '../records/leftovers.ts';
+import type {Detector} from '../types.ts';
+
+/** Reports which resources still exist and which finalizers block their deletion. */
+const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {
+	if (!facts.ownership.known) {
+		return [createUncheckedEvidence('remaining resources and their finalizers')];
+	}
+
+	const stored = facts.ownership.value.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1));
+	const remaining = stored.filter(({owner}) => owner.kind !== 'absent' && owner.kind !== 'unknown');
+	return [
+		createEvidence(
+			`${remaining.length} of ${stored.length} resources still ` +
+				(remaining.length === 1 ? 'exists' : 'exist') +
+				(findTerminatingResources(facts).length === 0 ? ', and none is being deleted' : ''),
+		),
+		...buildTerminatingEvidence(facts),
+	];
+};
+
+/** If nothing has been deleted yet, updating the release record is enough to cancel the uninstall. */
+const areAllResourcesIntact = (facts: Facts): boolean =>
+	facts.ownership.known &&
+	facts.ownership.value
+		.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1))
+		.every(({owner, deletion}) => owner.kind !== 'absent' && owner.kind !== 'unknown' && deletion === null);
+
+/**
+ * While a finalizer blocks deletion, neither uninstall nor rollback helps: anything written to a terminating resource
+ * is deleted with it.
+ */
+const buildFinalizerWaitOptions = (facts: Facts): readonly Option[] => {
+	const finalizers = listUniqueFinalizers(findTerminatingResources(facts));
+	return finalizers.length === 0
+		? []
+		: [
+				buildWaitOption(
+					describeFinalizerWait(joinWithAnd(finalizers)),
+					'The resources are deleted. Then uninstall again, or roll back to recreate them. ' +
+						'An earlier rollback would only update terminating resources.',
+				),
+			];
+};
+
+const recommendStuckUninstallOption = (facts: Facts): OptionId | null => {
+	if (buildFinalizerWaitOptions(facts).length > 0) {
+		return 'wait';
+	}
+
+	return areAllResourcesIntact(facts) ? 'complete' : null;
+};
+
+export const detectUninstallStuck: Detector = facts => {
+	const {history} = facts;
+	const last = getLastRevision(history);
+	if (last?.status !== 'uninstalling') {
+		return checkTerminatingOrphans(facts);
+	}
+
+	const since = getLastModifiedTime(last.record.object);
+	const overdue = facts.clientDead === null ? exceedsStaleThreshold(since, facts) : true;
+	if (overdue === false || facts.lock?.verdict === 'held') {
+		return [];
+	}
+
+	const age = getAgeSeconds(since, facts.now);
+	const hooks = filterUnfinishedHooks(findStartedHooks(history, last, ['pre-delete']));
+	const {why: reason} = recommendRevision(history, facts.apis);
+	return reportState(facts, {
+		rule: 'uninstall-stuck',
+		symptoms: ['no-deployed-release'],
+		confidence: overdue === null ? 'cannot-tell' : facts.clientDead === null ? 'likely' : 'certain',
+		summary:
+			'The uninstall did not ' +
+			`finish${age === null || facts.nowIsFloor ? '' : `: uninstalling for ${formatShortDuration(age, 'sentence')}`}`,
+		meaning:
+			hooks.length > 0
+				? (
+						'A pre-delete hook did not finish, so the resources may all still exist. ' +
+						(getDeployedRevision(history) === null
+							? 'Helm rejects upgrades because there is no deployed revision.'
+							: '')
+					).trim()
+				: 'Some resources were deleted and others may remain. First decide whether to remove or restore the release.',
+		evidence: [
+			createRecordEvidence(
+				last,
+				'uninstalling, last updated ' +
+					(age === null
+						? 'at an unknown time'
+						: `${formatShortDuration(age, 'sentence')} ago by the server's clock`),
+			),
+			facts.clientDead === null
+				? null
+				: createEvidence(`the Helm client was declared dead: ${facts.clientDead}`, '--client-dead'),
+			hooks.length === 0
+				? null
+				: createRecordEvidence(
+						last,
+						`pre-delete hooks started but have no recorded result: ${formatHookNames(hooks)}`,
+					),
+			buildDeployedEvidence(getDeployedRevision(history)),
+			...buildWriterEvidence(last),
+			...buildUninstallProgressEvidence(facts),
+		],
+		fixes: [
+			...buildFinalizerWaitOptions(facts),
+			areAllResourcesIntact(facts) ? buildRestoreOption(facts, last.revision) : null,
+			offerLastGoodRevision(
+				facts,
+				`Restores the release (${reason}). Deleted resources are recreated; deleted PVCs come back empty.`,
+			),
+			buildUninstallOption(facts, {
+				title: 'Uninstall again',
+				noHooks: false,
+				effect:
+					hooks.length === 0
+						? 'Deletes the remaining resources and the release records.'
+						: 'Reruns the pre-delete hooks first, and gets stuck again if they still fail.',
+			}),
+			hooks.length === 0
+				? null
+				: buildUninstallOption(facts, {
+						title: 'Uninstall without hooks',
+						noHooks: true,
+						effect:
+							'Deletes the remaining resources and the release records. ' +
+							'Any backup or cleanup that the hooks perform is skipped.',
+					}),
+			...buildFinalizerOptions(facts),
+		],
+		recommended: recommendStuckUninstallOption(facts),
+		avoid: [
+			'Do not remove finalizers: the external resources they clean up would be left behind.',
+			'Do not delete the release ' +
+				`${getRevisionsVisibleToHelm(history).length === 1 ? 'record' : 'records'}: ` +
+				'the remaining resources would be orphaned.',
+		],
+	});
+};

@@ -1,0 +1,70 @@
+import {getRule} from '../../../explain/catalog/runbook.ts';
+import {findErrorCause} from '../../../explain/causes.ts';
+import {summarizeError} from '../../../explain/error-text.ts';
+import type {ExplainFinding} from '../../../explain/types.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {reportState, type ReleaseCauseInput} from '../cause.ts';
+import {buildLatestRevisionEvidence, buildSameNameEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';
+import type {Cause} from '../types.ts';
+import {formatLogLocation, lowercaseFirst, mayStillApply, parseRevisionError} from './failure.ts';
+
+type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'summary' | 'meaning'>;
+
+/** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
+const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSummary => {
+	const rule = getRule(logError.row);
+	const cause = findErrorCause(logError);
+	const {title} = cause ?? rule;
+	const last = getLastRevision(facts.history);
+	const past = facts.history.revisions.find(revision => parseRevisionError(revision)?.row === logError.row) ?? null;
+	if (mayStillApply(facts, logError)) {
+		return {
+			severity: 'warning',
+			confidence: logError.confidence === 'cannot-tell' ? 'cannot-tell' : 'likely',
+			summary: `Found only in the log: ${lowercaseFirst(title)}`,
+			meaning: cause === null ? rule.page.safe : `${cause.meaning} ${cause.fix}.`,
+		};
+	}
+
+	return past === null
+		? {
+				severity: 'info',
+				confidence: 'cannot-tell',
+				summary: `The release history does not confirm the log: ${lowercaseFirst(title)}`,
+				meaning:
+					'The log predates ' +
+					`${last === null ? 'the latest revision' : `revision ${last.revision} (${last.status ?? 'no status'})`}, ` +
+					'or is from another release or cluster.',
+			}
+		: {
+				severity: 'info',
+				confidence: 'likely',
+				summary: `The log is about an earlier failure, in revision ${past.revision}: ${lowercaseFirst(title)}`,
+				meaning: `It was followed by revision ${last?.revision ?? 'unknown'} (${last?.status ?? 'no status'}).`,
+			};
+};
+
+export const quoteLogError = (facts: Facts, logError: ExplainFinding): Evidence =>
+	createEvidence(`the log says: ${summarizeError(logError.text)}`, formatLogLocation(facts, logError));
+
+/** Reports an error that nothing in the cluster confirms. It is never certain and recommends nothing. */
+export function reportLogError(facts: Facts, logError: ExplainFinding): readonly Cause[] {
+	const last = getLastRevision(facts.history);
+	const quote = quoteLogError(facts, logError);
+	return reportState(facts, {
+		rule: logError.row,
+		logError,
+		...summarizeLogError(facts, logError),
+		evidence: [
+			quote,
+			logError.object === null ? null : createEvidence(`resource: ${logError.object}`, quote.where),
+			...(last === null
+				? [buildLatestRevisionEvidence(null), ...buildSameNameEvidence(facts)]
+				: [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
+		],
+		avoid: [
+			'Do not act on a log alone: first check that it is from this release and newer than its latest revision.',
+		],
+	});
+}

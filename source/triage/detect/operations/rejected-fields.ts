@@ -1,0 +1,158 @@
+import {extractRejectionReason} from '../../../explain/error-text.ts';
+import {explainLog} from '../../../explain/explain-log.ts';
+import {blameRejection, type Blame} from '../../blame/blame.ts';
+import {buildRollbackOption} from '../../recommend/options.ts';
+import {offerRecreation} from '../../recommend/recreate.ts';
+import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../recommend/upgrade-options.ts';
+import type {Facts, Option} from '../../types.ts';
+import type {Cause} from '../types.ts';
+import {createFailureCause, formatResourceForTitle, type OperationFailure} from './failure.ts';
+import {detectRejection, findRejectedResource} from './rejection.ts';
+
+/** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */
+function matchRejectedField(kind: string, path: string | null): RegExp | null {
+	if (kind === 'StatefulSet' && path === 'spec') {
+		return /^spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy)/v;
+	}
+
+	// Requests are validated against limits, so either may be wrong.
+	const parts = path?.replace(/(?<=\.resources)\..*/v, '').split(/\[[^\]]*\]/v);
+	return parts === undefined
+		? null
+		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gv, '.')).join('.*')}`, 'v');
+}
+
+function blameRejectedField(facts: Facts, failure: OperationFailure): Blame | null {
+	const resource = findRejectedResource(facts, failure);
+	const path = matchRejectedField(resource.kind, failure.parsed.path);
+	return path === null || failure.revision === null ? null : blameRejection(facts, {resource, path});
+}
+
+/** Offers to set the value of a rejected field back, or to recreate the resource. */
+function createFieldCause(
+	facts: Facts,
+	failure: OperationFailure,
+	blame: Blame | null,
+	details: Parameters<typeof createFailureCause>[2],
+): Cause {
+	if (blame === null || failure.revision === null) {
+		return createFailureCause(facts, failure, details);
+	}
+
+	const [baseline] = blame.baselines;
+	// A Job is meant to change with the application, so setting its values back would abandon the upgrade.
+	const restore =
+		baseline === undefined || findRejectedResource(facts, failure).kind === 'Job'
+			? null
+			: offerValueRestore(facts, blame.values, baseline.release);
+	const recreation = offerRecreation(facts, failure.revision);
+	const upgrade = recreation?.id === 'upgrade' ? recreation : restore;
+	const cause = {
+		...createFailureCause(facts, failure, {...details, ...(upgrade && {upgrade})}),
+		changes: blame.changes,
+	};
+	if (recreation?.id !== 'fix') {
+		return cause;
+	}
+
+	return restore === null
+		? {...cause, fixes: [recreation, ...cause.fixes], recommended: 'fix'}
+		: {...cause, fixes: [...cause.fixes, recreation]};
+}
+
+export const detectImmutableField = detectRejection('immutable-field', (facts, failure) => {
+	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const blame = blameRejectedField(facts, failure);
+	const {path} = failure.parsed;
+	const field = path === 'spec' ? (/^spec\.\w+/v.exec(blame?.changes[0]?.path ?? '')?.[0] ?? path) : path;
+	return createFieldCause(facts, failure, blame, {
+		problem: `${field ?? 'a field'} of ${object} is immutable`,
+		meaning:
+			'The field cannot be changed after creation, so a retry fails the same way. Other resources may have been updated.',
+		needs: 'the field set back to its live value in the chart or values',
+		effect: 'Leaves the immutable field unchanged and applies everything else.',
+		notChecked: 'the live value of the field, and the impact of recreating the resource',
+		avoid: [
+			'Do not force replacement: most kinds reject that too, and where it works the resource is deleted first.',
+			'Do not delete PVCs to work around this: their data would be lost.',
+			'Do not delete the resource until you know the impact: ' +
+				'old ReplicaSet pods keep serving after a selector change, and a deleted binding revokes ' +
+				'permissions.',
+		],
+	});
+});
+
+export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure) => {
+	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const reason =
+		extractRejectionReason(failure.parsed.text) ??
+		/apply failed for object .*?Kind=\w+: (?!.* is invalid)(.+)/v.exec(failure.parsed.text)?.[1] ??
+		null;
+	const details = [failure.parsed.path, reason].filter(part => part !== null);
+	return createFieldCause(facts, failure, blameRejectedField(facts, failure), {
+		problem: `${[`${object} is invalid`, ...details].join(': ')}`,
+		meaning:
+			'The chart renders invalid output with these values. A retry fails the same way until you change them.',
+		needs: 'a fix for the template or value named in the error',
+		effect: 'Applies the corrected resources and any that the failed attempt did not reach.',
+		notChecked: 'the live resource',
+		avoid: [
+			'Do not force the upgrade: the resource would still be invalid.',
+			'Do not edit the live resource instead: the next upgrade fails the same way.',
+		],
+	});
+});
+
+const overwriteWarning =
+	'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.';
+
+/** Forcing is no fix if a controller would take the field back. */
+const canForce = ({helm}: Facts, {revision: failed}: OperationFailure): boolean =>
+	failed !== null &&
+	!(helm.known && helm.value.major < 4) &&
+	explainLog(failed.description ?? '').every(
+		({row, manager}) => row === 'apply-conflict' && /^(?:kubectl|k9s)/v.test(manager ?? ''),
+	);
+
+/** Rolling back to the failed revision completes the upgrade without the chart, unless hooks have yet to run. */
+const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): readonly Option[] => {
+	const to = failed?.revision ?? null;
+	const hooks = failed?.record.decoded?.release?.hooks ?? [];
+	if (to === null || hooks.some(({events}) => events.includes(to === 1 ? 'post-install' : 'post-upgrade'))) {
+		return [];
+	}
+
+	const option = buildRollbackOption(facts, {to, warning: overwriteWarning, forceConflicts: true});
+	return [{...option, id: 'fix', title: `Apply revision ${to} again with --force-conflicts`}];
+};
+
+export const detectApplyConflict = detectRejection('apply-conflict', (facts, failure) => {
+	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const {manager, path} = failure.parsed;
+	const upgrade = canForce(facts, failure)
+		? offerUpgrade(facts, {
+				title: 'Upgrade with --force-conflicts',
+				effect: overwriteWarning,
+				flags: ['--force-conflicts'],
+			})
+		: null;
+	const forced = upgrade !== null && !canUpgradeFromRecord(facts) ? offerForcedApply(facts, failure) : [];
+	return createFailureCause(facts, failure, {
+		problem: `field manager conflict on ${object}`,
+		first: forced,
+		...(upgrade !== null && {upgrade}),
+		recommended: forced[0]?.id ?? 'upgrade',
+		meaning: `Server-side apply does not overwrite ${path ?? 'a field'}, which ${manager ?? 'another field manager'} owns, unless forced.`,
+		needs:
+			`the conflict with ${manager ?? 'the field manager in the error'} resolved: ` +
+			'find out why the field changed, then omit it from the chart if a controller owns it, copy the live ' +
+			'value into your values, or return the field to Helm',
+		effect: 'Applies the chart without conflicts. The other field manager keeps its fields.',
+		notChecked: 'the fields that --force-conflicts would overwrite, and their live values',
+		avoid: [
+			'Do not use --force-conflicts routinely: it overwrites every conflicting field in the release and ' +
+				'keeps fighting controllers.',
+			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
+		],
+	});
+});

@@ -1,0 +1,37 @@
+import {findErrorCause} from '../../../explain/causes.ts';
+import {extractRejectionReason} from '../../../explain/error-text.ts';
+import type {RuleId} from '../../../explain/types.ts';
+import {getReleaseResources} from '../../revisions.ts';
+import type {Facts, ResourceReference} from '../../types.ts';
+import type {Cause, Detector} from '../types.ts';
+import {findOperationFailure, type OperationFailure} from './failure.ts';
+
+/** Errors often omit the namespace, which the failed revision's manifest supplies. */
+export function findRejectedResource({release}: Facts, {parsed, revision}: OperationFailure): ResourceReference {
+	const [type = '', ...rest] = parsed.object?.split('/') ?? [];
+	const name = rest.at(-1);
+	if (name === undefined) {
+		return {kind: 'Release', namespace: release.namespace, name: release.name};
+	}
+
+	const kind = type.split('.')[0]!;
+	const failed = revision?.record.decoded?.release;
+	const stored = (failed ? getReleaseResources(failed) : []).find(item => item.kind === kind && item.name === name);
+	return {kind, namespace: rest.at(-2) ?? stored?.namespace ?? null, name};
+}
+
+/** Creates a detector for a request that the API server rejected, and adds the server's reason and the resource. */
+export const detectRejection =
+	(rule: RuleId, describe: (facts: Facts, failure: OperationFailure) => Cause): Detector =>
+	facts => {
+		const failure = findOperationFailure(facts, rule);
+		if (failure === null) {
+			return [];
+		}
+
+		const {parsed, revision} = failure;
+		const cause = describe(facts, failure);
+		const code = findErrorCause(parsed)?.code ?? cause.code;
+		const reason = extractRejectionReason(revision?.description ?? parsed.text);
+		return [{...cause, isRejection: true, code, reason, resource: findRejectedResource(facts, failure)}];
+	};

@@ -1,0 +1,126 @@
+import {buildUpgradePolicyFlags} from '../../config/describe-policy.ts';
+import type {RuleId} from '../../explain/types.ts';
+import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../detect/foreign-resources.ts';
+import type {Facts, Option, OptionId, Risk} from '../types.ts';
+import {buildTriageCommand, type OptionCommand} from './options.ts';
+
+/** The result of the rollback action's preflight for one target revision. */
+export type RollbackCheck = {
+	readonly revision: number;
+	/** Why the rollback would fail or do harm, whoever runs it. */
+	readonly blockers: readonly string[];
+	/** Why the preflight is incomplete, or null if it is complete. */
+	readonly unchecked: string | null;
+	readonly lacksPermissions: boolean;
+	/** Whether the plan deletes or restarts pods, which `helm rollback` alone would not. */
+	readonly replacesPods: boolean;
+};
+
+export const runsRollback = ({request, revision}: Option): boolean =>
+	request?.action === 'rollback' && request.release === undefined && revision !== null;
+
+export const forcesConflicts = ({request}: Option): boolean =>
+	request?.arguments.includes('--force-conflicts') === true;
+
+/** What one check has against an option. */
+type Objection = {
+	readonly risk?: Risk;
+	readonly warning?: string;
+	/** Replaces the effect, which the option would not have. */
+	readonly blocker?: string;
+	readonly needs?: string;
+	readonly command?: OptionCommand;
+	/** The option stays listed, but is not recommended. */
+	readonly isUnsafe?: boolean;
+};
+
+function checkPreflight(facts: Facts, option: Option, check?: RollbackCheck): Objection {
+	if (check === undefined || !runsRollback(option) || option.revision !== check.revision) {
+		return {};
+	}
+
+	const command = buildTriageCommand(facts, 'rollback', option.request!.arguments);
+	const [blocker, ...others] = check.blockers;
+	if (blocker !== undefined) {
+		const more = others.length === 0 ? '' : ` The plan lists ${others.length} more.`;
+		return {command, risk: 'high', isUnsafe: true, blocker: `Blocked by preflight: ${blocker}${more}`};
+	}
+
+	return {
+		...(check.replacesPods && !forcesConflicts(option) && {command}),
+		...(check.lacksPermissions && {needs: 'an account with the RBAC permissions to roll back'}),
+	};
+}
+
+/**
+ * A rollback silently takes ownership of everything in its target manifest, and an upgrade of everything that is also
+ * in the deployed manifest (verified on Helm 3.22.0 and 4.3.1).
+ */
+function checkOwnership(facts: Facts, {id, revision}: Option): Objection {
+	const written = id === 'rollback' ? revision : facts.history.believed.last;
+	const foreign = getForeignOwnedResources(facts).filter(({revisions}) => revisions.includes(written ?? -1));
+	if (foreign.length === 0) {
+		return {};
+	}
+
+	const [objects, owner] = [formatResourceList(foreign), formatResourceOwner(foreign[0]!.owner)];
+	const objections: Partial<Record<OptionId, Objection>> = {
+		rollback: {
+			risk: 'high',
+			isUnsafe: true,
+			warning: `Helm silently takes over ${objects} from ${owner} and overwrites the content.`,
+		},
+		uninstall: {isUnsafe: true, warning: `Helm before 4.3 also deletes ${objects}, which ${owner} uses.`},
+		upgrade: {
+			command: {
+				command: null,
+				needs: `a chart without ${objects}, which ${owner} now owns; then helm-triage upgrade with --chart`,
+			},
+		},
+	};
+	return objections[id] ?? {};
+}
+
+/** A complete command needs no note, because the upgrade action applies the team's policy itself. */
+function checkPolicy({policies, helm}: Facts, {id, command, needs, request}: Option): Objection {
+	const policy = buildUpgradePolicyFlags(policies.upgrade, helm.known ? helm.value : null);
+	if (policy === null || id !== 'upgrade' || (command !== null && needs === null)) {
+		return {};
+	}
+
+	const given = new Set(request?.arguments.map(flag => flag.split('=')[0]));
+	const flags = policy.flags.filter(flag => !given.has(flag.split('=')[0]));
+	const added = flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`];
+	return {needs: [...added, ...policy.notes].join('; ')};
+}
+
+/** Checks a proposed option against everything that is known about the release, whichever cause it came from. */
+export function assessOption(
+	facts: Facts,
+	rule: RuleId,
+	proposed: Option,
+	check?: RollbackCheck,
+): {readonly option: Option; readonly isSafe: boolean} {
+	const objections = proposed.request?.release
+		? []
+		: [
+				checkPreflight(facts, proposed, check),
+				rule === 'stolen-object' ? {} : checkOwnership(facts, proposed),
+				checkPolicy(facts, proposed),
+			];
+	const list = <Key extends keyof Objection>(key: Key) =>
+		objections.map(objection => objection[key]).filter(value => value !== undefined);
+	const {command, needs} = list('command').at(-1) ?? proposed;
+	const prerequisites = [needs, ...list('needs')].filter(Boolean);
+	const risks = new Set([proposed.risk, ...list('risk')]);
+	return {
+		option: {
+			...proposed,
+			command,
+			needs: prerequisites.length === 0 ? null : prerequisites.join('; '),
+			risk: (['high', 'medium'] as const).find(risk => risks.has(risk)) ?? 'low',
+			effect: [list('blocker')[0] ?? proposed.effect, ...list('warning')].join(' '),
+		},
+		isSafe: !list('isUnsafe').includes(true),
+	};
+}

@@ -1,0 +1,100 @@
+import type {Blame} from '../blame/blame.ts';
+import {getMatchScore} from '../detect/live-state.ts';
+import {subjects} from '../detect/registry.ts';
+import type {Cause} from '../detect/types.ts';
+import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
+import type {Problem} from '../link/types.ts';
+import type {Advice, Facts, OptionId} from '../types.ts';
+import {assessOption, runsRollback, type RollbackCheck} from './assess.ts';
+import {recommendFix} from './undo.ts';
+
+function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advice {
+	const {fixes, recommended, rollbackWarning, avoid} = cause;
+	if (blame === null || recommended !== undefined) {
+		return {
+			options: fixes,
+			recommended: recommended ?? null,
+			avoid: [...(rollbackWarning === undefined ? [] : [rollbackWarning]), ...(avoid ?? [])],
+		};
+	}
+
+	const isUnchanged = blame.changes.length === 0 && cause.rule === 'not-ready' && facts.history.revisions.length > 1;
+	return {
+		...recommendFix(facts, cause, blame),
+		avoid:
+			avoid ??
+			(isUnchanged ? ['Do not expect a rollback to help: no recent revision changed the failing fields.'] : []),
+	};
+}
+
+/** The lock must be cleared first, so its options apply. A rollback is not retried while its target is failing. */
+function proposeForLock(facts: Facts, root: Cause, own: Advice, lock: Cause): Advice {
+	const advice = proposeForCause(facts, lock, null);
+	const isApplied = getMatchScore(facts, facts.history.believed.last)?.differs === 0;
+	if (lock.rule !== 'pending-rollback' || root.rule !== 'not-ready' || !isApplied) {
+		return advice;
+	}
+
+	const options = [
+		...own.options.filter(({id}) => id === 'rollback' && id === own.recommended),
+		...advice.options.filter(({id}) => id !== 'rollback'),
+	];
+	return {
+		options,
+		recommended: advice.recommended === 'rollback' ? (options[0]?.id ?? null) : advice.recommended,
+		avoid: ['Do not retry the same rollback: the pods of its target are failing.', ...advice.avoid],
+	};
+}
+
+function proposeOptions(facts: Facts, {root, impact, states: [state]}: Problem, blame: Blame | null): Advice {
+	const own = proposeForCause(facts, {...root, impact}, blame);
+	if (state === undefined) {
+		return own;
+	}
+
+	if (lockRuleIds.includes(state.rule)) {
+		return proposeForLock(facts, root, own, state);
+	}
+
+	// How to get back from a failed hook does not depend on why it failed. Otherwise the cause decides what to deploy.
+	const keepsAll = state.rule === 'hook-failed' || own.options.length === 0;
+	const inherited = state.fixes.filter(
+		({id}) =>
+			(keepsAll || !['rollback', 'upgrade', 'fix'].includes(id)) && !own.options.some(option => option.id === id),
+	);
+	return {...own, options: [...own.options, ...inherited], avoid: [...own.avoid, ...(state.avoid ?? [])]};
+}
+
+const helmOptionIds: ReadonlySet<OptionId> = new Set(['rollback', 'upgrade', 'uninstall']);
+
+/** The other options need evidence that only their detector can weigh. */
+const fallbackOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'upgrade', 'fix', 'delete-pod', 'restart']);
+
+/** Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. */
+export function recommend(facts: Facts, problem: Problem, blame: Blame | null, check?: RollbackCheck): Advice {
+	const {root, rule, severity, impact, symptomOf} = problem;
+	const proposal = proposeOptions(facts, problem, blame);
+	const assessed = proposal.options
+		// With a moved record, Helm would report success in the wrong namespace (verified on Helm 3 and 4).
+		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
+		.map(option => assessOption(facts, rule, option, check));
+	const preferred = assessed.find(({option}) => option.id === proposal.recommended && symptomOf === undefined);
+	const chosen =
+		preferred?.isSafe === false
+			? assessed.find(
+					({option, isSafe}) =>
+						isSafe && fallbackOptionIds.has(option.id) && option.risk !== 'high' && !runsRollback(option),
+				)
+			: preferred;
+	const cause = {...root, rule, severity, impact, changes: root.changes ?? blame?.changes ?? []};
+	let advice: Advice = {
+		options: assessed.map(({option}) => option),
+		recommended: chosen?.option.id ?? null,
+		avoid: proposal.avoid,
+	};
+	for (const {advise} of subjects) {
+		advice = advise?.(facts, cause, advice) ?? advice;
+	}
+
+	return advice;
+}

@@ -1,0 +1,79 @@
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {formatCount} from '../../shared/format.ts';
+import {toReference} from '../detect/cause.ts';
+import {createEvidence} from '../detect/evidence.ts';
+import {quoteLogError} from '../detect/operations/log-errors.ts';
+import type {Cause} from '../detect/types.ts';
+import {lockRuleIds, supportingRuleIds} from '../link/rank.ts';
+import type {Diagnosis} from '../link/types.ts';
+import {formatOperation} from '../revisions.ts';
+import type {Evidence, Facts, Finding} from '../types.ts';
+
+function formatTitle({history}: Facts, summary: string, states: readonly Cause[]): string {
+	const [state] = states;
+	const last = getLastRevision(history);
+	if (state && (lockRuleIds.includes(state.rule) || state.rule === 'sequence-stuck')) {
+		return `${state.summary}. ${summary}.`;
+	}
+
+	if (state === undefined || last?.status !== 'failed') {
+		return `${summary}.`;
+	}
+
+	const outcome = states.some(({rule}) => rule === 'wait-timed-out') ? 'timed out' : 'failed';
+	return `${formatOperation(last)} ${outcome}: ${summary.replace(/^Hook /v, 'hook ')}.`;
+}
+
+function listEvidence(
+	facts: Facts,
+	{root, effects, states: [state], logErrors, advice}: Diagnosis,
+): readonly Evidence[] {
+	// The cause says why its resource is not ready, and what a failed hook did.
+	const isAnswered = ({seen, unready}: Evidence): boolean =>
+		seen
+			? unready?.kind === root.resource.kind && unready.name === root.resource.name
+			: state?.rule === 'hook-failed';
+	return [
+		...root.evidence,
+		...effects.flatMap(({summary, evidence}) => [createEvidence(summary), ...evidence]),
+		...(state?.evidence.filter(item => !isAnswered(item)) ?? []),
+		...logErrors.map(logError => quoteLogError(facts, logError)),
+		...(advice.evidence ?? []),
+	].toSorted((a, b) => Number(b.seen) - Number(a.seen));
+}
+
+/** What an upgrade changed is only context, unless the change touches something that fails. */
+function describeContext({history}: Facts, all: readonly Diagnosis[]): Partial<Finding> {
+	const meaning = 'This is context: nothing links the change to the problem.';
+	return all.some(({changes}) => changes.some(({revision}) => revision === history.believed.last))
+		? {confidence: 'likely'}
+		: {confidence: 'cannot-tell', meaning, impact: {level: 'info', summary: meaning}, avoid: []};
+}
+
+export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly Diagnosis[]): Finding {
+	const {root, effects, duplicateCount, states, rule, severity, impact, changes, advice, symptomOf} = diagnosis;
+	const {code, reason, resource, upstream} = root;
+	const [state] = states;
+	const isLock = lockRuleIds.includes(rule);
+	const summary =
+		root.summary + (duplicateCount === 0 ? '' : `; same for ${formatCount(duplicateCount, 'other workload')}`);
+	const hasCode = !root.isReleaseState || (root.isRejection === true && symptomOf === undefined);
+	const runTimes = [root, ...effects].flatMap(({survivedMs}) => survivedMs ?? []);
+	return {
+		row: rule,
+		severity,
+		confidence: state && isLock ? state.confidence : root.confidence,
+		title: formatTitle(facts, summary, states),
+		meaning:
+			state && (isLock || rule === 'hook-failed') ? `${impact.summary} ${state.impact.summary}` : impact.summary,
+		impact,
+		changes,
+		...advice,
+		evidence: listEvidence(facts, diagnosis),
+		...(hasCode && {cause: {code, reason, summary, resource: toReference(resource)}}),
+		...(symptomOf !== undefined && {symptomOf}),
+		...(upstream && {upstream}),
+		...(runTimes.length > 0 && {survivedMs: Math.max(...runTimes)}),
+		...(supportingRuleIds.includes(rule) && describeContext(facts, all)),
+	};
+}

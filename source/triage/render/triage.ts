@@ -1,0 +1,60 @@
+import {isResourceIgnored} from '../../drift/ignore.ts';
+import {getRevisionByNumber} from '../../release/history/revisions.ts';
+import {recommendTarget} from '../../release/history/rollback-target.ts';
+import {listRunningImages} from '../detect/pods/workloads.ts';
+import {subjects} from '../detect/registry.ts';
+import type {Diagnosis} from '../link/types.ts';
+import type {RollbackCheck} from '../recommend/assess.ts';
+import {refineRollbackTarget} from '../recommend/undo.ts';
+import type {Facts, Triage} from '../types.ts';
+import {renderFinding} from './finding.ts';
+import {listUncheckedItems} from './not-checked.ts';
+
+const countLiveResources = ({drift}: Facts): Triage['live'] => {
+	if (!drift.known) {
+		return null;
+	}
+
+	const {
+		report: {objects, summary},
+		scores,
+	} = drift.value;
+	const [newest] = scores;
+	return {
+		objects: newest?.objects ?? 0,
+		ready: newest?.ready ?? 0,
+		differs: objects.filter(object => object.state !== 'equal' && !isResourceIgnored(object)).length,
+		folded: summary.folded,
+		added: summary.extras,
+	};
+};
+
+export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], check?: RollbackCheck): Triage {
+	const findings = diagnoses.map(diagnosis => renderFinding(facts, diagnosis, diagnoses));
+	const [first] = findings;
+	return {
+		release: facts.history.release,
+		verdict: facts.lock?.verdict ?? 'none',
+		lock: facts.lock,
+		findings,
+		recommended: first?.options.find(({id}) => id === first.recommended) ?? null,
+		target: refineRollbackTarget(recommendTarget(facts), first),
+		match: facts.drift.known
+			? facts.drift.value.scores.map(score => ({
+					...score,
+					images: score.images.map(image => ({
+						...image,
+						running: listRunningImages(facts, image.address, image.container),
+					})),
+					status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
+				}))
+			: [],
+		live: countLiveResources(facts),
+		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
+		unknown: [
+			...(check?.unchecked ? [{what: `rollback preflight: ${check.unchecked}`, verb: null}] : []),
+			...listUncheckedItems(facts),
+			...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
+		],
+	};
+}
