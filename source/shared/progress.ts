@@ -24,6 +24,22 @@ export async function* forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<P
 	}
 }
 
+/** Runs a nested operation and converts its partial values. `label` is put before its progress messages. */
+export async function* mapPartials<T, U>(
+	task: AsyncTask<T>,
+	map: (value: T) => U,
+	label = '',
+): AsyncGenerator<TaskUpdate<U>, Result<T>, void> {
+	for (;;) {
+		const {done, value: step} = await task.next();
+		if (done) {
+			return step;
+		}
+
+		yield step.kind === 'partial' ? {kind: 'partial', value: map(step.value)} : {...step, what: label + step.what};
+	}
+}
+
 /** Creates an indeterminate progress event. */
 export const createProgressStep = (label: string): ProgressStep => ({
 	kind: 'progress',

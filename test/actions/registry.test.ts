@@ -1,12 +1,11 @@
 import {beforeEach, describe, expect, it, onTestFinished} from 'vitest';
 import type {Action} from '../../source/actions/action.ts';
 import {createHistoryBackupStep} from '../../source/actions/plan/build.ts';
-import {getAcknowledgedCodes, type RollbackPlan} from '../../source/actions/plan/types.ts';
+import type {RollbackPlan} from '../../source/actions/plan/types.ts';
 import {listActions, registerAction} from '../../source/actions/registry.ts';
 import {executeRollback} from '../../source/actions/rollback/action.ts';
 import {planRollback} from '../../source/actions/rollback/collect.ts';
-import {createPatchWriteSource} from '../../source/actions/writes/apply.ts';
-import {executeWrites} from '../../source/actions/writes/execute.ts';
+import {createWriteExecutor} from '../../source/actions/writes/execute.ts';
 import {buildStatusPatch, buildWritePlan, createWriteStep} from '../../source/actions/writes/plan.ts';
 import {createActionCommands} from '../../source/cli/registry.ts';
 import {runCommandLine} from '../../source/cli/run.ts';
@@ -76,21 +75,7 @@ const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
 			),
 		);
 	},
-	execute: (session, {plan, ...request}, signal) =>
-		executeWrites(
-			session,
-			{
-				plan,
-				replan: again =>
-					annotate.plan(
-						session,
-						{...request, ...plan.release, acknowledge: getAcknowledgedCodes(plan)},
-						again,
-					),
-				source: createPatchWriteSource(session.maxDecodedBytes),
-			},
-			signal,
-		),
+	execute: (session, input, signal) => createWriteExecutor(annotate.plan)(session, input, signal),
 	describe: (_, {name}) => ({
 		label: 'annotate',
 		running: `Annotating ${name}`,

@@ -1,43 +1,31 @@
-import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
 import {isResourceAddress} from '../../manifest/address.ts';
-import {buildHistory} from '../../release/history/build.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import type {ReleaseQuery} from '../../session/find-release.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
-import type {Action} from '../action.ts';
-import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
-import {finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
-import {createPatchWriteSource} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
+import {collectReleaseFacts, createEmptyHistory, type ReleaseFacts} from '../../triage/collect/facts.ts';
+import type {Action, PlanTarget} from '../action.ts';
+import {planWrites} from '../writes/collect.ts';
+import {createWriteExecutor} from '../writes/execute.ts';
 import {buildAdoptPlan} from './plan.ts';
 import {readAdoptionResources} from './read-objects.ts';
 import {readAdoptSources, type AdoptSourceOptions, type AdoptSources} from './sources.ts';
 import type {AdoptFacts, AdoptOptions, AdoptPlan} from './types.ts';
 
 /** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
-type AdoptInput = ReleaseQuery &
-	AdoptOptions & {
-		readonly sources: AdoptSources;
-		/** Blocker codes that the user acknowledged. */
-		readonly acknowledge: readonly string[];
-	};
+type AdoptInput = PlanTarget & AdoptOptions & {readonly sources: AdoptSources};
 
 type AdoptingRelease = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
 
 /** A missing release is not an error, because resources can be adopted before the first install. */
 const resolveAdoptingRelease = (
 	read: Result<ReleaseFacts>,
-	{location, driver}: Session,
-	{namespace, name}: ReleaseQuery,
+	session: Session,
+	query: ReleaseQuery,
 ): Result<AdoptingRelease> => {
 	if (read.ok) {
 		const {facts, history} = read.value;
@@ -46,20 +34,13 @@ const resolveAdoptingRelease = (
 
 	return read.problem.code === 'not-found'
 		? ok({
-				...createEmptyAdoptingRelease({namespace: namespace ?? location.namespace, name}, driver ?? 'secret'),
+				history: createEmptyHistory(session, query).history,
+				owners: [],
+				lock: null,
 				hint: getOtherNamespaceHint(read.problem),
 			})
 		: read;
 };
-
-const createEmptyAdoptingRelease = (
-	{namespace, name}: ReleaseQuery,
-	driver: StorageDriver,
-): Omit<AdoptingRelease, 'hint'> => ({
-	history: buildHistory({namespace, name, revision: null, driver}, []),
-	owners: [],
-	lock: null,
-});
 
 /** Returns the `not-found` hint only if it points to a release in another namespace. */
 const getOtherNamespaceHint = ({hint}: AppError): string | null =>
@@ -89,17 +70,8 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 		{history: release.history, ownRelease: targetRelease},
 		signal,
 	);
-	const cluster = await identifyCluster(
-		session,
-		release.history.release.namespace ?? session.location.namespace,
-		signal,
-	);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
-	const {backend, readOnly, clientDead, config, connectionFlags} = session;
-	const facts: AdoptFacts = {
+	const {clientDead, connectionFlags} = session;
+	const facts = {
 		...release,
 		direction,
 		keep,
@@ -116,49 +88,14 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 					]),
 			...sources.remarks,
 		],
-		denied: [],
 		clientDead,
-		cluster: cluster.value,
-		protection: config.protection,
-		acknowledge,
 		connectionFlags,
-		backend,
-		readOnly,
+		acknowledge,
 	};
-	return finishPlanning(
-		await addPermissionBlockers(
-			cachedSession,
-			buildAdoptPlan(facts),
-			denied => buildAdoptPlan({...facts, denied}),
-			signal,
-		),
-		signal,
-	);
+	return planWrites(cachedSession, facts, context => buildAdoptPlan({...facts, ...context}), signal);
 }
 
-/** A confirmed adoption plan and the inputs needed to rebuild it. */
-type AdoptExecution = AdoptOptions & {readonly plan: Plan; readonly sources: AdoptSources};
-
-export async function* executeAdopt(
-	session: Session,
-	{plan, sources, direction, keep}: AdoptExecution,
-	signal: AbortSignal,
-): AsyncTask<WriteOutcome> {
-	const {
-		release: {namespace, name},
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
-	return yield* executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal =>
-				planAdopt(session, {namespace, name, direction, keep, sources, acknowledge}, replanSignal),
-			source: createPatchWriteSource(session.maxDecodedBytes),
-		},
-		signal,
-	);
-}
+export const executeAdopt = createWriteExecutor(planAdopt);
 
 type AdoptRequest = AdoptOptions & Pick<AdoptSourceOptions, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
 

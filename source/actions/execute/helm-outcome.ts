@@ -4,8 +4,8 @@ import type {SavedFinding} from '../plan/saved-plan.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
 import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
 
-/** The phases of a plan that runs Helm, in order. `watch` runs only if the release was locked. */
-export type HelmPhase = 'verify' | 'backup' | 'run' | 'check' | 'watch' | 'done';
+/** In order. An action either runs Helm or writes to the API itself. `watch` runs only if the release was locked. */
+export type ActionPhase = 'verify' | 'backup' | 'run' | 'write' | 'check' | 'watch' | 'done';
 
 export type PodProgress = {readonly ready: number; readonly total: number};
 
@@ -19,13 +19,6 @@ export type Recheck = {
 	readonly next: string | null;
 };
 
-/** How the release's health develops during an action. */
-export type Recovery = {
-	readonly priorFindings?: readonly SavedFinding[];
-	readonly pods?: PodProgress | null;
-	readonly recheck?: Recheck;
-};
-
 /** A resource that should have been deleted but still exists after Helm exits. */
 export type RemainingResource = {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
@@ -36,17 +29,29 @@ export type RemainingResource = {
 	readonly isUnreadable?: true;
 };
 
-/**
- * The state of a plan that runs Helm, used for both live progress and the final report. Its text is not redacted until
- * it is displayed.
- */
-export type HelmOutcome<P extends Plan = Plan> = Recovery & {
+/** The state of an action, for live progress and the final report. Its text is redacted only for display. */
+export type BaseOutcome<P extends Plan = Plan> = {
 	readonly plan: P;
-	readonly phase: HelmPhase;
+	readonly phase: ActionPhase;
 	/** The backup directory. Null until the backup is written. */
 	readonly backup: string | null;
 	/** The ID to pass to `undo`. Null until the backup is written. */
 	readonly backupId: string | null;
+	readonly before: History;
+	/** Null until the changes are made. */
+	readonly after: History | null;
+	/** Concurrent writes by other clients since the preview, in the order observed. */
+	readonly strangers: readonly ConcurrentWrite[];
+	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
+	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
+	/** The resulting state, one sentence per item. */
+	readonly facts: readonly string[];
+	readonly priorFindings?: readonly SavedFinding[];
+	readonly pods?: PodProgress | null;
+	readonly recheck?: Recheck;
+};
+
+export type HelmOutcome<P extends Plan = Plan> = BaseOutcome<P> & {
 	/** The last lines of Helm's output and the total line count. */
 	readonly output: {readonly lines: readonly string[]; readonly total: number};
 	/** The file with Helm's full output. Null in the demo and until Helm exits. */
@@ -55,22 +60,13 @@ export type HelmOutcome<P extends Plan = Plan> = Recovery & {
 	readonly exitCode: number | null;
 	/** The signal that terminated Helm. */
 	readonly signal: string | null;
-	readonly before: History;
-	/** Null until Helm exits. */
-	readonly after: History | null;
 	/** The revision that the action created, or null if it has not created one. */
 	readonly revision: number | null;
-	/** Concurrent writes by other clients since the preview, in the order observed. */
-	readonly strangers: readonly ConcurrentWrite[];
-	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
-	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/**
 	 * Resources that should have been deleted but still exist. Null if not checked, or if the action does not verify
 	 * deletions.
 	 */
 	readonly left: readonly RemainingResource[] | null;
-	/** The resulting state, one sentence per item. */
-	readonly facts: readonly string[];
 };
 
 export type RollbackOutcome = HelmOutcome<RollbackPlan>;

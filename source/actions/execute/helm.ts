@@ -4,15 +4,14 @@ import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {pinRecords} from '../plan/build.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
-import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import type {Plan} from '../plan/types.ts';
 import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
-import {readWriteTargets} from '../writes/apply.ts';
-import {backUpRelease, capturePriorDiagnosis, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
+import {formatErrorDetails, writeJournal} from './audit.ts';
 import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
-import {failStalePlan, readCurrentRecordStates, revalidatePlan, verifyPlanIsCurrent} from './verify.ts';
-import {createLateWriteError, summarizeWatch, watchForLateWrites} from './watch.ts';
+import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
+import {readCurrentRecordStates, verifyPlanIsCurrent, type ConfirmedPlan} from './verify.ts';
+import {createLateWriteError, watchForLateWrites} from './watch.ts';
 
 /** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
 export type HelmRunSteps<P extends Plan, T> = AsyncGenerator<TaskUpdate<HelmOutcome<P>>, T, void>;
@@ -20,23 +19,23 @@ export type HelmRunSteps<P extends Plan, T> = AsyncGenerator<TaskUpdate<HelmOutc
 type HelmInvocation = {readonly helm: HelmRunner; readonly arguments_: readonly string[]};
 
 /** A confirmed plan that runs Helm, with functions to rebuild it and to evaluate the result. */
-type HelmExecution<P extends Plan> = {
-	readonly plan: P;
-	readonly replan: (signal: AbortSignal) => AsyncTask<Plan>;
+type HelmExecution<P extends Plan> = ConfirmedPlan<P> & {
 	readonly evaluator: HelmResultEvaluator<P>;
 	readonly inputs?: HelmInputs;
 	/**
 	 * Interval for polling for Helm's first write, in milliseconds. It must be short for an uninstall, which can delete
 	 * the records within a second.
 	 */
-	readonly pollIntervalMs: number;
+	readonly pollIntervalMs?: number;
 	/**
 	 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
 	 * remaining resources are always reported.
 	 */
-	readonly inspectResult:
-		| ((session: Session, checked: HelmOutcome<P>, signal: AbortSignal) => HelmRunSteps<P, HelmOutcome<P>>)
-		| null;
+	readonly inspectResult?: (
+		session: Session,
+		checked: HelmOutcome<P>,
+		signal: AbortSignal,
+	) => HelmRunSteps<P, HelmOutcome<P>>;
 };
 
 /** Reloads the history after Helm exits, even on failure, and separates Helm's revision from concurrent writes. */
@@ -68,78 +67,7 @@ async function* readStateAfterHelm<P extends Plan>(
 			...concurrentWrites,
 		],
 	};
-	return postCheck === null ? checked : yield* postCheck(session, checked, waitSignal);
-}
-
-/**
- * Verifies that the plan is current, records it in the journal and backs up the release records.
- * Errors: `moved`, `state-unwritable` and read errors.
- */
-async function* prepareHelmRun<P extends Plan>(
-	session: Session,
-	execution: HelmExecution<P>,
-	signal: AbortSignal,
-): HelmRunSteps<P, Result<HelmOutcome<P>>> {
-	const {plan} = execution;
-	const priorDiagnosis = yield* capturePriorDiagnosis(session, plan, signal);
-	const verified = yield* revalidatePlan(execution, signal);
-	if (!verified.ok) {
-		return verified;
-	}
-
-	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
-	if (!loaded.ok) {
-		return loaded;
-	}
-
-	const history = loaded.value;
-	const changes = diffPinnedRecords(plan.records, pinRecords(history));
-	if (changes.length > 0) {
-		return failStalePlan(changes);
-	}
-
-	const targets = await readWriteTargets(session, plan, signal);
-	if (!targets.ok) {
-		return targets;
-	}
-
-	const journaledPlan = await recordActionStart(session, plan);
-	if (!journaledPlan.ok) {
-		return journaledPlan;
-	}
-
-	const outcome: HelmOutcome<P> = {
-		plan,
-		phase: 'backup',
-		priorFindings: priorDiagnosis?.findings ?? [],
-		backup: null,
-		backupId: null,
-		output: {lines: [], total: 0},
-		outputFile: null,
-		exitCode: null,
-		signal: null,
-		before: history,
-		after: null,
-		revision: null,
-		strangers: [],
-		watch: null,
-		left: null,
-		facts: [],
-	};
-	yield {kind: 'partial', value: outcome};
-	const saved = yield* backUpRelease(session, plan, {history, targets: targets.value, seen: priorDiagnosis}, signal);
-	if (!saved.ok) {
-		await writeJournal(session, plan, {
-			step: null,
-			result: 'not run',
-			reason: saved.problem.code,
-			details: formatErrorDetails(saved.problem),
-		});
-		return saved;
-	}
-
-	const written = await writeJournal(session, plan, {step: 'backup', result: 'done', reason: saved.value.folder});
-	return written.ok ? ok({...outcome, backup: saved.value.folder, backupId: saved.value.id}) : written;
+	return postCheck === undefined ? checked : yield* postCheck(session, checked, waitSignal);
 }
 
 /** A line of Helm output or a timer tick. */
@@ -209,7 +137,7 @@ type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal; r
  */
 async function* runAndMonitorHelm<P extends Plan>(
 	session: Session,
-	{evaluator, pollIntervalMs, inputs}: HelmExecution<P>,
+	{evaluator, pollIntervalMs = 1000, inputs}: HelmExecution<P>,
 	start: HelmOutcome<P>,
 	{helm, arguments_, signal, podSteps}: AbortableHelmInvocation,
 ): HelmRunSteps<P, Result<HelmOutcome<P>>> {
@@ -280,42 +208,16 @@ async function* runAndMonitorHelm<P extends Plan>(
 	}
 }
 
-/** The result is safe to journal because Helm's arguments never contain tokens. */
-const formatPlannedHelmCommand = ({steps}: Plan): string | null => {
-	const command = steps.find(({id}) => id === 'run')?.command ?? null;
-	return command === null ? null : quoteCommand(command);
-};
-
 const formatExitForJournal = ({exitCode, signal}: HelmOutcome): string =>
 	exitCode === null ? `ended by ${signal ?? 'a signal'}` : `exit ${exitCode}`;
 
-const requireHelmInvocation = (
-	{helm, backend, readOnly}: Session,
-	{verdict, reasons, unavailable, steps}: Plan,
-): Result<HelmInvocation> => {
-	if (readOnly || backend === 'folder' || unavailable !== null) {
-		return fail(
-			'read-only',
-			unavailable?.message ?? 'Cannot apply the plan in read-only mode.',
-			'Run again without --read-only and --from to apply the plan.',
-		);
-	}
-
-	if (verdict === 'stop') {
-		const blockers = getUnacknowledgedBlockers({reasons});
-		return fail(
-			'plan-stopped',
-			`The plan is blocked: ${blockers.map(({code}) => code).join(', ')}.`,
-			blockers.every(({acknowledge}) => acknowledge !== null)
-				? `To accept the risks and continue, add: ${blockers.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}`
-				: null,
-		);
-	}
-
-	const command = steps.find(({id}) => id === 'run')?.command ?? null;
-	return helm === null || command === null
-		? fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.')
-		: ok({helm, arguments_: command.slice(1)});
+const helmNotStarted = {
+	output: {lines: [], total: 0},
+	outputFile: null,
+	exitCode: null,
+	signal: null,
+	revision: null,
+	left: null,
 };
 
 /**
@@ -333,46 +235,33 @@ export async function* executeHelm<P extends Plan>(
 	signal: AbortSignal,
 ): AsyncTask<HelmOutcome<P>> {
 	const {plan, evaluator} = execution;
-	const invocation = requireHelmInvocation(session, plan);
-	if (!invocation.ok) {
-		return invocation;
+	const verified = yield* verifyRun(session, execution, signal);
+	if (!verified.ok) {
+		return verified;
 	}
 
-	const prepared = yield* prepareHelmRun(session, execution, signal);
+	const {helm} = session;
+	const command = plan.steps.find(({id}) => id === 'run')?.command ?? null;
+	if (helm === null || command === null) {
+		return fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.');
+	}
+
+	const initial: HelmOutcome<P> = {...createInitialOutcome(plan, verified.value), ...helmNotStarted};
+	const prepared = yield* startRun(session, initial, verified.value, signal);
 	if (!prepared.ok) {
 		return prepared;
 	}
 
-	const verified = signal.aborted
-		? fail('interrupted', 'Interrupted before Helm was started. Nothing was run.')
-		: await verifyPlanIsCurrent(session, plan, signal);
-	const started = verified.ok
-		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatPlannedHelmCommand(plan)})
-		: verified;
-	if (!started.ok) {
-		await writeJournal(session, plan, {
-			step: null,
-			result: 'not run',
-			reason: started.problem.code,
-			details: formatErrorDetails(started.problem),
-		});
-		return started;
-	}
-
+	const current = await verifyPlanIsCurrent(session, plan, signal);
+	// Helm's arguments never contain tokens, so they are safe to journal.
+	const started = current.ok
+		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: quoteCommand(command)})
+		: current;
 	const podSteps = createPodStepRunner(session, plan);
-	const runResult = yield* runAndMonitorHelm(session, execution, prepared.value, {
-		...invocation.value,
-		signal,
-		podSteps,
-	});
+	const invocation = {helm, arguments_: command.slice(1), signal, podSteps};
+	const runResult = started.ok ? yield* runAndMonitorHelm(session, execution, prepared.value, invocation) : started;
 	if (!runResult.ok) {
-		await writeJournal(session, plan, {
-			step: null,
-			result: 'not run',
-			reason: runResult.problem.code,
-			details: formatErrorDetails(runResult.problem),
-		});
-		return runResult;
+		return abandonRun(session, plan, runResult.problem);
 	}
 
 	const {exitCode, outputFile} = runResult.value;
@@ -419,23 +308,5 @@ export async function* executeHelm<P extends Plan>(
 			: yield* watchForLateWrites(session, checked, signal);
 	const facts = [...evaluator.describeSuccess(watched), ...podSteps.describe()];
 	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(plan), lateWrites);
-	const journaled = await writeJournal(session, plan, {
-		step: null,
-		result: error === null ? 'succeeded' : 'late write',
-		reason: summarizeWatch(watched, session),
-		details: error === null ? facts : [...formatErrorDetails(error), ...facts],
-	});
-	const outcome: HelmOutcome<P> = {
-		...watched,
-		phase: 'done',
-		facts: journaled.ok
-			? facts
-			: [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`],
-	};
-	if (error !== null) {
-		yield {kind: 'partial', value: outcome};
-		return {ok: false, problem: error};
-	}
-
-	return ok(outcome);
+	return yield* finishRun(session, {...watched, facts}, error);
 }

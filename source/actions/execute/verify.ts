@@ -4,8 +4,9 @@ import {parseRecordName} from '../../release/record/storage-object.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import type {PlanTarget} from '../action.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
-import {getUnacknowledgedBlockers, isRollbackPlan, type Plan, type PlanBlocker} from '../plan/types.ts';
+import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan, type PlanBlocker} from '../plan/types.ts';
 import type {ObservedRecord} from './concurrent-writes.ts';
 
 const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {
@@ -37,19 +38,10 @@ export const readCurrentRecordStates = async (
 		: listed;
 };
 
-export const failStalePlan = (
-	changes: readonly string[],
-): {
-	readonly ok: false;
-	readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string};
-} => ({
-	ok: false,
-	problem: {
-		code: 'moved',
-		message: `The plan is out of date: ${changes.join(' ')}`,
-		hint: 'Nothing was run. Plan the action again and review the new plan.',
-	},
-});
+const replanHint = 'Nothing was run. Plan the action again and review the new plan.';
+
+export const failStalePlan = (changes: readonly string[]): ReturnType<typeof fail> =>
+	fail('moved', `The plan is out of date: ${changes.join(' ')}`, replanHint);
 
 /**
  * Verifies that the cluster identity and release records are unchanged since planning. Errors: `moved` and read errors.
@@ -78,13 +70,10 @@ export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: 
 	return changes.length === 0 ? ok(null) : failStalePlan(changes);
 };
 
-/** The plan that the user confirmed. `again` rebuilds it from the current cluster state. */
-export type ConfirmedPlan = {readonly plan: Plan; readonly replan: (signal: AbortSignal) => AsyncTask<Plan>};
+/** Rebuilds a confirmed plan from the current cluster state. */
+export type Replan = (signal: AbortSignal, target: PlanTarget) => AsyncTask<Plan>;
 
-const getBlockedPlanText = (plan: Plan): {readonly subject: string; readonly hint: string} =>
-	isRollbackPlan(plan)
-		? {subject: 'The rollback', hint: 'Nothing was run. Plan the action again and review the new plan.'}
-		: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
+export type ConfirmedPlan<P extends Plan = Plan> = {readonly plan: P; readonly replan: Replan};
 
 /** Adds the resource's name if the message does not already include it. */
 export const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string =>
@@ -96,10 +85,11 @@ export const formatBlockerWithResource = ({code, message, object}: PlanBlocker):
  * Errors: `moved`, `plan-stopped`, and planning errors.
  */
 export async function* revalidatePlan(
-	{plan, replan: rebuildPlan}: ConfirmedPlan,
+	{plan, replan}: ConfirmedPlan,
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, Result<Plan>, void> {
-	const fresh = yield* forwardProgress(rebuildPlan(signal));
+	const {namespace, name} = plan.release;
+	const fresh = yield* forwardProgress(replan(signal, {namespace, name, acknowledge: getAcknowledgedCodes(plan)}));
 	if (!fresh.ok) {
 		return fresh;
 	}
@@ -110,12 +100,11 @@ export async function* revalidatePlan(
 	}
 
 	const blockers = getUnacknowledgedBlockers(fresh.value);
-	const {subject, hint} = getBlockedPlanText(plan);
 	return blockers.length === 0
 		? ok(fresh.value)
 		: fail(
 				'plan-stopped',
-				`${subject} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
-				hint,
+				`The ${plan.action} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
+				replanHint,
 			);
 }

@@ -11,16 +11,10 @@ import {
 	type LaterChanges,
 	type ObservedRecord,
 } from './concurrent-writes.ts';
-import type {RollbackOutcome} from './helm-outcome.ts';
+import type {BaseOutcome} from './helm-outcome.ts';
 import {readCurrentRecordStates} from './verify.ts';
 
 const recordPollIntervalSeconds = 5;
-
-/** The parts of an action's outcome that the watch reads and updates. */
-type WatchedOutcome = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {
-	readonly plan: Plan;
-	readonly phase: string;
-};
 
 const toWatchedRecords = ({revisions}: History): readonly ObservedRecord[] =>
 	revisions.map(({revision, record: {object}}) => ({
@@ -42,7 +36,7 @@ const needsLateWriteWatch = ({steps}: Plan): boolean => steps.some(({id}) => id 
  *
  * @yields The outcome so far.
  */
-export async function* watchForLateWrites<T extends WatchedOutcome>(
+export async function* watchForLateWrites<T extends BaseOutcome>(
 	session: Session,
 	checked: T,
 	signal: AbortSignal,
@@ -107,7 +101,7 @@ export const createLateWriteError = (
 
 /** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */
 export const summarizeWatch = (
-	{strangers: concurrentWrites, watch: watched}: WatchedOutcome,
+	{strangers: concurrentWrites, watch: watched}: BaseOutcome,
 	{redactor}: Session,
 ): string | null => {
 	const notes = [

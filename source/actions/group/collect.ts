@@ -2,9 +2,16 @@ import {findTransitiveDependents} from '../../config/types.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {
+	createProgressStep,
+	forwardProgress,
+	mapPartials,
+	type AsyncTask,
+	type ProgressStep,
+} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ActionRequest} from '../action.ts';
+import {formatErrorDetails} from '../execute/audit.ts';
 import type {PlanBlocker} from '../plan/types.ts';
 import {planningInterruptedFailure} from '../preflight/collect.ts';
 import {getAction, getGroupSupport, planAction} from '../registry.ts';
@@ -116,11 +123,6 @@ const createMissingTargetBlocker = (message: string): PlanBlocker => ({
 	acknowledged: false,
 });
 
-const prefixProgressWithRelease = (release: string, progress: ProgressStep): ProgressStep => ({
-	...progress,
-	what: `${release}: ${progress.what}`,
-});
-
 /**
  * Plans one release of a group, or returns the reason to skip it. A release with no recommended revision gets a blocker
  * rather than an error, so that it is reported together with the other releases.
@@ -167,39 +169,18 @@ async function* planGroupMember(
 		return ok(createSkippedMember(history.believed.last, to, rollbackSkipReason));
 	}
 
-	const steps = forwardProgress(
-		planAction(
-			session,
-			group.forMember(request, {to, groupMembers: groupReleases}),
-			{namespace, name, acknowledge},
-			signal,
-		),
-	);
-	for (;;) {
-		const step = await steps.next();
-		if (!step.done) {
-			yield prefixProgressWithRelease(release, step.value);
-			continue;
-		}
-
-		if (step.value.ok) {
-			const plan = step.value.value;
-			return ok({from: plan.from, to: plan.to, skip: null, plan, reasons: plan.reasons});
-		}
-
-		const {problem: error} = step.value;
-		return error.code === 'plan-stopped'
-			? ok({
-					from: history.believed.last,
-					to,
-					skip: null,
-					plan: null,
-					reasons: [
-						createMissingTargetBlocker([error.message, error.hint].filter(text => text !== null).join(' ')),
-					],
-				})
-			: step.value;
+	const memberRequest = group.forMember(request, {to, groupMembers: groupReleases});
+	const planning = planAction(session, memberRequest, {namespace, name, acknowledge}, signal);
+	const planned = yield* forwardProgress(mapPartials(planning, plan => plan, `${release}: `));
+	if (planned.ok) {
+		const plan = planned.value;
+		return ok({from: plan.from, to: plan.to, skip: null, plan, reasons: plan.reasons});
 	}
+
+	const reasons = [createMissingTargetBlocker(formatErrorDetails(planned.problem).join(' '))];
+	return planned.problem.code === 'plan-stopped'
+		? ok({from: history.believed.last, to, skip: null, plan: null, reasons})
+		: planned;
 }
 
 /** A blocker that the user acknowledged for one release of a group. */

@@ -1,9 +1,10 @@
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
-import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {createProgressStep, mapPartials, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
+import {checkPlanCanRun} from '../execute/lifecycle.ts';
 import {executeAndRecheck} from '../execute/recheck.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {getGroupSupport} from '../registry.ts';
@@ -18,7 +19,7 @@ import {
 } from './outcome.ts';
 import {getRemainingMembers} from './plan.ts';
 import {formatMemberJournalReason, getGroupJournalAction} from './resume.ts';
-import type {GroupAction, GroupMember, GroupOutcome, GroupPlan} from './types.ts';
+import type {GroupMember, GroupOutcome, GroupPlan} from './types.ts';
 
 /** The caller must redact `reason`. */
 type MemberJournalEntry = {readonly release: string; readonly result: string; readonly reason: string | null};
@@ -48,74 +49,16 @@ const writeMemberJournalEntry = async (
 	});
 };
 
-/** `last` is the latest partial outcome, kept because an error result does not include one. */
-type MemberExecutionResult = {readonly result: Result<HelmOutcome>; readonly last: HelmOutcome | null};
-
-/**
- * Runs one release's plan with its own verification, backup and journal entries.
- * `stopSignal` takes effect only before the backup or during the final watch, so that it never leaves a release half
- * changed.
- * @yields Progress and partial outcomes.
- */
-async function* executeMember(
-	session: Session,
-	action: GroupAction,
-	{plan}: GroupMember,
-	stopSignal: AbortSignal,
-): AsyncGenerator<TaskUpdate<HelmOutcome>, MemberExecutionResult, void> {
-	const interruption = new AbortController();
-	let lastOutcome: HelmOutcome | null = null;
-	const onStop = (): void => {
-		if (lastOutcome === null || lastOutcome.phase === 'watch') {
-			interruption.abort();
-		}
-	};
-
-	stopSignal.addEventListener('abort', onStop);
-	if (stopSignal.aborted) {
-		onStop();
-	}
-
-	try {
-		const steps = executeAndRecheck(
-			session,
-			getGroupSupport(action).execute(session, {plan: plan!}, interruption.signal),
-			stopSignal,
-		);
-		for (;;) {
-			const step = await steps.next();
-			if (step.done) {
-				return {result: step.value, last: step.value.ok ? step.value.value : lastOutcome};
-			}
-
-			if (step.value.kind === 'partial') {
-				lastOutcome = step.value.value;
-				if (stopSignal.aborted) {
-					onStop();
-				}
-			}
-
-			yield step.value;
-		}
-	} finally {
-		stopSignal.removeEventListener('abort', onStop);
-	}
-}
-
 type GroupExecution = {readonly plan: GroupPlan};
 
 /** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
 const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
-	if (plan.unavailable !== null) {
-		return fail(
-			'read-only',
-			plan.unavailable.message,
-			'Run again without --read-only and --from to apply the plan.',
-		);
-	}
-
-	if (plan.verdict === 'stop') {
-		return fail('plan-stopped', 'Preflight checks failed. Nothing was run.');
+	const allowed = checkPlanCanRun(session, {
+		...plan,
+		reasons: getRemainingMembers(plan).flatMap(({reasons}) => reasons),
+	});
+	if (!allowed.ok) {
+		return allowed;
 	}
 
 	for (const member of getRemainingMembers(plan)) {
@@ -168,30 +111,34 @@ async function* runGroupMember(
 		return updateMemberOutcome(before, release, {state: 'blocked', why: blocked});
 	}
 
-	let outcome = updateMemberOutcome(before, release, {state: 'running'});
-	yield {kind: 'partial', value: outcome};
-	const steps = executeMember(session, before.plan.action, member, stopSignal);
-	for (;;) {
-		const step = await steps.next();
-		if (step.done) {
-			const {result, last} = step.value;
-			return updateMemberOutcome(
-				outcome,
-				release,
-				buildFinalMemberOutcome(result.ok ? null : result.problem, last),
-			);
+	const interruption = new AbortController();
+	let last: HelmOutcome | null = null;
+	// A stop takes effect only before the backup or after the change, so that it never leaves a release half changed.
+	const applyStop = (): void => {
+		if (stopSignal.aborted && (last === null || last.phase === 'watch')) {
+			interruption.abort();
 		}
+	};
 
-		if (step.value.kind === 'partial') {
-			outcome = {
-				...updateMemberOutcome(outcome, release, {outcome: step.value.value}),
-				stopping: stopSignal.aborted,
-			};
-			yield {kind: 'partial', value: outcome};
-		} else {
-			yield {...step.value, what: `${release}: ${step.value.what}`};
-		}
-	}
+	const toGroupOutcome = (outcome: HelmOutcome | null): GroupOutcome => {
+		last = outcome;
+		applyStop();
+		return {...updateMemberOutcome(before, release, {state: 'running', outcome}), stopping: stopSignal.aborted};
+	};
+
+	stopSignal.addEventListener('abort', applyStop);
+	yield {kind: 'partial', value: toGroupOutcome(null)};
+	const execution = getGroupSupport(before.plan.action).execute(session, {plan: member.plan!}, interruption.signal);
+	const result = yield* mapPartials(
+		executeAndRecheck(session, execution, stopSignal),
+		toGroupOutcome,
+		`${release}: `,
+	);
+	stopSignal.removeEventListener('abort', applyStop);
+	const ended = result.ok
+		? buildFinalMemberOutcome(null, result.value)
+		: buildFinalMemberOutcome(result.problem, last);
+	return updateMemberOutcome(before, release, ended);
 }
 
 /**

@@ -8,7 +8,9 @@ import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {RepairOptions} from '../../triage/repairs/offer.ts';
 import type {Action} from '../action.ts';
-import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
+import type {Replan} from '../execute/verify.ts';
+import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
 import {createPatchWriteSource, type WriteSource} from '../writes/apply.ts';
 import {executeWrites} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
@@ -102,10 +104,6 @@ export async function* executeRepair(
 	{plan, choice}: RepairExecution,
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
-	const {
-		release: {namespace, name},
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
 	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
 	if (!loaded.ok) {
 		return loaded;
@@ -117,16 +115,9 @@ export async function* executeRepair(
 		now: session.clock.now(),
 		maxBytes: session.maxDecodedBytes,
 	});
-	return yield* executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal => planRepair(session, {namespace, name, choice, acknowledge}, replanSignal),
-			source,
-			beside: async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal),
-		},
-		signal,
-	);
+	const replan: Replan = (_, target) => planRepair(session, {...target, choice}, signal);
+	const beside: ExtraBackupFiles = async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal);
+	return yield* executeWrites(session, {plan, replan, source, beside}, signal);
 }
 
 type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions};

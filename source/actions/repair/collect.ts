@@ -4,25 +4,23 @@ import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, resolveResourceArgument} from '../../manifest/address.ts';
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
-import {isMisplacedRecord} from '../../release/history/identity.ts';
+import {getTargetNamespace, isMisplacedRecord} from '../../release/history/identity.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {getObjectField, getStringField, isApiObject, type JsonValue} from '../../shared/json.ts';
-import {createProgressStep, forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/repairs/offer.ts';
-import {finishPlanning} from '../preflight/collect.ts';
 import {
 	getControllerKeywords,
 	listThirdPartyFinalizers,
 	matchController,
 	type ControllerSearchResult,
 } from '../preflight/finalizer-controller.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {planWrites} from '../writes/collect.ts';
 import {findStoredHookJobs} from './hook-jobs.ts';
 import {buildRepairPlan, suggestRepairs, type RepairPlan} from './plan.ts';
 import type {RepairFacts, RepairTarget} from './types.ts';
@@ -265,44 +263,13 @@ export async function* planRepair(
 
 	const {facts, history} = read.value;
 	const originals = yield* findOriginalNamespaces(session, history, signal);
-	yield createProgressStep('identifying the cluster');
-	const cluster = await identifyCluster(session, history.release.namespace ?? session.location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
 	const served = choice.fix === 'apis' ? await discoverServedApis(cachedSession, signal) : ok(null);
 	if (!served.ok) {
 		return served;
 	}
 
-	const {backend, readOnly, config} = session;
-	const found = await readRepairTargets(
-		cachedSession,
-		{history, choice, location: history.release.targetNamespace ?? cluster.value.namespace},
-		signal,
-	);
-	const repair: RepairFacts = {
-		...found,
-		history,
-		facts,
-		choice,
-		originals,
-		served: served.value,
-		denied: [],
-		cluster: cluster.value,
-		protection: config.protection,
-		acknowledge,
-		backend,
-		readOnly,
-	};
-	return finishPlanning(
-		await addPermissionBlockers(
-			cachedSession,
-			buildRepairPlan(repair),
-			denied => buildRepairPlan({...repair, denied}),
-			signal,
-		),
-		signal,
-	);
+	const location = getTargetNamespace(history.release) ?? session.location.namespace;
+	const found = await readRepairTargets(cachedSession, {history, choice, location}, signal);
+	const repair = {...found, history, facts, choice, originals, served: served.value, acknowledge};
+	return planWrites(cachedSession, repair, context => buildRepairPlan({...repair, ...context}), signal);
 }

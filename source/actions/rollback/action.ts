@@ -15,7 +15,8 @@ import {
 } from '../execute/concurrent-writes.ts';
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
-import {getAcknowledgedCodes, type PlanBlocker, type RollbackPlan} from '../plan/types.ts';
+import type {Replan} from '../execute/verify.ts';
+import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
 
@@ -96,26 +97,9 @@ export async function* executeRollback(
 	{plan}: RollbackExecution,
 	signal: AbortSignal,
 ): AsyncTask<RollbackOutcome> {
-	const {
-		release: {namespace, name},
-		to,
-		policy,
-		keepPods = false,
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
-	const flags = getPolicyFlags(policy);
-	return yield* executeHelm(
-		session,
-		{
-			plan,
-			replan: replanSignal =>
-				planRollback(session, {namespace, name, to, acknowledge, flags, keepPods}, replanSignal),
-			evaluator: rollbackEvaluator,
-			pollIntervalMs: 1000,
-			inspectResult: null,
-		},
-		signal,
-	);
+	const request = {to: plan.to, flags: getPolicyFlags(plan.policy), keepPods: plan.keepPods ?? false};
+	const replan: Replan = (_, target) => planRollback(session, {...request, ...target}, signal);
+	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
 
 export type RollbackRequest = {

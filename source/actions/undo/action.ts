@@ -1,16 +1,15 @@
 import type {ReleaseRecord, ReleaseReference} from '../../release/history/types.ts';
 import {parseBackup, type Backup} from '../../session/backups.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import {decodeBackupRecords} from '../../session/journal.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
-import {getAcknowledgedCodes} from '../plan/types.ts';
-import {finishPlanning, readResourcesByAddress} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
+import type {Replan} from '../execute/verify.ts';
+import {readResourcesByAddress} from '../preflight/collect.ts';
 import type {WriteSource} from '../writes/apply.ts';
+import {planWrites} from '../writes/collect.ts';
 import {executeWrites} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
 import {getPatchRecordName} from '../writes/plan.ts';
@@ -80,37 +79,17 @@ export async function* planUndo(
 		return history;
 	}
 
-	yield createProgressStep('identifying the cluster');
-	const cluster = await identifyCluster(session, backup.plan.release.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
 	const bodies = new Map(
 		records.flatMap(({object, decoded}) => {
 			const release = decoded?.release ?? null;
 			return release === null ? [] : [[object.name, release.json] as const];
 		}),
 	);
-	const {
-		config: {protection},
-		backend,
-		readOnly,
-	} = session;
-	const facts: UndoFacts = {
-		backup,
-		bodies,
-		live: await readUndoTargets(session, backup, signal),
-		denied: [],
-		history: history.value,
-		cluster: cluster.value,
-		protection,
-		acknowledge,
-		backend,
-		readOnly,
-	};
-	return finishPlanning(
-		await addPermissionBlockers(session, buildUndoPlan(facts), denied => buildUndoPlan({...facts, denied}), signal),
+	const live = await readUndoTargets(session, backup, signal);
+	return planWrites(
+		session,
+		{history: history.value, acknowledge},
+		context => buildUndoPlan({...context, backup, bodies, live}),
 		signal,
 	);
 }
@@ -153,16 +132,8 @@ export async function* executeUndo(
 		return read;
 	}
 
-	const acknowledge = getAcknowledgedCodes(plan);
-	return yield* executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal => planUndo(session, {id, acknowledge}, replanSignal),
-			source: createBackupWriteSource(read.value.backup),
-		},
-		signal,
-	);
+	const replan: Replan = (_, target) => planUndo(session, {...target, id}, signal);
+	return yield* executeWrites(session, {plan, replan, source: createBackupWriteSource(read.value.backup)}, signal);
 }
 
 type UndoRequest = {readonly kind: 'undo'; readonly backup: string};

@@ -10,11 +10,10 @@ import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {Action} from '../action.ts';
 import type {RemainingResource} from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
-import {getAcknowledgedCodes, type PlannedObject} from '../plan/types.ts';
+import type {Replan} from '../execute/verify.ts';
+import type {PlannedObject} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
-import {createPatchWriteSource} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
+import {createWriteExecutor} from '../writes/execute.ts';
 import {planCancelUninstall, planUninstall} from './collect.ts';
 import {shouldWaitForDeletion, uninstallEvaluator} from './outcome.ts';
 import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallOutcome, type UninstallPlan} from './types.ts';
@@ -109,47 +108,17 @@ export async function* executeUninstall(
 	{plan}: {readonly plan: UninstallPlan},
 	signal: AbortSignal,
 ): AsyncTask<UninstallOutcome> {
-	const {
-		release: {namespace, name},
-		keepHistory,
-		policy,
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
-	const flags = getPolicyFlags(policy);
+	const request = {keepHistory: plan.keepHistory, flags: getPolicyFlags(plan.policy)};
+	const replan: Replan = (_, target) => planUninstall(session, {...request, ...target}, signal);
 	return yield* executeHelm(
 		session,
-		{
-			plan,
-			replan: replanSignal =>
-				planUninstall(session, {namespace, name, keepHistory, acknowledge, flags}, replanSignal),
-			evaluator: uninstallEvaluator,
-			pollIntervalMs: 200,
-			inspectResult: waitForResourceDeletion,
-		},
+		{plan, replan, evaluator: uninstallEvaluator, pollIntervalMs: 200, inspectResult: waitForResourceDeletion},
 		signal,
 	);
 }
 
 /** Reverts an incomplete uninstall by editing the release record. */
-export async function* executeCancelUninstall(
-	session: Session,
-	{plan}: {readonly plan: CancelUninstallPlan},
-	signal: AbortSignal,
-): AsyncTask<WriteOutcome> {
-	const {
-		release: {namespace, name},
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
-	return yield* executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal => planCancelUninstall(session, {namespace, name, acknowledge}, replanSignal),
-			source: createPatchWriteSource(session.maxDecodedBytes),
-		},
-		signal,
-	);
-}
+export const executeCancelUninstall = createWriteExecutor<unknown>(planCancelUninstall);
 
 type UninstallRequest = {
 	readonly kind: 'uninstall';

@@ -1,28 +1,16 @@
 import type {UnlockStrategy} from '../../helm/command.ts';
-import type {ReleaseQuery} from '../../session/find-release.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {defineChoiceFlag} from '../../shared/flags.ts';
-import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
 import {checkCompletion, findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Action} from '../action.ts';
-import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
-import {finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
+import type {Action, PlanTarget} from '../action.ts';
 import type {RollbackRequest} from '../rollback/action.ts';
-import {createPatchWriteSource} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
-import {buildUnlockPlan, findRecordToUnlock, type UnlockFacts, type UnlockPlan} from './plan.ts';
-
-type UnlockInput = ReleaseQuery & {
-	readonly strategy: UnlockStrategy;
-	/** Blocker codes that the user acknowledged. */
-	readonly acknowledge: readonly string[];
-};
+import {planWrites} from '../writes/collect.ts';
+import {createWriteExecutor} from '../writes/execute.ts';
+import {buildUnlockPlan, findRecordToUnlock, type UnlockPlan} from './plan.ts';
 
 /**
  * Returns why an unlock strategy is unsafe, or null. Marking the revision failed is always allowed because it leaves
@@ -48,7 +36,7 @@ const findUnlockObjection = (facts: Facts, strategy: UnlockStrategy): string | n
 /** Plans an unlock that edits only release records. Makes no changes. */
 export async function* planUnlock(
 	session: Session,
-	{namespace, name, strategy, acknowledge}: UnlockInput,
+	{namespace, name, strategy, acknowledge}: PlanTarget & Pick<UnlockRequest, 'strategy'>,
 	signal: AbortSignal,
 ): AsyncTask<UnlockPlan> {
 	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
@@ -57,59 +45,17 @@ export async function* planUnlock(
 	}
 
 	const {facts, history} = read.value;
-	yield createProgressStep('identifying the cluster');
-	const cluster = await identifyCluster(session, history.release.namespace ?? session.location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
-	const {backend, readOnly, clientDead, config} = session;
-	const unlockFacts: UnlockFacts = {
-		history,
-		lock: facts.lock,
-		clientDead,
-		owners: facts.owners,
-		cluster: cluster.value,
-		strategy,
-		against: findUnlockObjection(facts, strategy),
-		protection: config.protection,
-		acknowledge,
-		denied: [],
-		backend,
-		readOnly,
-	};
-	return finishPlanning(
-		await addPermissionBlockers(
-			session,
-			buildUnlockPlan(unlockFacts),
-			denied => buildUnlockPlan({...unlockFacts, denied}),
-			signal,
-		),
-		signal,
-	);
-}
-
-type UnlockExecution = {readonly plan: Plan; readonly strategy: UnlockStrategy};
-
-export async function* executeUnlock(
-	session: Session,
-	{plan, strategy}: UnlockExecution,
-	signal: AbortSignal,
-): AsyncTask<WriteOutcome> {
-	const {
-		release: {namespace, name},
-	} = plan;
-	const acknowledge = getAcknowledgedCodes(plan);
-	return yield* executeWrites(
+	const {lock, owners, clientDead} = facts;
+	const unlockFacts = {lock, owners, clientDead, strategy, against: findUnlockObjection(facts, strategy)};
+	return planWrites(
 		session,
-		{
-			plan,
-			replan: replanSignal => planUnlock(session, {namespace, name, strategy, acknowledge}, replanSignal),
-			source: createPatchWriteSource(session.maxDecodedBytes),
-		},
+		{history, acknowledge},
+		context => buildUnlockPlan({...context, ...unlockFacts}),
 		signal,
 	);
 }
+
+export const executeUnlock = createWriteExecutor(planUnlock);
 
 type UnlockRequest = {readonly kind: 'unlock'; readonly strategy: UnlockStrategy};
 

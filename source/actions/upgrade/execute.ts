@@ -1,36 +1,36 @@
-import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import type {Health} from '../../health/types.ts';
-import {describeHelmExit, type HelmOutcome, type HelmResultEvaluator} from '../execute/helm-outcome.ts';
-import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
-import type {History, Revision} from '../../release/history/types.ts';
-import {fail, type Result} from '../../shared/result.ts';
-import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
-import type {Session} from '../../session/types.ts';
-import type {UninstallPlan} from '../uninstall/types.ts';
-import type {UpgradePlan} from './types.ts';
 import {commitReminder} from '../../audit/entries.ts';
-import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {describeExpiredTimeout} from '../../config/describe-policy.ts';
-import {describeRecovery} from './plan.ts';
-import {executeRollback} from '../rollback/action.ts';
-import {executeUninstall} from '../uninstall/action.ts';
+import {getPolicyFlags} from '../../config/policy.ts';
+import {limitItems, shortenAddress} from '../../diff/condense.ts';
+import {inspectHealth} from '../../health/collect.ts';
+import type {Health} from '../../health/types.ts';
+import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
+import {getRevisionByNumber, getRollbackTarget} from '../../release/history/revisions.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {describeCurrentReleaseState} from '../../session/journal.ts';
+import type {Session} from '../../session/types.ts';
+import {isJsonSuperset} from '../../shared/json.ts';
+import {forwardProgress, mapPartials, type AsyncTask} from '../../shared/progress.ts';
+import {fail} from '../../shared/result.ts';
 import {
 	findConcurrentStatusChanges,
 	findWritesBeforeRollback,
 	findWritesDuringRollback,
 } from '../execute/concurrent-writes.ts';
-import {findStoredRelease} from '../rollback/facts.ts';
-import {formatBlockerWithResource} from '../execute/verify.ts';
-import {getPolicyFlags} from '../../config/policy.ts';
-import {getRevisionByNumber, getRollbackTarget} from '../../release/history/revisions.ts';
-import {inspectHealth} from '../../health/collect.ts';
-import {isJsonSuperset} from '../../shared/json.ts';
-import {limitItems, shortenAddress} from '../../diff/condense.ts';
-import {planRollback} from '../rollback/collect.ts';
-import {planUninstall} from '../uninstall/collect.ts';
-import {planUpgrade} from './collect.ts';
-import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
+import {describeHelmExit, type HelmOutcome, type HelmResultEvaluator} from '../execute/helm-outcome.ts';
+import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
+import {formatBlockerWithResource, type Replan} from '../execute/verify.ts';
+import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
+import {executeRollback} from '../rollback/action.ts';
+import {planRollback} from '../rollback/collect.ts';
+import {findStoredRelease} from '../rollback/facts.ts';
+import {executeUninstall} from '../uninstall/action.ts';
+import {planUninstall} from '../uninstall/collect.ts';
+import type {UninstallPlan} from '../uninstall/types.ts';
+import {planUpgrade} from './collect.ts';
+import {describeRecovery} from './plan.ts';
+import type {UpgradePlan} from './types.ts';
 
 type UpgradeOutcome = HelmOutcome<UpgradePlan>;
 
@@ -205,20 +205,6 @@ async function* recover(session: Session, plan: UpgradePlan, signal: AbortSignal
 		: executeUninstall(session, {plan: planned.value}, signal);
 }
 
-async function* mapPartials<T>(
-	task: AsyncTask<T>,
-	map: (value: T) => UpgradeOutcome,
-): HelmRunSteps<UpgradePlan, Result<T>> {
-	for (;;) {
-		const step = await task.next();
-		if (step.done) {
-			return step.value;
-		}
-
-		yield step.value.kind === 'partial' ? {kind: 'partial', value: map(step.value.value)} : step.value;
-	}
-}
-
 const asRunning = (outcome: UpgradeOutcome): UpgradeOutcome => ({
 	...outcome,
 	phase: 'run',
@@ -233,28 +219,13 @@ export async function* executeUpgrade(
 	{plan}: {readonly plan: UpgradePlan},
 	signal: AbortSignal,
 ): AsyncTask<UpgradeOutcome> {
-	const {
-		resolvedRequest,
-		release: {namespace, name},
-		inputs,
-	} = plan;
+	const {resolvedRequest, inputs} = plan;
+	const replan: Replan = (_, target) => planUpgrade(session, {...resolvedRequest, ...target}, signal);
 	let last = null as UpgradeOutcome | null;
 	const result = yield* mapPartials(
 		executeHelm(
 			session,
-			{
-				plan,
-				inputs,
-				replan: replanSignal =>
-					planUpgrade(
-						session,
-						{...resolvedRequest, namespace, name, acknowledge: getAcknowledgedCodes(plan)},
-						replanSignal,
-					),
-				evaluator: upgradeEvaluator,
-				pollIntervalMs: 1000,
-				inspectResult: captureFailure,
-			},
+			{plan, inputs, replan, evaluator: upgradeEvaluator, inspectResult: captureFailure},
 			signal,
 		),
 		outcome => {

@@ -1,22 +1,17 @@
-import type {BackupFile} from '../../audit/types.ts';
-import type {ReleaseRecordWriter} from '../../release/storage/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {
-	backUpRelease,
-	capturePriorDiagnosis,
-	formatErrorDetails,
-	recordActionStart,
-	writeJournal,
-} from '../execute/audit.ts';
-import {revalidatePlan, type ConfirmedPlan} from '../execute/verify.ts';
-import {createLateWriteError, summarizeWatch, watchForLateWrites} from '../execute/watch.ts';
+import type {PlanTarget} from '../action.ts';
+import {formatErrorDetails, writeJournal} from '../execute/audit.ts';
+import {createInitialOutcome, finishRun, startRun, verifyRun, type ExtraBackupFiles} from '../execute/lifecycle.ts';
+import type {ConfirmedPlan, Replan} from '../execute/verify.ts';
+import {createLateWriteError, watchForLateWrites} from '../execute/watch.ts';
 import {pinRecords} from '../plan/build.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
-import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import type {Plan} from '../plan/types.ts';
 import {
+	createPatchWriteSource,
 	findChangesDuringWrites,
 	readWriteTargets,
 	runWrites,
@@ -28,31 +23,10 @@ import {describeCompletedWrites, describeInterruptedWrites, findUnappliedWrites,
 
 /** A confirmed plan, a function that rebuilds it, and the source of the record content to write. */
 type WritesInput = ConfirmedPlan & {
-	readonly source: WriteSource;
-	/** Returns extra files to include in the backup. An error aborts the plan before the first write. */
-	readonly beside?: (plan: Plan) => Promise<Result<readonly BackupFile[]>>;
-};
-
-const requirePlanWriter = (
-	{writer, backend, readOnly}: Session,
-	{verdict, reasons, unavailable}: Plan,
-): Result<ReleaseRecordWriter> => {
-	if (readOnly || backend === 'folder' || unavailable !== null || writer === null) {
-		return fail(
-			'read-only',
-			unavailable?.message ?? 'Cannot apply the plan in read-only mode.',
-			'Run again without --read-only and --from to apply the plan.',
-		);
-	}
-
-	return verdict === 'go'
-		? ok(writer)
-		: fail(
-				'plan-stopped',
-				`The plan is blocked: ${getUnacknowledgedBlockers({reasons})
-					.map(({code}) => code)
-					.join(', ')}.`,
-			);
+	/** Defaults to patching the existing records. */
+	readonly source?: WriteSource;
+	/** An error aborts the plan before the first write. */
+	readonly beside?: ExtraBackupFiles;
 };
 
 /** If any writes completed before the error, lists them in the message and suggests the undo command. */
@@ -174,25 +148,7 @@ async function* watchAndFinishWrites(
 	const conflicts = plan.rollouts === undefined ? [...concurrent, ...lateWrites] : [];
 	const error =
 		conflicts.length === 0 ? null : createLateWriteError(plan, 'The release records were updated', conflicts);
-	const journaled = await writeJournal(session, plan, {
-		step: null,
-		result: error === null ? 'succeeded' : 'late write',
-		reason: summarizeWatch(watched, session),
-		details: error === null ? facts : [...formatErrorDetails(error), ...facts],
-	});
-	const outcome: WriteOutcome = {
-		...watched,
-		phase: 'done',
-		facts: journaled.ok
-			? facts
-			: [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`],
-	};
-	if (error !== null) {
-		yield {kind: 'partial', value: outcome};
-		return {ok: false, problem: error};
-	}
-
-	return ok(outcome);
+	return yield* finishRun(session, {...watched, facts}, error);
 }
 
 /**
@@ -209,86 +165,43 @@ export async function* executeWrites(
 	input: WritesInput,
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
-	const writerResult = requirePlanWriter(session, input.plan);
-	if (!writerResult.ok) {
-		return writerResult;
+	const verified = yield* verifyRun(session, input, signal);
+	if (!verified.ok) {
+		return verified;
 	}
 
-	const priorDiagnosis = yield* capturePriorDiagnosis(session, input.plan, signal);
-	const verifiedPlan = yield* revalidatePlan(input, signal);
-	if (!verifiedPlan.ok) {
-		return verifiedPlan;
+	const {writer, maxDecodedBytes} = session;
+	if (writer === null) {
+		return fail('read-only', 'Cannot apply the plan in read-only mode.');
 	}
 
+	const {source = createPatchWriteSource(maxDecodedBytes), beside} = input;
+	const {rebuilt, targets} = verified.value;
 	// Use the rebuilt steps, because controllers may have updated resource status since the plan was confirmed.
-	const plan: Plan = {...input.plan, steps: verifiedPlan.value.steps, objects: verifiedPlan.value.objects};
-	const before = yield* loadHistoryOrEmpty(session, plan.release, signal);
-	if (!before.ok) {
-		return before;
-	}
-
-	const targets = await readWriteTargets(session, plan, signal);
-	if (!targets.ok) {
-		return targets;
-	}
-
-	const targetCheck = verifyWriteTargets(plan, targets.value);
-	if (!targetCheck.ok) {
-		return targetCheck;
-	}
-
-	const journaledPlan = await recordActionStart(session, plan);
-	if (!journaledPlan.ok) {
-		return journaledPlan;
-	}
-
-	const initialOutcome: WriteOutcome = {
-		plan,
-		phase: 'backup',
-		priorFindings: priorDiagnosis?.findings ?? [],
-		backup: null,
-		backupId: null,
+	const plan: Plan = {...input.plan, steps: rebuilt.steps, objects: rebuilt.objects};
+	const initial: WriteOutcome = {
+		...createInitialOutcome(plan, verified.value),
 		written: [],
-		before: before.value,
-		targets: targets.value,
-		after: null,
+		targets,
 		targetsAfter: null,
-		strangers: [],
-		watch: null,
-		facts: [],
 	};
-	yield {kind: 'partial', value: initialOutcome};
-	const additional = (await input.beside?.(plan)) ?? ok([]);
-	const saved = additional.ok
-		? yield* backUpRelease(
-				session,
-				plan,
-				{history: before.value, targets: targets.value, seen: priorDiagnosis, beside: additional.value},
-				signal,
-			)
-		: additional;
-	const backedUp = saved.ok
-		? await writeJournal(session, plan, {step: 'backup', result: 'done', reason: saved.value.folder})
-		: saved;
-	if (!saved.ok || !backedUp.ok || signal.aborted) {
-		const failure = backedUp.ok
-			? fail('interrupted', 'Interrupted before the first write. Nothing was written.')
-			: backedUp;
-		await writeJournal(session, plan, {
-			step: null,
-			result: 'not run',
-			reason: signal.aborted ? 'interrupted' : 'backup failed',
-			details: formatErrorDetails(failure.problem),
-		});
-		return failure;
+	const unchanged = verifyWriteTargets(plan, targets);
+	const started = unchanged.ok ? yield* startRun(session, initial, {...verified.value, beside}, signal) : unchanged;
+	if (!started.ok) {
+		return started;
 	}
 
-	const writeResult = yield* runWrites(
-		{session, writer: writerResult.value, source: input.source},
-		{...initialOutcome, backup: saved.value.folder, backupId: saved.value.id},
-	);
+	const writeResult = yield* runWrites({session, writer, source}, started.value);
 	const checked = yield* verifyWriteResults(session, writeResult);
 	return checked.ok
 		? yield* watchAndFinishWrites(session, checked.value, findNewUpgrade(checked.value, writeResult.pinned), signal)
 		: checked;
 }
+
+/** Builds `Action.execute` for an action whose plan consists of patches and deletions. */
+export const createWriteExecutor =
+	<Request>(planAgain: (session: Session, input: Request & PlanTarget, signal: AbortSignal) => AsyncTask<Plan>) =>
+	(session: Session, input: Request & {readonly plan: Plan}, signal: AbortSignal): AsyncTask<WriteOutcome> => {
+		const replan: Replan = (_, target) => planAgain(session, {...input, ...target}, signal);
+		return executeWrites(session, {plan: input.plan, replan}, signal);
+	};

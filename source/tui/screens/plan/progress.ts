@@ -1,8 +1,7 @@
 import {describeWatch, type ActionOutcome} from '../../../actions/action.ts';
-import type {HelmPhase} from '../../../actions/execute/helm-outcome.ts';
+import type {ActionPhase} from '../../../actions/execute/helm-outcome.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
-import type {WritePhase} from '../../../actions/writes/outcome.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {formatDuration} from '../../../shared/time.ts';
 import type {ScreenContext} from '../../state/environment.ts';
@@ -44,9 +43,7 @@ export type RunModel = {
 	readonly health?: {readonly glyph: Glyph; readonly tone: Tone; readonly text: string} | null;
 };
 
-type RunPhase = HelmPhase | WritePhase;
-
-const listRunPhases = (plan: Plan | null): readonly RunPhase[] => [
+const listRunPhases = (plan: Plan | null): readonly ActionPhase[] => [
 	'verify',
 	'backup',
 	runsHelm(plan) ? 'run' : 'write',
@@ -58,7 +55,7 @@ const listRunPhases = (plan: Plan | null): readonly RunPhase[] => [
 const isHelmOutcome = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> =>
 	'output' in outcome;
 
-const phaseLabels: Readonly<Record<RunPhase, {readonly text: string; readonly short: string}>> = {
+const phaseLabels: Readonly<Record<ActionPhase, {readonly text: string; readonly short: string}>> = {
 	verify: {text: 'verify that the plan is still current', short: 'verify'},
 	backup: {text: 'back up the release records', short: 'backup'},
 	run: {text: 'run Helm', short: 'Helm'},
@@ -68,7 +65,7 @@ const phaseLabels: Readonly<Record<RunPhase, {readonly text: string; readonly sh
 	done: {text: 'done', short: 'done'},
 };
 
-const formatPhaseDetail = (name: RunPhase, outcome: ActionOutcome | null): string => {
+const formatPhaseDetail = (name: ActionPhase, outcome: ActionOutcome | null): string => {
 	if (name === 'backup' && outcome !== null && outcome.backup !== null) {
 		return `: ${outcome.backup}`;
 	}
@@ -83,7 +80,7 @@ const formatPhaseDetail = (name: RunPhase, outcome: ActionOutcome | null): strin
 
 type RunStatus = {readonly ended: boolean; readonly failed: boolean};
 
-const findFailedPhase = (outcome: ActionOutcome | null): RunPhase => {
+const findFailedPhase = (outcome: ActionOutcome | null): ActionPhase => {
 	if (outcome === null) {
 		return 'verify';
 	}

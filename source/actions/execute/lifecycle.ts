@@ -1,0 +1,163 @@
+/** The steps that every action shares, whether it runs Helm or writes to the API itself. */
+import type {BackupFile} from '../../audit/types.ts';
+import type {History} from '../../release/history/types.ts';
+import {loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import type {AsyncTask, ProgressStep} from '../../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {pinRecords} from '../plan/build.ts';
+import type {SavedDiagnosis} from '../plan/saved-plan.ts';
+import {diffPinnedRecords} from '../plan/staleness.ts';
+import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import {readWriteTargets} from '../writes/apply.ts';
+import {backUpRelease, capturePriorDiagnosis, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
+import type {BaseOutcome} from './helm-outcome.ts';
+import {failStalePlan, revalidatePlan, type ConfirmedPlan} from './verify.ts';
+import {summarizeWatch} from './watch.ts';
+
+type RunSteps<T> = AsyncGenerator<ProgressStep, Result<T>, void>;
+
+/** A confirmed plan that is still current, with the state that it is about to change. */
+type VerifiedRun = {
+	readonly rebuilt: Plan;
+	readonly history: History;
+	readonly targets: ReadonlyMap<string, JsonValue>;
+	readonly seen: SavedDiagnosis | null;
+};
+
+/** Errors: `read-only`, `plan-stopped`. */
+export const checkPlanCanRun = (
+	{backend, readOnly}: Session,
+	plan: Pick<Plan, 'unavailable' | 'reasons'>,
+): Result<null> => {
+	if (readOnly || backend === 'folder' || plan.unavailable !== null) {
+		return fail(
+			'read-only',
+			plan.unavailable?.message ?? 'Cannot apply the plan in read-only mode.',
+			'Run again without --read-only and --from to apply the plan.',
+		);
+	}
+
+	const blockers = getUnacknowledgedBlockers(plan);
+	const flags = blockers.map(({code}) => `--acknowledge ${code}`).join(' ');
+	return blockers.length === 0
+		? ok(null)
+		: fail(
+				'plan-stopped',
+				`The plan is blocked: ${blockers.map(({code}) => code).join(', ')}.`,
+				blockers.every(({acknowledge}) => acknowledge !== null)
+					? `To accept the risks and continue, add: ${flags}`
+					: null,
+			);
+};
+
+/** Plans again and reads the state to back up. Errors: `moved`, `plan-stopped`, `read-only` and read errors. */
+export async function* verifyRun(
+	session: Session,
+	confirmed: ConfirmedPlan,
+	signal: AbortSignal,
+): RunSteps<VerifiedRun> {
+	const {plan} = confirmed;
+	const allowed = checkPlanCanRun(session, plan);
+	if (!allowed.ok) {
+		return allowed;
+	}
+
+	const seen = yield* capturePriorDiagnosis(session, plan, signal);
+	const rebuilt = yield* revalidatePlan(confirmed, signal);
+	if (!rebuilt.ok) {
+		return rebuilt;
+	}
+
+	const history = yield* loadHistoryOrEmpty(session, plan.release, signal);
+	if (!history.ok) {
+		return history;
+	}
+
+	const changes = diffPinnedRecords(plan.records, pinRecords(history.value));
+	const targets = changes.length > 0 ? failStalePlan(changes) : await readWriteTargets(session, plan, signal);
+	return targets.ok ? ok({rebuilt: rebuilt.value, history: history.value, targets: targets.value, seen}) : targets;
+}
+
+export const createInitialOutcome = <P extends Plan>(plan: P, {history, seen}: VerifiedRun): BaseOutcome<P> => ({
+	plan,
+	phase: 'backup',
+	priorFindings: seen?.findings ?? [],
+	backup: null,
+	backupId: null,
+	before: history,
+	after: null,
+	strangers: [],
+	watch: null,
+	facts: [],
+});
+
+/** Closes the journal entry of an action that changed nothing, and returns the error. */
+export const abandonRun = async (session: Session, plan: Plan, problem: AppError): Promise<Result<never>> => {
+	await writeJournal(session, plan, {
+		step: null,
+		result: 'not run',
+		reason: problem.code,
+		details: formatErrorDetails(problem),
+	});
+	return {ok: false, problem};
+};
+
+export type ExtraBackupFiles = (plan: Plan) => Promise<Result<readonly BackupFile[]>>;
+
+/** Journals the action and backs up the release. Errors: `moved`, `state-unwritable`, `interrupted` and read errors. */
+export async function* startRun<T extends BaseOutcome>(
+	session: Session,
+	outcome: T,
+	{beside, ...contents}: VerifiedRun & {readonly beside?: ExtraBackupFiles | undefined},
+	signal: AbortSignal,
+): AsyncTask<T> {
+	const {plan} = outcome;
+	const started = await recordActionStart(session, plan);
+	if (!started.ok) {
+		return started;
+	}
+
+	yield {kind: 'partial', value: outcome};
+	const extra = (await beside?.(plan)) ?? ok([]);
+	const saved = extra.ok ? yield* backUpRelease(session, plan, {...contents, beside: extra.value}, signal) : extra;
+	if (!saved.ok) {
+		return abandonRun(session, plan, saved.problem);
+	}
+
+	const {folder, id} = saved.value;
+	const journaled = await writeJournal(session, plan, {step: 'backup', result: 'done', reason: folder});
+	const ready = signal.aborted
+		? fail('interrupted', 'Interrupted before the first change. Nothing was run.')
+		: journaled;
+	return ready.ok ? ok({...outcome, backup: folder, backupId: id}) : abandonRun(session, plan, ready.problem);
+}
+
+/** Journals a completed action. `conflict` is the error for writes that another client made meanwhile. */
+export async function* finishRun<T extends BaseOutcome>(
+	session: Session,
+	completed: T,
+	conflict: AppError | null,
+): AsyncTask<T> {
+	const {plan, facts} = completed;
+	const journaled = await writeJournal(session, plan, {
+		step: null,
+		result: conflict === null ? 'succeeded' : 'late write',
+		reason: summarizeWatch(completed, session),
+		details: conflict === null ? facts : [...formatErrorDetails(conflict), ...facts],
+	});
+	const outcome: T = {
+		...completed,
+		phase: 'done',
+		facts: journaled.ok
+			? facts
+			: [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`],
+	};
+	if (conflict !== null) {
+		yield {kind: 'partial', value: outcome};
+		return {ok: false, problem: conflict};
+	}
+
+	return ok(outcome);
+}
