@@ -70,7 +70,13 @@ export type AuditEntry = {
 	/** What the user was told about the outcome. Older journals do not have it. */
 	readonly details?: readonly string[];
 	/** What triage found after the action. */
-	readonly recheck?: {readonly time: string; readonly status: string; readonly summary: string};
+	readonly recheck?: {
+		readonly time: string;
+		readonly status: string;
+		readonly summary: string;
+		readonly verdict: string | null;
+		readonly observations: readonly string[];
+	};
 	/** The source and target revisions, and any acknowledged blockers. */
 	readonly about: string | null;
 	/** The reason given with `--client-dead`, or null if no override was needed. */
@@ -161,7 +167,13 @@ export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly Au
 		if (action === 'recheck') {
 			const checked = auditEntries.findLastIndex(auditEntry => auditEntry.digest === digest);
 			if (checked !== -1) {
-				const recheck = {time: entry.time, status: result, summary: reason ?? result};
+				const recheck = {
+					time: entry.time,
+					status: result,
+					summary: reason ?? result,
+					verdict: entry.verdict ?? null,
+					observations: entry.details ?? [],
+				};
 				auditEntries[checked] = {...auditEntries[checked]!, recheck};
 			}
 

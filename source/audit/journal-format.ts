@@ -14,6 +14,8 @@ export type JournalEntry = {
 	readonly reason: string | null;
 	/** On an action's last entry: everything the user was told about its outcome, redacted. */
 	readonly details?: readonly string[];
+	/** On a `recheck` entry: `recovered`, `not-recovered` or `not-confirmed`. */
+	readonly verdict?: string;
 	/** The machine and helm-triage process that wrote the entry. Missing in unversioned entries. */
 	readonly host?: string;
 	readonly pid?: number;
@@ -37,7 +39,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		return null;
 	}
 
-	const {format = journalFormat, details = null, host, pid} = value;
+	const {format = journalFormat, details = null, verdict, host, pid} = value;
 	if (format !== journalFormat) {
 		return null;
 	}
@@ -58,6 +60,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		result,
 		reason: reason!,
 		...(isList(details) && {details: details.filter(detail => typeof detail === 'string')}),
+		...(typeof verdict === 'string' && {verdict}),
 		...(typeof host === 'string' && typeof pid === 'number' && {host, pid}),
 	};
 };

@@ -69,7 +69,7 @@ function writeAction(page: MarkdownWriter, entry: ReportedAction): void {
 			.filter(({step, result}) => result !== 'started' && (step.includes('/') || result === 'failed'))
 			.map(({step, result}) => `${step}: ${result}`),
 		...(details.length > 0 ? details : [why ?? formatAuditResult(entry)]),
-		...(recheck === undefined ? [] : [recheck.summary]),
+		...(recheck === undefined ? [] : [recheck.summary, ...recheck.observations]),
 		...(backupId === null ? [] : [`Backup: ${backupId}`]),
 	]);
 }

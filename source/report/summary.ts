@@ -85,10 +85,25 @@ function selectIncidentActions({actions, now}: IncidentFacts): readonly Reported
 	return actions.slice(previous + 1);
 }
 
-function describeResult(
-	{current, now}: IncidentFacts,
-	hadProblem: boolean,
-): Pick<IncidentSummary, 'status' | 'result'> {
+const unconfirmedRecoveryMs = 5 * 60 * 1000;
+
+/** One good diagnosis does not outweigh what was observed after the last action, unless a revision has followed. */
+function findOpenRecheck({actions, current, now}: IncidentFacts): string | null {
+	const recheck = actions.findLast(action => action.recheck !== undefined)?.recheck;
+	if (recheck === undefined || Date.parse(current?.history.revisions[0]?.created ?? '') > Date.parse(recheck.time)) {
+		return null;
+	}
+
+	const age = Date.parse(now.time) - Date.parse(recheck.time);
+	const isOpen =
+		recheck.verdict === 'not-recovered'
+			? age < incidentGapMs
+			: recheck.verdict === 'not-confirmed' && age < unconfirmedRecoveryMs;
+	return isOpen ? recheck.summary : null;
+}
+
+function describeResult(facts: IncidentFacts, hadProblem: boolean): Pick<IncidentSummary, 'status' | 'result'> {
+	const {current, now} = facts;
 	if (current === null) {
 		return {status: 'uninstalled', result: 'The release is not installed.'};
 	}
@@ -104,11 +119,17 @@ function describeResult(
 	}
 
 	const {live} = current.triage;
+	const open = findOpenRecheck(facts);
 	const readiness =
 		live === null ? 'Live resources were not checked.' : `Ready resources: ${live.ready} of ${live.objects}.`;
 	return {
-		status: live === null || live.ready < live.objects ? 'unverified' : hadProblem ? 'resolved' : 'healthy',
-		result: `Triage finds nothing that needs attention. ${state} ${readiness}`,
+		status:
+			open !== null || live === null || live.ready < live.objects
+				? 'unverified'
+				: hadProblem
+					? 'resolved'
+					: 'healthy',
+		result: `Triage finds nothing that needs attention. ${state} ${readiness}${open === null ? '' : ` The check after the last action said: ${open}`}`,
 	};
 }
 

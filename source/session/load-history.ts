@@ -268,8 +268,8 @@ const listPayloadNamespaces = (records: readonly ReleaseRecord[]): readonly stri
  * annotations on live resources.
  */
 const resolveReleaseReference = (
-	{namespace: requestedNamespace, name}: ReleaseQuery,
-	{namespace, objects}: FoundRelease,
+	{namespace: requestedNamespace, name: requestedName}: ReleaseQuery,
+	{namespace, objects, name = requestedName}: FoundRelease,
 	records: readonly ReleaseRecord[],
 ): ReleaseReference => ({
 	namespace: namespace ?? requestedNamespace ?? listPayloadNamespaces(records)[0] ?? null,

@@ -7,15 +7,12 @@ import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {forwardProgress, type ProgressStep} from '../../shared/progress.ts';
+import type {ProgressStep} from '../../shared/progress.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
-import {formatUtcTime} from '../../shared/time.ts';
-import {triageRelease} from '../../triage/collect/facts.ts';
 import {
 	diagnosisFileName,
 	serializeBackupPlan,
 	serializeSavedDiagnosis,
-	toSavedDiagnosis,
 	type SavedDiagnosis,
 } from '../plan/saved-plan.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
@@ -23,13 +20,8 @@ import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
 import {failStalePlan} from './verify.ts';
 
 /** The fields of a journal entry that do not come from the plan or session. */
-type JournalEntryInput = {
+type JournalEntryInput = Pick<JournalEntry, 'step' | 'result' | 'reason' | 'details' | 'verdict'> & {
 	readonly action?: string;
-	readonly step: string | null;
-	readonly result: string;
-	readonly reason: string | null;
-	/** What the user was told about the outcome. Redacted when it is written. */
-	readonly details?: readonly string[];
 };
 
 /** Formats an error for a journal entry's `details`. */
@@ -40,7 +32,7 @@ export const formatErrorDetails = ({message, hint}: AppError): readonly string[]
 export const writeJournal = async (
 	session: Session,
 	{action: planned, cluster, release, digest}: Plan,
-	{action = planned, step, result, reason, details}: JournalEntryInput,
+	{action = planned, details, ...fields}: JournalEntryInput,
 ): Promise<Result<null>> => {
 	const {files, clock} = session;
 	const entry: JournalEntry = {
@@ -51,9 +43,7 @@ export const writeJournal = async (
 		release: `${release.namespace ?? cluster.namespace}/${release.name}`,
 		action,
 		digest,
-		step,
-		result,
-		reason,
+		...fields,
 		...(details && {details: details.flatMap(detail => session.redactor.text(detail).split('\n'))}),
 	};
 	return files.journal(entry);
@@ -67,6 +57,9 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 	const {clientDead, redactor} = session;
 	const locked = plan.steps.some(({id}) => id === 'watch');
 	const acknowledged = getAcknowledgedCodes(plan);
+	const deletions = (plan.consequences ?? [])
+		.filter(({isDeleted}) => isDeleted)
+		.map(({object}) => `Deletes ${object}`);
 	const lines: JournalEntryInput[] = [
 		...(clientDead !== null && locked
 			? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}]
@@ -78,6 +71,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 				`from ${plan.from ?? 'unknown'}${plan.to === null ? '' : ` to ${plan.to}`}`,
 				...(acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]),
 			].join('; '),
+			...(deletions.length > 0 && {details: deletions}),
 		},
 	];
 	for (const line of lines) {
@@ -158,17 +152,4 @@ export async function* backUpRelease(
 		...(diagnosis === null ? [] : [{name: diagnosisFileName, content: serializeSavedDiagnosis(diagnosis)}]),
 	]);
 	return saved.ok ? ok({id, folder: saved.value}) : saved;
-}
-
-/**
- * Captures the diagnosis for the backup, since it cannot be reproduced after the action. Returns null if triage fails,
- * which must not block the action.
- */
-export async function* capturePriorDiagnosis(
-	session: Session,
-	{release: {namespace, name}}: Plan,
-	signal: AbortSignal,
-): AsyncGenerator<ProgressStep, SavedDiagnosis | null, void> {
-	const result = yield* forwardProgress(triageRelease(session, {namespace, name, live: true}, signal));
-	return result.ok ? toSavedDiagnosis(result.value.triage, formatUtcTime(session.clock.now())) : null;
 }

@@ -1,23 +1,13 @@
 import {extractHelmError} from '../../audit/entries.ts';
 import type {History} from '../../release/history/types.ts';
-import type {SavedFinding} from '../plan/saved-plan.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
+import type {PodProgress, Recheck, Symptoms, Uptime} from '../recovery/types.ts';
 import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
 
 /** In order. An action either runs Helm or writes to the API itself. `watch` runs only if the release was locked. */
-export type ActionPhase = 'verify' | 'backup' | 'run' | 'write' | 'check' | 'watch' | 'done';
+export type ActionPhase = 'verify' | 'backup' | 'run' | 'write' | 'check' | 'watch' | 'observe' | 'done';
 
-export type PodProgress = {readonly ready: number; readonly total: number};
-
-/** The result of running triage again after an action. */
-export type Recheck = {
-	readonly status: 'resolved' | 'remains' | 'changed' | 'pending' | 'unknown';
-	readonly summary: string;
-	/** The findings that still need attention. */
-	readonly findings: ReadonlyArray<Pick<SavedFinding, 'row' | 'title'>>;
-	/** The command that triage recommends now. */
-	readonly next: string | null;
-};
+export type {PodProgress} from '../recovery/types.ts';
 
 /** A resource that should have been deleted but still exists after Helm exits. */
 export type RemainingResource = {
@@ -46,7 +36,9 @@ export type BaseOutcome<P extends Plan = Plan> = {
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/** The resulting state, one sentence per item. */
 	readonly facts: readonly string[];
-	readonly priorFindings?: readonly SavedFinding[];
+	readonly symptoms: Symptoms;
+	/** In the `observe` phase: its limit in seconds, and why recovery is not confirmed yet. */
+	readonly observing?: {readonly limit: number; readonly reason: string; readonly uptime: Uptime | undefined};
 	readonly pods?: PodProgress | null;
 	readonly recheck?: Recheck;
 };

@@ -1,16 +1,18 @@
-import {quoteCommand} from '../../helm/command.ts';
 import type {HelmExit, HelmInputs, HelmRunner} from '../../helm/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {verifyAndSuspend} from '../flux/rollback.ts';
+import {formatHelmCommand} from '../plan/commands.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
 import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
 import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
 import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
-import {readCurrentRecordStates, verifyPlanIsCurrent, type ConfirmedPlan} from './verify.ts';
+import {hasControllers} from './recheck.ts';
+import {readCurrentRecordStates, type ConfirmedPlan} from './verify.ts';
 import {createLateWriteError, watchForLateWrites} from './watch.ts';
 
 /** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
@@ -145,9 +147,7 @@ async function* runAndMonitorHelm<P extends Plan>(
 	yield {kind: 'partial', value: outcome};
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
-	const hasRollouts =
-		(session.backend === 'cluster' || (await session.cluster?.simulatesRollouts?.()) === true) &&
-		(start.plan.rollouts ?? []).length > 0;
+	const hasRollouts = (await hasControllers(session)) && (start.plan.rollouts ?? []).length > 0;
 	const events = streamHelmEvents(
 		{
 			helm,
@@ -252,10 +252,10 @@ export async function* executeHelm<P extends Plan>(
 		return prepared;
 	}
 
-	const current = await verifyPlanIsCurrent(session, plan, signal);
+	const current = await verifyAndSuspend(session, plan, signal);
 	// Helm's arguments never contain tokens, so they are safe to journal.
 	const started = current.ok
-		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: quoteCommand(command)})
+		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatHelmCommand(plan, command)})
 		: current;
 	const podSteps = createPodStepRunner(session, plan);
 	const invocation = {helm, arguments_: command.slice(1), signal, podSteps};

@@ -1,17 +1,24 @@
 /** The steps that every action shares, whether it runs Helm or writes to the API itself. */
 import type {BackupFile} from '../../audit/types.ts';
+import {triage} from '../../cli/commands/triage.ts';
 import type {History} from '../../release/history/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {AsyncTask, ProgressStep} from '../../shared/progress.ts';
+import {forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {formatUtcTime} from '../../shared/time.ts';
+import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import type {Facts, Triage} from '../../triage/types.ts';
 import {pinRecords} from '../plan/build.ts';
-import type {SavedDiagnosis} from '../plan/saved-plan.ts';
+import {completeCommands} from '../plan/commands.ts';
+import {toSavedDiagnosis} from '../plan/saved-plan.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import {captureSymptoms} from '../recovery/evaluate.ts';
+import {rememberDiagnosis} from '../recovery/remember.ts';
 import {readWriteTargets} from '../writes/apply.ts';
-import {backUpRelease, capturePriorDiagnosis, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
+import {backUpRelease, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 import {failStalePlan, revalidatePlan, type ConfirmedPlan} from './verify.ts';
 import {summarizeWatch} from './watch.ts';
@@ -23,7 +30,8 @@ type VerifiedRun = {
 	readonly rebuilt: Plan;
 	readonly history: History;
 	readonly targets: ReadonlyMap<string, JsonValue>;
-	readonly seen: SavedDiagnosis | null;
+	/** Null if triage failed, which must not block the action. */
+	readonly diagnosis: {readonly facts: Facts; readonly triage: Triage} | null;
 };
 
 /** Errors: `read-only`, `plan-stopped`. */
@@ -64,7 +72,9 @@ export async function* verifyRun(
 		return allowed;
 	}
 
-	const seen = yield* capturePriorDiagnosis(session, plan, signal);
+	const {namespace, name} = plan.release;
+	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+	const diagnosis = read.ok ? {facts: read.value.facts, triage: triage(read.value.facts)} : null;
 	const rebuilt = yield* revalidatePlan(confirmed, signal);
 	if (!rebuilt.ok) {
 		return rebuilt;
@@ -77,13 +87,15 @@ export async function* verifyRun(
 
 	const changes = diffPinnedRecords(plan.records, pinRecords(history.value));
 	const targets = changes.length > 0 ? failStalePlan(changes) : await readWriteTargets(session, plan, signal);
-	return targets.ok ? ok({rebuilt: rebuilt.value, history: history.value, targets: targets.value, seen}) : targets;
+	return targets.ok
+		? ok({rebuilt: rebuilt.value, history: history.value, targets: targets.value, diagnosis})
+		: targets;
 }
 
-export const createInitialOutcome = <P extends Plan>(plan: P, {history, seen}: VerifiedRun): BaseOutcome<P> => ({
+export const createInitialOutcome = <P extends Plan>(plan: P, {history, diagnosis}: VerifiedRun): BaseOutcome<P> => ({
 	plan,
 	phase: 'backup',
-	priorFindings: seen?.findings ?? [],
+	symptoms: diagnosis === null ? {findings: [], survivedSeconds: {}, podUids: []} : captureSymptoms(diagnosis),
 	backup: null,
 	backupId: null,
 	before: history,
@@ -110,18 +122,25 @@ export type ExtraBackupFiles = (plan: Plan) => Promise<Result<readonly BackupFil
 export async function* startRun<T extends BaseOutcome>(
 	session: Session,
 	outcome: T,
-	{beside, ...contents}: VerifiedRun & {readonly beside?: ExtraBackupFiles | undefined},
+	{beside, diagnosis, history, targets}: VerifiedRun & {readonly beside?: ExtraBackupFiles | undefined},
 	signal: AbortSignal,
 ): AsyncTask<T> {
 	const {plan} = outcome;
+	if (diagnosis !== null) {
+		await rememberDiagnosis(session, diagnosis.facts, diagnosis.triage);
+	}
+
 	const started = await recordActionStart(session, plan);
 	if (!started.ok) {
 		return started;
 	}
 
 	yield {kind: 'partial', value: outcome};
+	const seen = diagnosis && toSavedDiagnosis(diagnosis.triage, formatUtcTime(session.clock.now()));
 	const extra = (await beside?.(plan)) ?? ok([]);
-	const saved = extra.ok ? yield* backUpRelease(session, plan, {...contents, beside: extra.value}, signal) : extra;
+	const saved = extra.ok
+		? yield* backUpRelease(session, plan, {history, targets, seen, beside: extra.value}, signal)
+		: extra;
 	if (!saved.ok) {
 		return abandonRun(session, plan, saved.problem);
 	}
@@ -140,7 +159,8 @@ export async function* finishRun<T extends BaseOutcome>(
 	completed: T,
 	conflict: AppError | null,
 ): AsyncTask<T> {
-	const {plan, facts} = completed;
+	const {plan} = completed;
+	const facts = completed.facts.map(fact => completeCommands(plan, fact));
 	const journaled = await writeJournal(session, plan, {
 		step: null,
 		result: conflict === null ? 'succeeded' : 'late write',

@@ -1,100 +1,204 @@
-import {diagnoseRelease} from '../diagnose.ts';
-import {writeJournal} from './audit.ts';
+/** Watches a release after an action until it has recovered, has clearly not, or the time is up. */
+import {triage} from '../../cli/commands/triage.ts';
+import {quoteCommand} from '../../helm/command.ts';
+import {recordObservation} from '../../session/failing-revisions.ts';
 import type {Session} from '../../session/types.ts';
-import {formatCount} from '../../shared/format.ts';
-import {drainSteps, type AsyncTask} from '../../shared/progress.ts';
-import {ok} from '../../shared/result.ts';
-import type {Triage} from '../../triage/types.ts';
-import type {ActionOutcome} from '../action.ts';
-import type {SavedFinding} from '../plan/saved-plan.ts';
+import {drainSteps, mapPartials, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok} from '../../shared/result.ts';
+import {formatDuration} from '../../shared/time.ts';
+import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {diagnoseRelease} from '../diagnose.ts';
+import {completeCommands} from '../plan/commands.ts';
+import type {Plan} from '../plan/types.ts';
 import {readPodProgress} from '../pods/execute.ts';
-import type {PodProgress, Recheck} from './helm-outcome.ts';
+import {
+	assessRecovery,
+	describeWorkloads,
+	findRevisionFailure,
+	listProblems,
+	type Assessment,
+	type Expectation,
+	type Sample,
+} from '../recovery/evaluate.ts';
+import type {Recheck} from '../recovery/types.ts';
+import {writeJournal} from './audit.ts';
+import type {BaseOutcome} from './helm-outcome.ts';
 
-const defaultRolloutWaitSeconds = 120;
+const defaultLimitSeconds = 120;
+const settleSeconds = 10;
+const pollIntervalMs = 2000;
 
-const isRollingOut = (pods: PodProgress | null): boolean => pods !== null && pods.ready < pods.total;
+/** A new pod often crashes a few times while it waits for another one. */
+const failureGraceMs = 30_000;
 
-/** Compares the diagnosis after an action with the findings before it. */
-export const compareDiagnoses = (
-	before: ReadonlyArray<Pick<SavedFinding, 'row' | 'severity'>>,
-	after: Pick<Triage, 'findings' | 'live' | 'recommended'>,
-	pods: PodProgress | null,
-): Recheck => {
-	const original = before.find(({severity}) => severity !== 'info');
-	const findings = after.findings.filter(({severity}) => severity !== 'info').map(({row, title}) => ({row, title}));
-	const remaining = findings.find(({row}) => row === original?.row);
-	const next = findings.length === 0 ? null : (after.recommended?.command ?? null);
-	const report = (status: Recheck['status'], summary: string): Recheck => ({status, summary, findings, next});
-	if (remaining !== undefined) {
-		return report('remains', `The problem is still there: ${remaining.title}`);
+type Observation = {readonly sample: Sample | null; readonly assessment: Assessment};
+
+export const hasControllers = async ({backend, cluster}: Session): Promise<boolean> =>
+	backend === 'cluster' || (await cluster?.simulatesRollouts?.()) === true;
+
+/** The reads ignore Ctrl-C, so that a stopped watch still reports the current state. */
+async function observeOnce(session: Session, plan: Plan, expectation: Expectation): Promise<Observation> {
+	const {signal} = new AbortController();
+	const {namespace, name} = plan.release;
+	const pods = (await hasControllers(session)) ? await readPodProgress(session, plan, signal) : null;
+	const read = await drainSteps(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+	if (!read.ok) {
+		const reason = `the release could not be read. ${read.problem.message}`;
+		return {sample: null, assessment: {verdict: 'not-confirmed', status: 'unknown', outlook: 'failing', reason}};
 	}
 
-	if (findings[0] !== undefined) {
-		return report(
-			'changed',
-			`${original === undefined ? 'Triage' : 'The earlier finding is gone, but triage'} now reports: ${findings[0].title}`,
-		);
+	const {facts} = read.value;
+	const sample = {facts, triage: triage(facts), pods};
+	return {sample, assessment: assessRecovery(sample, expectation)};
+}
+
+async function findNextCommand(
+	session: Session,
+	{release: {namespace, name}}: Plan,
+	{sample, assessment}: Observation,
+): Promise<string | null> {
+	const hasProblems = sample !== null && listProblems(sample.triage).length > 0;
+	// The read-only session keeps this diagnosis from recording old pods as a failure of the new revision.
+	const diagnosis = hasProblems
+		? await drainSteps(
+				diagnoseRelease(
+					{...session, readOnly: true},
+					{namespace, name, live: true},
+					new AbortController().signal,
+				),
+			)
+		: null;
+	const release = `${namespace ?? session.location.namespace}/${name}`;
+	return (
+		(diagnosis?.ok ? diagnosis.value.triage.recommended?.command : null) ??
+		(assessment.verdict === 'recovered'
+			? null
+			: quoteCommand(['helm-triage', 'triage', release, ...session.connectionFlags]))
+	);
+}
+
+function formatSummary({verdict, reason}: Assessment, {symptoms}: Expectation): string {
+	const wasHealthy = symptoms.findings.length === 0;
+	const label = {
+		recovered: wasHealthy ? 'Healthy.' : 'Recovered.',
+		'not-recovered': wasHealthy ? 'Not healthy:' : 'Not recovered:',
+		'not-confirmed': 'Not confirmed:',
+	}[verdict];
+	return `${label} ${reason}`;
+}
+
+async function journalRecheck(
+	session: Session,
+	plan: Plan,
+	{sample, assessment}: Observation,
+	recheck: Recheck,
+): Promise<Recheck> {
+	const {verdict, status, summary, observations} = recheck;
+	const failure =
+		sample !== null && assessment.outlook === 'failing' ? findRevisionFailure(sample.triage) : undefined;
+	if (sample !== null && (verdict === 'recovered' || failure !== undefined)) {
+		await recordObservation(session, sample.facts.history, failure?.title ?? null);
 	}
 
-	if (isRollingOut(pods)) {
-		return report(
-			'pending',
-			`The rollout has not finished: ${pods!.ready} of ${formatCount(pods!.total, 'pod')} updated and ready.`,
-		);
+	const reason = session.redactor.text(summary);
+	const written = await writeJournal(session, plan, {
+		action: 'recheck',
+		step: null,
+		result: status,
+		verdict,
+		reason,
+		details: observations,
+	});
+	return written.ok ? recheck : {...recheck, observations: [...observations, written.problem.message]};
+}
+
+async function* observeRecovery<T extends BaseOutcome>(
+	session: Session,
+	outcome: T,
+	signal: AbortSignal,
+): AsyncTask<T> {
+	const {plan, symptoms, after} = outcome;
+	const {clock, backend, watchFor} = session;
+	const limit = (await hasControllers(session)) ? (watchFor ?? defaultLimitSeconds) : 0;
+	const expectation: Expectation = {
+		symptoms,
+		action: plan.action,
+		from: plan.from,
+		revision: plan.action === 'flux' ? null : (after?.believed.last ?? null),
+		settleSeconds: backend === 'cluster' ? Math.min(settleSeconds, Math.floor(limit / 2)) : null,
+	};
+	// Edits of records and metadata cannot heal a workload, so they only wait to confirm one that looks healthy.
+	const changesWorkloads = plan.rollouts !== undefined || plan.policy !== null;
+	const start = clock.now();
+	let deadline = start + limit * 1000;
+	let observation = await observeOnce(session, plan, expectation);
+	while (clock.now() < deadline && !signal.aborted) {
+		const {outlook, reason, uptime} = observation.assessment;
+		if (outlook === 'final' || (!changesWorkloads && uptime === undefined)) {
+			break;
+		}
+
+		yield {
+			kind: 'partial',
+			value: {
+				...outcome,
+				phase: 'observe',
+				pods: observation.sample?.pods ?? null,
+				observing: {limit, reason, uptime},
+			},
+		};
+		await clock.sleep(Math.min(pollIntervalMs, deadline - clock.now()), signal);
+		observation = await observeOnce(session, plan, expectation);
+		deadline =
+			observation.assessment.outlook === 'failing'
+				? Math.min(deadline, clock.now() + failureGraceMs)
+				: start + limit * 1000;
 	}
 
-	return after.live === null
-		? report('unknown', 'The release records show no problem, but live resources could not be checked.')
-		: report(
-				'resolved',
-				original === undefined
-					? 'Triage finds no problem.'
-					: 'The problem is gone: triage finds nothing that needs attention.',
-			);
-};
+	const {sample, assessment} = observation;
+	const watchedSeconds = Math.round((clock.now() - start) / 1000);
+	const cutShort = signal.aborted
+		? `The watch was stopped after ${formatDuration(watchedSeconds)}.`
+		: `The watch ended after ${formatDuration(watchedSeconds)}; --watch-for sets the limit.`;
+	const recheck = await journalRecheck(session, plan, observation, {
+		verdict: assessment.verdict,
+		status: assessment.status,
+		summary: formatSummary(assessment, expectation),
+		observations: [
+			...(sample === null ? [] : describeWorkloads(sample, expectation)),
+			...(assessment.outlook === 'unsettled' && changesWorkloads ? [cutShort] : []),
+		],
+		watchedSeconds,
+		findings: sample === null ? [] : listProblems(sample.triage).map(({row, title}) => ({row, title})),
+		next: await findNextCommand(session, plan, observation),
+	});
+	return ok({...outcome, pods: sample?.pods ?? null, recheck});
+}
 
-/** Runs an action, waits for the pods that it deleted or restarted, and triages again. Aborting skips the wait. */
-export async function* executeAndRecheck<T extends ActionOutcome>(
+/** Runs an action and observes the release afterward, unless it is gone. Aborting ends the observation. */
+export async function* executeAndRecheck<T extends BaseOutcome>(
 	session: Session,
 	execution: AsyncTask<T>,
 	signal: AbortSignal,
 ): AsyncTask<T> {
-	const result = yield* execution;
-	if (
-		!result.ok ||
-		result.value.after?.revisions.length === 0 ||
-		(result.value.plan.action === 'uninstall' && 'output' in result.value)
-	) {
+	let running = null as Plan | null;
+	const result = yield* mapPartials(execution, outcome => {
+		running = outcome.plan;
+		return outcome;
+	});
+	if (!result.ok) {
+		const {code, message, hint} = result.problem;
+		return running === null
+			? result
+			: fail(code, completeCommands(running, message), hint && completeCommands(running, hint));
+	}
+
+	const {plan, after} = result.value;
+	const isRemoved = after?.revisions.length === 0 || (plan.action === 'uninstall' && plan.policy !== null);
+	if (isRemoved && plan.action !== 'flux') {
 		return result;
 	}
 
-	const outcome = result.value;
-	const {plan, priorFindings = []} = outcome;
-	const {signal: readSignal} = new AbortController();
-	const hasControllers = session.backend === 'cluster' || (await session.cluster?.simulatesRollouts?.()) === true;
-	let pods = hasControllers ? await readPodProgress(session, plan, readSignal) : null;
-	const seconds = plan.steps.some(({id}) => id === 'write') ? (session.watchFor ?? defaultRolloutWaitSeconds) : 0;
-	const deadline = session.clock.now() + seconds * 1000;
-	while (isRollingOut(pods) && session.clock.now() < deadline && !signal.aborted) {
-		yield {kind: 'partial', value: {...outcome, phase: 'check', pods}};
-		await session.clock.sleep(1000, signal);
-		pods = await readPodProgress(session, plan, readSignal);
-	}
-
-	const {namespace, name} = plan.release;
 	// --client-dead was about the old lock, not about a deploy that has started since.
-	const triaged = await drainSteps(
-		diagnoseRelease({...session, clientDead: null}, {namespace, name, live: true}, readSignal),
-	);
-	const recheck: Recheck = triaged.ok
-		? compareDiagnoses(priorFindings, triaged.value.triage, pods)
-		: {status: 'unknown', summary: `Could not triage again: ${triaged.problem.message}`, findings: [], next: null};
-	const written = await writeJournal(session, plan, {
-		action: 'recheck',
-		step: null,
-		result: recheck.status,
-		reason: session.redactor.text(recheck.summary),
-	});
-	const summary = written.ok ? recheck.summary : `${recheck.summary} ${written.problem.message}`;
-	return ok({...outcome, pods, recheck: {...recheck, summary}});
+	return yield* observeRecovery({...session, clientDead: null}, result.value, signal);
 }

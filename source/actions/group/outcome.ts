@@ -35,9 +35,7 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 		case 'done': {
 			const revision = outcome?.revision ?? null;
 			const done = `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
-			return outcome?.recheck === undefined || outcome.recheck.status === 'resolved'
-				? done
-				: `${done}. ${outcome.recheck.summary}`;
+			return outcome?.recheck === undefined ? done : `${done}. ${outcome.recheck.summary}`;
 		}
 
 		case 'skipped': {

@@ -86,7 +86,7 @@ export type WritePlanContext = PlanContext & {
 };
 
 /** The action-specific parts of a plan that writes directly to the Kubernetes API. */
-type PlannedWrites = {
+type PlannedWrites = Pick<Plan, 'consequences' | 'checksums'> & {
 	readonly from: number | null;
 	readonly steps: readonly PlanStep[];
 	readonly blockers: readonly Blocker[];
@@ -99,13 +99,16 @@ type PlannedWrites = {
 export const buildWritePlan = <A extends PlanAction>(
 	action: A,
 	context: WritePlanContext,
-	{from, steps, blockers, notes, objects = []}: PlannedWrites,
+	{from, steps, blockers, notes, objects = [], consequences = [], checksums = {}}: PlannedWrites,
 ): Plan & {readonly action: A} => ({
 	...buildBasePlan(action, context.history.release, context, {
 		reasons: blockers.map(blocker => toPlanBlocker(blocker, context.acknowledge)),
 		steps,
 		objects,
+		consequences,
+		checksums,
 	}),
+	checksums,
 	from,
 	to: null,
 	hooks: [],

@@ -3,10 +3,11 @@ import type {RemainingResource} from '../../actions/execute/helm-outcome.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import {describeHelmRun} from '../../actions/registry.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
+import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import type {Result} from '../../shared/result.ts';
 import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {wrapText} from '../../shared/text-layout.ts';
+import {formatDuration} from '../../shared/time.ts';
 import type {CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import {serializeHistory} from '../output/history.ts';
@@ -95,7 +96,11 @@ async function* observeActionSteps(
 }
 
 /** Keeps a progress indicator visible, because Helm can be silent for minutes. */
-const getActionProgress = ({phase, plan, watch, pods = null}: ActionOutcome): TaskUpdate<never> | null => {
+const getActionProgress = ({phase, plan, watch, pods = null, observing}: ActionOutcome): TaskUpdate<never> | null => {
+	if (observing !== undefined) {
+		return createProgressStep(observing.reason);
+	}
+
 	if (pods !== null && (phase === 'run' || phase === 'check')) {
 		return {kind: 'progress', what: 'waiting for pods to be ready', done: pods.ready, total: pods.total};
 	}
@@ -151,6 +156,12 @@ export const runActionWithProgress = async (
 	let printedLineCount = 0;
 	let hasPrintedHistory = false;
 	const onOutcome = async (outcome: ActionOutcome): Promise<void> => {
+		if (outcome.observing !== undefined && last?.phase !== 'observe') {
+			output.remark(
+				safeText`The changes are applied. Watching the release for up to ${formatDuration(outcome.observing.limit)}; Ctrl-C stops watching.`,
+			);
+		}
+
 		last = outcome;
 		if (outcome.phase !== 'backup' && outcome.phase !== 'run') {
 			helmEnded.abort();
@@ -242,6 +253,9 @@ export const serializeActionOutcome = (outcome: ActionOutcome, output: Output): 
 			recheck === undefined
 				? null
 				: {
+						verdict: safeLiteral(recheck.verdict),
+						observations: recheck.observations.map(output.text),
+						watchedSeconds: recheck.watchedSeconds,
 						status: safeLiteral(recheck.status),
 						summary: output.text(recheck.summary),
 						findings: recheck.findings.map(({row, title}) => ({
@@ -263,7 +277,12 @@ export const formatActionSummary = (outcome: ActionOutcome, output: Output): Saf
 			...(!('outputFile' in outcome) || outcome.outputFile === null
 				? []
 				: wrap(safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`)),
-			...(recheck === undefined ? [] : [safeLiteral(''), ...wrap(output.text(recheck.summary))]),
+			...(recheck === undefined
+				? []
+				: [
+						safeLiteral(''),
+						...[recheck.summary, ...recheck.observations].flatMap(text => wrap(output.text(text))),
+					]),
 			...(typeof recheck?.next === 'string' ? [safeText`Next: ${output.command(recheck.next)}`] : []),
 		],
 		newline,

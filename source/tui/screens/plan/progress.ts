@@ -49,6 +49,7 @@ const listRunPhases = (plan: Plan | null): readonly ActionPhase[] => [
 	runsHelm(plan) ? 'run' : 'write',
 	'check',
 	'watch',
+	'observe',
 	'done',
 ];
 
@@ -62,6 +63,7 @@ const phaseLabels: Readonly<Record<ActionPhase, {readonly text: string; readonly
 	write: {text: 'apply the changes', short: 'write'},
 	check: {text: 'check the result', short: 'check'},
 	watch: {text: 'watch for concurrent writes', short: 'watch'},
+	observe: {text: 'watch the release recover', short: 'observe'},
 	done: {text: 'done', short: 'done'},
 };
 
@@ -106,7 +108,7 @@ const selectPhases = (
 	const currentIndex = order.indexOf(phase);
 	const hasWatchStep = plan?.steps.some(({id}) => id === 'watch') === true;
 	return order
-		.filter(name => name !== 'done' && (name !== 'watch' || hasWatchStep))
+		.filter(name => name !== 'done' && (name !== 'observe' || phase === name) && (name !== 'watch' || hasWatchStep))
 		.map((name): PhaseModel => {
 			const index = order.indexOf(name);
 			const {text, short} =
@@ -192,7 +194,7 @@ const formatRunFooter = (plan: Plan | null, outcome: ActionOutcome | null, {ende
 		return describeWatch(outcome);
 	}
 
-	if (outcome?.phase === 'check' && outcome.facts.length > 0) {
+	if (outcome?.phase === 'observe') {
 		return 'The changes are applied. Press ctrl-c to stop waiting for the pods.';
 	}
 

@@ -1,0 +1,311 @@
+/** Decides from one diagnosis whether a release has recovered. */
+import type {Hook} from '../../helm/types.ts';
+import {
+	getContainerStatuses,
+	getName,
+	isPodActive,
+	isPodReady,
+	listAt,
+	objectAt,
+	textAt,
+	timeAt,
+} from '../../kubernetes/fields.ts';
+import {getIntegerField} from '../../kubernetes/object-fields.ts';
+import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import {isPending} from '../../release/history/status.ts';
+import type {Revision} from '../../release/history/types.ts';
+import {formatCount} from '../../shared/format.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
+import type {Facts, Finding, ResourceReference, Triage, Workload} from '../../triage/types.ts';
+import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
+
+export type Sample = {
+	readonly facts: Pick<Facts, 'history' | 'health' | 'now'>;
+	readonly triage: Pick<Triage, 'findings'>;
+	readonly pods: PodProgress | null;
+};
+
+export type Expectation = {
+	readonly symptoms: Symptoms;
+	readonly action: string;
+	/** The latest revision before and after the action. `revision` is null if a controller may deploy next. */
+	readonly from: number | null;
+	readonly revision: number | null;
+	/** How long new containers must run if none crashed before. Null if the containers are simulated. */
+	readonly settleSeconds: number | null;
+};
+
+export type Assessment = Pick<Recheck, 'verdict' | 'status'> & {
+	readonly reason: string;
+	/** `unsettled` may still improve. `failing` may too, but the action has had its effect. */
+	readonly outlook: 'final' | 'unsettled' | 'failing';
+	readonly uptime?: Uptime;
+};
+
+/** The kubelet resets its restart back-off after this time. */
+const recentCrashMs = 600_000;
+const minMarginSeconds = 10;
+
+const formatWorkloadName = ({kind, name}: ResourceReference): string => `${kind}/${name}`;
+
+export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
+	findings.filter(({severity}) => severity !== 'info');
+
+const affectsUsers = ({impact}: Finding): boolean => impact?.level === 'outage' || impact?.level === 'degraded';
+
+const listLongRunning = ({health}: Sample['facts']): readonly Workload[] =>
+	(health.known ? (health.value.workloads ?? []) : []).filter(
+		({kind, isHook}) => !isHook && kind !== 'Job' && kind !== 'CronJob',
+	);
+
+const listActivePods = ({pods}: Workload): readonly ApiObject[] => (pods ?? []).filter(pod => isPodActive(pod));
+
+const getPodUid = (pod: ApiObject): string => textAt(pod, 'metadata.uid') ?? getName(pod);
+
+const listNewPods = (workload: Workload, {podUids}: Symptoms): readonly ApiObject[] =>
+	listActivePods(workload).filter(pod => !podUids.includes(getPodUid(pod)));
+
+const countRestarts = (pods: readonly ApiObject[]): number =>
+	pods
+		.flatMap(pod => getContainerStatuses(pod))
+		.reduce((sum, status) => sum + (getIntegerField(status, 'restartCount') ?? 0), 0);
+
+/** The longest run that ended recently, in seconds. Init containers that completed do not count. */
+function measureSurvival(pods: readonly ApiObject[], now: number | null): number | null {
+	const runs = pods.flatMap(pod => [
+		...getContainerStatuses(pod).map(status => objectAt(status, 'lastState.terminated')),
+		...listAt(pod, 'status.containerStatuses').map(status => objectAt(status, 'state.terminated')),
+	]);
+	return findMaxOrNull(
+		runs.map(run => {
+			const [start, end] = [timeAt(run, 'startedAt') ?? 0, timeAt(run, 'finishedAt')];
+			// A container that could not be started reports 1970.
+			return end === null || (now ?? end) - end > recentCrashMs ? null : start === 0 ? 0 : (end - start) / 1000;
+		}),
+	);
+}
+
+/** A single restart of a healthy pod, as after a node reboot, is not a symptom. */
+export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms {
+	const findings = listProblems(triage);
+	const workloads = listLongRunning(facts);
+	const survived = workloads.flatMap(workload => {
+		const name = formatWorkloadName(workload);
+		const isDiagnosed = findings.some(
+			({cause}) => cause !== undefined && formatWorkloadName(cause.resource) === name,
+		);
+		const pods = listActivePods(workload).filter(
+			pod => isDiagnosed || !isPodReady(pod) || countRestarts([pod]) > 1,
+		);
+		const seconds = measureSurvival(pods, facts.now);
+		return seconds === null ? [] : [[name, seconds] as const];
+	});
+	return {
+		findings,
+		survivedSeconds: Object.fromEntries(survived),
+		podUids: workloads.flatMap(({pods}) => (pods ?? []).map(pod => getPodUid(pod))),
+	};
+}
+
+type WorkloadState = {
+	readonly name: string;
+	readonly restarts: number;
+	readonly survived: number | null;
+	readonly uptime: Uptime | null;
+	readonly isFailing: boolean;
+	readonly pods: PodProgress;
+};
+
+/** Covers the workloads that crashed before the action or have new pods since. */
+function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectation): readonly WorkloadState[] {
+	return listLongRunning(facts).flatMap(workload => {
+		const name = formatWorkloadName(workload);
+		const [pods, newPods] = [listActivePods(workload), listNewPods(workload, symptoms)];
+		const survived = findMaxOrNull([symptoms.survivedSeconds[name] ?? null, measureSurvival(newPods, facts.now)]);
+		if (survived === null && newPods.length === 0) {
+			return [];
+		}
+
+		const starts = pods
+			.flatMap(pod => getContainerStatuses(pod))
+			.map(status => timeAt(status, 'state.running.startedAt'));
+		const youngest = findMaxOrNull(starts);
+		const passed =
+			youngest === null || facts.now === null ? 0 : Math.max(Math.floor((facts.now - youngest) / 1000), 0);
+		const total =
+			survived === null ? settleSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
+		const failed = new Set(workload.health.pods.filter(({status}) => status === 'failed').map(pod => pod.name));
+		return {
+			name,
+			survived,
+			restarts: countRestarts(newPods),
+			uptime: settleSeconds === null || total === null ? null : {workload: name, passed, total},
+			isFailing: newPods.some(pod => failed.has(getName(pod)) || countRestarts([pod]) > 1),
+			pods: {ready: pods.filter(pod => isPodReady(pod)).length, total: pods.length},
+		};
+	});
+}
+
+export const describeWorkloads = (sample: Sample, expectation: Expectation): readonly string[] =>
+	measureWorkloads(sample, expectation).map(({name, pods, restarts, uptime, survived}) => {
+		const running = uptime === null || uptime.passed === 0 ? '' : `, running for ${formatDuration(uptime.passed)}`;
+		const earlier =
+			survived === null || uptime === null ? '' : ` The failing container lasted ${formatDuration(survived)}.`;
+		return `${name}: ${pods.ready}/${pods.total} pods ready${running}${restarts === 0 ? '' : `, ${formatCount(restarts, 'restart')}`}.${earlier}`;
+	});
+
+/**
+ * Finds a hook that an unfinished operation left undone and that the action did not run either. Only an install runs
+ * install hooks. A rollback does not need the hooks of the upgrade that it reverts.
+ */
+function findSkippedHook({history, health}: Sample['facts'], {action, from}: Expectation): Hook | undefined {
+	const getHooks = ({record}: Revision): readonly Hook[] => record.decoded?.release?.hooks ?? [];
+	const [latest, ...older] = getRevisionsVisibleToHelm(history);
+	if (latest?.status !== 'deployed' || (latest.revision === from && action !== 'unlock')) {
+		return undefined;
+	}
+
+	const wasNeverInstalled =
+		(older.at(-1) ?? latest).revision === 1 && older.every(({completed}) => completed !== true);
+	const attempts = [latest, ...(wasNeverInstalled ? older : older.slice(0, 1))].flatMap(revision =>
+		getHooks(revision),
+	);
+	return getHooks(latest).find(hook => {
+		const isSame = ({kind, name}: Pick<Hook, 'kind' | 'name'>): boolean => kind === hook.kind && name === hook.name;
+		const phases = new Set(attempts.filter(other => isSame(other)).map(({lastRun}) => lastRun.phase));
+		const isOwed =
+			(wasNeverInstalled && hook.events.includes('post-install')) ||
+			(phases.has('Failed') && !hook.events.includes('test') && (wasNeverInstalled || action !== 'rollback'));
+		const live = health.known ? health.value.hooks.find(other => isSame(other)) : undefined;
+		return isOwed && !phases.has('Succeeded') && live?.outcome !== 'succeeded';
+	});
+}
+
+const notConfirmed = (status: 'pending' | 'unknown', outlook: Assessment['outlook'], reason: string): Assessment => ({
+	verdict: 'not-confirmed',
+	status,
+	outlook,
+	reason,
+});
+
+const notRecovered = (status: 'remains' | 'changed', outlook: Assessment['outlook'], reason: string): Assessment => ({
+	verdict: 'not-recovered',
+	status,
+	outlook,
+	reason,
+});
+
+function describeUnfinishedRollout({facts, pods}: Sample): string | null {
+	if (pods !== null && pods.ready < pods.total) {
+		return `the rollout has not finished (${pods.ready} of ${formatCount(pods.total, 'pod')} updated and ready).`;
+	}
+
+	const latest = getLastRevision(facts.history);
+	if (latest !== null && isPending(latest.status)) {
+		return `revision ${latest.revision} is still ${latest.status}.`;
+	}
+
+	const unready = listLongRunning(facts).find(
+		({health: {status}}) => status === 'progressing' || status === 'failed',
+	);
+	return unready === undefined
+		? null
+		: `${formatWorkloadName(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
+}
+
+function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {
+	const [original] = expectation.symptoms.findings;
+	const problems = listProblems(sample.triage);
+	const same = problems.find(
+		({row, cause}) => row === original?.row || (cause !== undefined && cause.code === original?.cause?.code),
+	);
+	const problem = same ?? problems.find(finding => finding.severity === 'critical' || affectsUsers(finding));
+	if (problem !== undefined) {
+		// Old pods keep failing until the rollout replaces them.
+		const isReplacing =
+			describeUnfinishedRollout(sample) !== null &&
+			!measureWorkloads(sample, expectation).some(({isFailing}) => isFailing);
+		const outlook = isReplacing ? 'unsettled' : problem.cause === undefined ? 'final' : 'failing';
+		return notRecovered(same === undefined ? 'changed' : 'remains', outlook, problem.title);
+	}
+
+	const hook = findSkippedHook(sample.facts, expectation);
+	return hook === undefined
+		? null
+		: notRecovered(
+				'remains',
+				'final',
+				`the ${hook.events[0]} hook ${hook.kind}/${hook.name} has not succeeded, and the ${expectation.action} did not run it.`,
+			);
+}
+
+function findDoubt(sample: Sample, expectation: Expectation): Assessment | null {
+	const {health} = sample.facts;
+	if (!health.known || listLongRunning(sample.facts).some(({pods}) => pods === null)) {
+		return notConfirmed('unknown', 'failing', `${health.known ? 'pods' : 'live resources'} could not be read.`);
+	}
+
+	const young = measureWorkloads(sample, expectation).filter(
+		({uptime}) => uptime !== null && uptime.passed < uptime.total,
+	);
+	const looping = young.find(({restarts}) => restarts > 1);
+	if (looping !== undefined) {
+		return notRecovered(
+			'remains',
+			'unsettled',
+			`${looping.name} restarted ${formatCount(looping.restarts, 'time')} after the ${expectation.action}.`,
+		);
+	}
+
+	const rollout = describeUnfinishedRollout(sample);
+	if (rollout !== null) {
+		return notConfirmed('pending', 'unsettled', rollout);
+	}
+
+	const uptime = young[0]?.uptime ?? null;
+	return (
+		uptime && {
+			...notConfirmed(
+				'pending',
+				'unsettled',
+				`${uptime.workload} has run for ${formatDuration(uptime.passed)} of the ${formatDuration(uptime.total)} needed to confirm it.`,
+			),
+			uptime,
+		}
+	);
+}
+
+export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {
+	const {last} = sample.facts.history.believed;
+	if (expectation.revision !== null && last !== expectation.revision) {
+		return notConfirmed('unknown', 'final', `another client has since deployed revision ${last}.`);
+	}
+
+	const [other] = listProblems(sample.triage);
+	const gone = expectation.symptoms.findings.length === 0 ? '' : 'The problem is gone. ';
+	return (
+		findRemainingProblem(sample, expectation) ??
+		findDoubt(sample, expectation) ?? {
+			verdict: 'recovered',
+			status: other === undefined ? 'resolved' : 'changed',
+			outlook: 'final',
+			reason: `${gone}${other === undefined ? 'Nothing needs attention.' : `Triage also reports: ${other.title}`}`,
+		}
+	);
+}
+
+/** Whether the revision itself fails. A manual edit or another release says nothing about it. */
+export const findRevisionFailure = (triage: Sample['triage']): Finding | undefined =>
+	listProblems(triage).find(
+		finding =>
+			affectsUsers(finding) && finding.row !== 'dependency-failed' && finding.changes?.[0]?.revision !== null,
+	);
+
+/** Whether every workload is ready and has not crashed recently. One good sample between crashes is not enough. */
+export const isRunningSteadily = ({facts, triage}: Omit<Sample, 'pods'>): boolean =>
+	facts.health.known &&
+	!listProblems(triage).some(finding => affectsUsers(finding)) &&
+	listLongRunning(facts).every(
+		({health, pods}) => health.status === 'ready' && pods !== null && measureSurvival(pods, facts.now) === null,
+	);
