@@ -1,6 +1,6 @@
 /** The steps that every action shares, whether it runs Helm or writes to the API itself. */
 import type {BackupFile} from '../../audit/types.ts';
-import {triage} from '../../cli/commands/triage.ts';
+import {triage} from '../../triage/evaluate.ts';
 import type {History} from '../../release/history/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';

@@ -1,12 +1,13 @@
 /** Watches a release after an action until it has recovered, has clearly not, or the time is up. */
-import {triage} from '../../cli/commands/triage.ts';
 import {quoteCommand} from '../../helm/command.ts';
+import type {Controllers} from '../../offline/memory/controllers.ts';
 import {recordObservation} from '../../session/failing-revisions.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, mapPartials, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {triage} from '../../triage/evaluate.ts';
 import {diagnoseRelease} from '../diagnose.ts';
 import {completeCommands} from '../plan/commands.ts';
 import type {Plan} from '../plan/types.ts';

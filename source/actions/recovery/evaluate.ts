@@ -47,6 +47,9 @@ export type Assessment = Pick<Recheck, 'verdict' | 'status'> & {
 const recentCrashMs = 600_000;
 const minMarginSeconds = 10;
 
+/** Errors in a new pod's log need some time to count as sustained. */
+const logWindowSeconds = 30;
+
 const formatWorkloadName = ({kind, name}: ResourceReference): string => `${kind}/${name}`;
 
 export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
@@ -119,6 +122,7 @@ type WorkloadState = {
 
 /** Covers the workloads that crashed before the action or have new pods since. */
 function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectation): readonly WorkloadState[] {
+	const minSeconds = symptoms.findings.some(({row}) => row === 'log-errors') ? logWindowSeconds : settleSeconds;
 	return listLongRunning(facts).flatMap(workload => {
 		const name = formatWorkloadName(workload);
 		const [pods, newPods] = [listActivePods(workload), listNewPods(workload, symptoms)];
@@ -133,8 +137,7 @@ function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectatio
 		const youngest = findMaxOrNull(starts);
 		const passed =
 			youngest === null || facts.now === null ? 0 : Math.max(Math.floor((facts.now - youngest) / 1000), 0);
-		const total =
-			survived === null ? settleSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
+		const total = survived === null ? minSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
 		const failed = new Set(workload.health.pods.filter(({status}) => status === 'failed').map(pod => pod.name));
 		return {
 			name,
@@ -220,14 +223,19 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 	const same = problems.find(
 		({row, cause}) => row === original?.row || (cause !== undefined && cause.code === original?.cause?.code),
 	);
-	const problem = same ?? problems.find(finding => finding.severity === 'critical' || affectsUsers(finding));
+	// Errors that were already logged before the latest revision are only a note in triage.
+	const sameErrors = sample.triage.findings.find(
+		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
+	);
+	const problem =
+		same ?? sameErrors ?? problems.find(finding => finding.severity === 'critical' || affectsUsers(finding));
 	if (problem !== undefined) {
 		// Old pods keep failing until the rollout replaces them.
 		const isReplacing =
 			describeUnfinishedRollout(sample) !== null &&
 			!measureWorkloads(sample, expectation).some(({isFailing}) => isFailing);
 		const outlook = isReplacing ? 'unsettled' : problem.cause === undefined ? 'final' : 'failing';
-		return notRecovered(same === undefined ? 'changed' : 'remains', outlook, problem.title);
+		return notRecovered((same ?? sameErrors) === undefined ? 'changed' : 'remains', outlook, problem.title);
 	}
 
 	const hook = findSkippedHook(sample.facts, expectation);
