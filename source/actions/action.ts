@@ -46,7 +46,7 @@ type KeyTarget<Request> =
 
 /** A key on the plan screen that plans again with one option switched. */
 export type Toggle<Request = ActionRequest> = {
-	readonly verb: 'force' | 'keep-history';
+	readonly verb: 'force' | 'keep-history' | 'flux';
 	readonly hint: string;
 	readonly label: string;
 	/** The request after switching. */

@@ -1,6 +1,5 @@
 /** Watches a release after an action until it has recovered, has clearly not, or the time is up. */
 import {quoteCommand} from '../../helm/command.ts';
-import type {Controllers} from '../../offline/memory/controllers.ts';
 import {recordObservation} from '../../session/failing-revisions.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, mapPartials, type AsyncTask} from '../../shared/progress.ts';

@@ -16,6 +16,7 @@ import {
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
+import {suspendFlag} from '../flux/rollback.ts';
 import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
@@ -38,6 +39,7 @@ export const describeRollbackSuccess = ({
 		`to revision ${plan.to} and can only be reversed by another upgrade or rollback.`,
 	...concurrentWrites.map(({what: message}) => message),
 	...(backup === null ? [] : [`The previous release records are backed up in ${backup}.`]),
+	...(plan.followUp ?? []),
 ];
 
 export const describeRollbackFailure = (outcome: RollbackOutcome): string => {
@@ -52,6 +54,7 @@ export const describeRollbackFailure = (outcome: RollbackOutcome): string => {
 		...(cause === null ? [] : [cause]),
 		...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
 		...concurrentWrites.map(({what: message}) => message),
+		...(plan.followUp ?? []).slice(0, 1),
 	].join('\n');
 };
 
@@ -97,7 +100,12 @@ export async function* executeRollback(
 	{plan}: RollbackExecution,
 	signal: AbortSignal,
 ): AsyncTask<RollbackOutcome> {
-	const request = {to: plan.to, flags: getPolicyFlags(plan.policy), keepPods: plan.keepPods ?? false};
+	const request = {
+		to: plan.to,
+		flags: getPolicyFlags(plan.policy),
+		keepPods: plan.keepPods ?? false,
+		suspend: plan.suspend ?? false,
+	};
 	const replan: Replan = (_, target) => planRollback(session, {...request, ...target}, signal);
 	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
@@ -110,6 +118,7 @@ export type RollbackRequest = {
 	/** Adds `--force-conflicts` from the plan screen. */
 	readonly force?: boolean;
 	readonly keepPods?: boolean;
+	readonly suspend?: boolean;
 };
 
 export const toggleForceConflicts = <Request extends {readonly force?: boolean}>(
@@ -132,6 +141,19 @@ export const toggleForceConflicts = <Request extends {readonly force?: boolean}>
 				? null
 				: 'no field manager conflict blocks the plan',
 	};
+};
+
+const toggleSuspend = (request: RollbackRequest, blockers: readonly PlanBlocker[]): Array<Toggle<RollbackRequest>> => {
+	const suspend = request.suspend !== true;
+	const flag = `${suspend ? 'with' : 'without'} --suspend`;
+	const text = {
+		hint: suspend ? 'suspend Flux' : 'without suspend',
+		label: `plan again ${flag}`,
+		message: `Planned ${flag}.`,
+	};
+	return !suspend || blockers.some(({object}) => object === 'flux')
+		? [{verb: 'flux', request: {...request, suspend}, ...text}]
+		: [];
 };
 
 export const keepPodsFlag = defineBooleanFlag('keep-pods', 'do not delete stuck pods or restart workloads');
@@ -159,6 +181,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		defineValueFlag('revision N', 'text', 'the revision to roll back to'),
 		...definePolicyFlags('rollback'),
 		keepPodsFlag,
+		suspendFlag,
 	],
 	target: 'revision',
 	maxPositionals: 1,
@@ -170,7 +193,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
-		flags: [...definePolicyFlags('rollback'), keepPodsFlag],
+		flags: [...definePolicyFlags('rollback'), keepPodsFlag, suspendFlag],
 		forMember: (request, {to}) => ({...request, to}),
 		execute: executeRollback,
 	},
@@ -195,6 +218,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 					to: to.value,
 					flags: policy.value,
 					...(flags.isSet('keep-pods') && {keepPods: true}),
+					...(flags.isSet('suspend') && {suspend: true}),
 				})
 			: policy;
 	},
@@ -227,5 +251,5 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 			},
 		};
 	},
-	toggles: (request, blockers) => [toggleForceConflicts(request, blockers)],
+	toggles: (request, blockers) => [toggleForceConflicts(request, blockers), ...toggleSuspend(request, blockers)],
 };

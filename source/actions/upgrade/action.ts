@@ -5,7 +5,7 @@ import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {executeUpgrade} from './execute.ts';
 import {keepPodsFlag, toggleForceConflicts} from '../rollback/action.ts';
-import {parseAssignments} from './values.ts';
+import {parseAssignments} from '../../values/changes.ts';
 import {planUpgrade} from './collect.ts';
 
 const groupFlags: readonly Flag[] = [

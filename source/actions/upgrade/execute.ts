@@ -56,9 +56,11 @@ const describeState = ({after, strangers}: UpgradeOutcome): readonly string[] =>
 const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[] => {
 	const lines = [
 		...(chart === undefined || chart.from === chart.to ? [] : [`- use chart ${chart.to}`]),
-		...values.map(({path, change, to}) =>
-			change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(to)}`,
-		),
+		...values
+			.filter(({hasEffect}) => hasEffect !== false)
+			.map(({path, change, to}) =>
+				change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(to)}`,
+			),
 	];
 	return lines.length === 0 ? [] : [commitReminder, ...lines];
 };

@@ -183,9 +183,13 @@ export const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		policy: policy === null ? null : serializePolicy(policy, getPolicyOperation(plan), output),
 		notes: notes.map(output.text),
 		...(plan.values && {
-			values: toSafeJson(plan.values, output.text),
+			values: toSafeJson(
+				plan.values.map(value => ({hasEffect: true, ...value})),
+				output.text,
+			),
 			hookChanges: toSafeJson(plan.hookChanges ?? [], output.text),
 		}),
+		consequences: toSafeJson(plan.consequences ?? [], output.text),
 		warnings: (plan.warnings ?? []).map(output.text),
 		rollouts: (plan.rollouts ?? []).map(({workload, pods, strategy}) => ({
 			address: output.text(formatResourceAddress(workload)),
