@@ -153,7 +153,7 @@ const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; o
 	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text =>
 		splitAtDocumentMarkers(text),
 	)) {
-		if (!secretKindFieldPattern.test(document)) {
+		if (!document.includes('Secret') || !secretKindFieldPattern.test(document)) {
 			otherText.push(document);
 			continue;
 		}

@@ -22,7 +22,13 @@ import {maskSpans} from './types.ts';
  * key from the `-----END` line that identifies it.
  */
 export const splitAtDocumentMarkers = (text: string): string[] => {
-	const starts = [0, ...Array.from(text.matchAll(/\n---(?=\s|$)/gv), ({index}) => index + 1)];
+	const starts = [0];
+	for (let index = text.indexOf('---'); index !== -1; index = text.indexOf('---', index + 3)) {
+		if (text[index - 1] === '\n' && text.charAt(index + 3).trim() === '') {
+			starts.push(index);
+		}
+	}
+
 	return starts.map((start, index) => text.slice(start, starts[index + 1]));
 };
 

@@ -12,10 +12,10 @@ type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly 
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const invalidBase64Digit = 0xff;
-export const base64PaddingByte = 0x3d;
+const base64PaddingByte = 0x3d;
 
 /** Maps each base64 character to its 6-bit value, and every other byte to 0xFF. */
-export const base64Digits: Uint8Array = (() => {
+const base64Digits: Uint8Array = (() => {
 	const digits = new Uint8Array(256).fill(invalidBase64Digit);
 	for (let index = 0; index < base64Alphabet.length; index++) {
 		digits[base64Alphabet.codePointAt(index)!] = index;
@@ -116,21 +116,22 @@ const getDecodedBase64Length = (text: string): number => {
 };
 
 /**
- * Decodes standard padded base64, ignoring only CR, LF and the unused bits of the last character.
- * Node's decoder is the fast path. It drops invalid characters, so a short result reveals them; only URL-safe
- * characters need a separate check. The input is converted to bytes first because Node reads only the low byte of
- * characters above U+00FF.
+ * Returns null unless the Latin-1 text is valid base64 without line breaks. Node's decoder drops invalid characters, so
+ * a short result reveals them; only URL-safe characters need a separate check.
+ */
+export const decodePlainBase64 = (text: string): Uint8Array | null => {
+	const bytes =
+		text.length % 4 === 0 && !text.includes('-') && !text.includes('_') ? Buffer.from(text, 'base64') : null;
+	return bytes?.length === getDecodedBase64Length(text) ? bytes : null;
+};
+
+/**
+ * Decodes standard padded base64, ignoring only CR, LF and the unused bits of the last character. The input is converted
+ * to bytes first because Node reads only the low byte of characters above U+00FF.
  */
 export const decodeBase64 = (input: string | Uint8Array): Base64Result => {
 	const source =
 		typeof input === 'string' ? Buffer.from(input) : Buffer.from(input.buffer, input.byteOffset, input.byteLength);
-	const text = source.toString('latin1');
-	if (text.length % 4 === 0 && !text.includes('-') && !text.includes('_')) {
-		const bytes = Buffer.from(text, 'base64');
-		if (bytes.length === getDecodedBase64Length(text)) {
-			return {ok: true, bytes};
-		}
-	}
-
-	return decodeBase64Bytewise(source);
+	const bytes = decodePlainBase64(source.toString('latin1'));
+	return bytes === null ? decodeBase64Bytewise(source) : {ok: true, bytes};
 };

@@ -97,7 +97,7 @@ function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'jso
 	}
 
 	function parse(span: ByteSpan): JsonValue {
-		const value = parseJsonSpan(bytes, span);
+		const value = scan.strings.get(span.start) ?? parseJsonSpan(bytes, span);
 		return scan.depth > maxDisplayDepth ? truncateToDepth(value, maxDisplayDepth) : value;
 	}
 

@@ -132,7 +132,7 @@ const inflateGzipMember = (
 	try {
 		// The trailer states the size, so the output usually fits one chunk and is not copied. Small chunks after the
 		// first member keep a stream of many tiny members cheap.
-		const statedSize = Math.min(input.readUInt32LE(input.length - 4), input.length * 32, maxBytes);
+		const statedSize = Math.min(input.readUInt32LE(input.length - 4), input.length * 128, maxBytes);
 		const options = {
 			info: true,
 			chunkSize: 256 + (isFirst ? statedSize : 0),

@@ -12,7 +12,8 @@ import {
 	type JsonCursor,
 	type JsonSyntaxError,
 } from '../../shared/go-json/reader.ts';
-import {base64Digits, base64PaddingByte, decodeBase64} from './base64.ts';
+import {parseJson} from '../../shared/json.ts';
+import {decodeBase64, decodePlainBase64} from './base64.ts';
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
 const goTimePattern =
@@ -72,31 +73,43 @@ const goTypesByJsonKind: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArra
 	boolean: ['boolean'],
 };
 
+const toBuffer = ({buffer, byteOffset, length}: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, length);
+
 const readRawToken = ({bytes, position}: JsonCursor, start: number): string =>
-	Buffer.from(bytes.buffer, bytes.byteOffset + start, position - start).toString('latin1');
+	toBuffer(bytes).toString('latin1', start, position);
+
+/** Fast path for chart templates: skips a base64 string without escapes. Otherwise returns false without advancing. */
+const skipPlainBase64 = (cursor: JsonCursor): boolean => {
+	const bytes = toBuffer(cursor.bytes);
+	const end = bytes.indexOf(jsonBytes.quote, cursor.position + 1);
+	const isPlain = end !== -1 && decodePlainBase64(bytes.toString('latin1', cursor.position + 1, end)) !== null;
+	cursor.position = isPlain ? end + 1 : cursor.position;
+	return isPlain;
+};
 
 /**
- * Fast path for chart templates: skips a base64 string without escapes in one pass instead of three. Returns false
- * without advancing for any other value.
+ * Fast path for the manifest: `JSON.parse` accepts the same strings as Go, so it validates and decodes in one pass.
+ * Returns null without advancing if the string is invalid.
  */
-const skipPlainBase64 = (cursor: JsonCursor): boolean => {
-	const {bytes, position} = cursor;
-	if (bytes[position] !== jsonBytes.quote) {
-		return false;
+const readValidString = (cursor: JsonCursor): string | null => {
+	const bytes = toBuffer(cursor.bytes);
+	let end = cursor.position;
+	let backslashes: number;
+	do {
+		end = bytes.indexOf(jsonBytes.quote, end + 1);
+		backslashes = 0;
+		while (bytes[end - backslashes - 1] === jsonBytes.backslash) {
+			backslashes++;
+		}
+	} while (backslashes % 2 === 1);
+
+	const text = parseJson(bytes.toString('utf8', cursor.position, end + 1));
+	if (typeof text !== 'string') {
+		return null;
 	}
 
-	let end = position + 1;
-	while (base64Digits[bytes[end]!]! < 64) {
-		end++;
-	}
-
-	if (bytes[end] === base64PaddingByte) {
-		end += bytes[end + 1] === base64PaddingByte ? 2 : 1;
-	}
-
-	const isPlain = bytes[end] === jsonBytes.quote && (end - position - 1) % 4 === 0;
-	cursor.position = isPlain ? end + 1 : position;
-	return isPlain;
+	cursor.position = end + 1;
+	return text;
 };
 
 /** Checks whether the string between `start` and the cursor decodes into the given Go type. */
@@ -155,6 +168,8 @@ export type ReleaseJsonScan = {
 	readonly spans: ReadonlyMap<string, ByteSpan>;
 	/** Earlier occurrences of a repeated map field. Go merges later occurrences into them. */
 	readonly earlier: ReadonlyMap<string, readonly ByteSpan[]>;
+	/** Strings that the scan has already decoded, by their offset. */
+	readonly strings: ReadonlyMap<number, string>;
 	/** The maximum nesting depth. */
 	readonly depth: number;
 	/** Top-level keys that no released Helm version defines. */
@@ -165,6 +180,7 @@ type ReleaseScanState = {
 	readonly cursor: JsonCursor;
 	readonly spans: Map<string, ByteSpan>;
 	readonly earlier: Map<string, readonly ByteSpan[]>;
+	readonly strings: Map<number, string>;
 	readonly unknownKeys: string[];
 	/** The first error per Helm major version. Helm 3 ignores fields that were added in Helm 4. */
 	readonly faults: {3: FieldTypeError | null; 4: FieldTypeError | null};
@@ -252,6 +268,12 @@ function scanScalarField(state: ReleaseScanState, goType: GoType, context: GoFie
 	const {cursor} = state;
 	const start = cursor.position;
 	if (goType.kind === 'bytes' && skipPlainBase64(cursor)) {
+		return true;
+	}
+
+	const manifest = context.path === 'manifest' ? readValidString(cursor) : null;
+	if (manifest !== null) {
+		state.strings.set(start, manifest);
 		return true;
 	}
 
@@ -359,6 +381,7 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		cursor,
 		spans: new Map(),
 		earlier: new Map(),
+		strings: new Map(),
 		unknownKeys: [],
 		faults: {3: null, 4: null},
 	};
@@ -381,6 +404,7 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		top,
 		spans: state.spans,
 		earlier: state.earlier,
+		strings: state.strings,
 		depth: cursor.deepest,
 		unknownKeys: state.unknownKeys,
 	};
