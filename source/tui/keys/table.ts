@@ -83,6 +83,7 @@ export const keyTable = {
 	changes: defineViewKey(['c'], 'show recent changes across releases', 'changes'),
 	evidence: defineViewKey(['o'], 'open the release record with the evidence', 'evidence'),
 	runbook: defineViewKey(['b'], 'open the runbook page', 'runbook'),
+	upstream: defineViewKey(['J'], 'open the release that causes the problem', 'open cause'),
 	logs: defineViewKey(['L'], 'show pod and hook logs', 'logs'),
 	events: defineViewKey(['e'], 'show the events of the release', 'events'),
 	container: defineViewKey(['C'], 'choose a pod and container', 'container'),

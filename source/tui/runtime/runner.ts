@@ -75,7 +75,7 @@ export const createEffectRunner = (
 	const completions = new Set<Promise<void>>();
 
 	const emit = (effect: Effect, effectReport: EffectReport<never>): void => {
-		report(effect.owner, {use: effect.use, key: effect.key, report: effectReport});
+		report(effect.owner, {use: effect.use, key: effect.key, report: effectReport} as EffectEvent);
 	};
 
 	const runToCompletion = async (entry: ActiveEffect): Promise<void> => {

@@ -124,6 +124,7 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 	const noFindingReason = finding === null ? 'there are no findings' : null;
 	return [
 		bindTriageEnter(line, state.release),
+		bind('upstream', {hint: true, unavailable: finding?.upstream ? null : 'no other release causes this finding'}),
 		bind('logs', {hint: true}),
 		bindLockOverride(state),
 		bindSkipWatch(state),

@@ -3,6 +3,7 @@ import type {SequenceRequest} from '../../../drift/inspect-sequence.ts';
 import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
 import {lockWatchProgressPrefix} from '../../../triage/lock/activity.ts';
+import type {ValuesAnnotations} from '../../../values/inspect.ts';
 import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
@@ -49,6 +50,7 @@ export type ReleaseState = {
 	readonly changesOf: string | null;
 	readonly computed: boolean;
 	readonly values: RecordPartTabState;
+	readonly annotations: LoadState<ValuesAnnotations>;
 	readonly manifest: RecordPartTabState;
 	readonly hooks: RecordPartTabState;
 	readonly record: TextPane;
@@ -122,7 +124,8 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	changes: notLoaded,
 	changesOf: null,
 	computed: false,
-	values: emptyRecordPartTab,
+	values: {...emptyRecordPartTab, pane: {...emptyPane, cursor: 0}},
+	annotations: notLoaded,
 	manifest: emptyRecordPartTab,
 	hooks: emptyRecordPartTab,
 	record: {...emptyPane, wrap: true},
