@@ -2,7 +2,7 @@
 import {getAnnotations, getLabels, getName, listAt, textAt} from '../kubernetes/fields.ts';
 import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
-import type {OptionalKindReader} from './reader.ts';
+import {createReader, type GitOpsSession, type OptionalKindReader} from './reader.ts';
 import type {ArgoApplication} from './types.ts';
 
 const instanceLabel = 'app.kubernetes.io/instance';
@@ -70,6 +70,12 @@ export async function readArgoApplications(
 	});
 }
 
+export const findArgoApplications = async (
+	session: GitOpsSession,
+	namespace: string | null,
+	signal: AbortSignal,
+): Promise<readonly ArgoApplication[]> => readArgoApplications(await createReader(session, signal), namespace, null);
+
 /** Example: `Degraded, OutOfSync`. */
 export const formatApplicationStatus = ({live}: ArgoApplication): string =>
 	live === null
@@ -94,12 +100,12 @@ export function listApplicationErrors({live}: ArgoApplication): readonly string[
 const maxNamedApplications = 5;
 
 /** Explains an empty release list. */
-export function describeArgoApplications(applications: readonly ArgoApplication[]): string | null {
+export function describeArgoApplications(applications: readonly ArgoApplication[]): string {
 	const names = applications
 		.slice(0, maxNamedApplications)
 		.map(item => `${item.namespace}/${item.name} (${formatApplicationStatus(item)})`);
-	return names.length === 0
-		? null
-		: `Argo CD manages ${formatCount(applications.length, 'application')} here and writes no Helm records: ` +
-				`${names.join(', ')}${applications.length > names.length ? ', …' : ''}.`;
+	return (
+		`Argo CD manages ${formatCount(applications.length, 'application')} here and writes no Helm records: ` +
+		`${names.join(', ')}${applications.length > names.length ? ', …' : ''}.`
+	);
 }

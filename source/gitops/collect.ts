@@ -16,7 +16,7 @@ const sourceApiVersion = 'source.toolkit.fluxcd.io/v1';
 /** A scan searches the same list once for each release. */
 const parsed = new WeakMap<Mapping, LiveHelmRelease>();
 
-function toLiveHelmRelease(live: Mapping): LiveHelmRelease {
+export function toLiveHelmRelease(live: Mapping): LiveHelmRelease {
 	const helmRelease = parsed.get(live) ?? {...parseHelmRelease(live), live};
 	parsed.set(live, helmRelease);
 	return helmRelease;
@@ -63,7 +63,7 @@ function getSourceReference({live, namespace}: LiveHelmRelease): FluxReference |
 async function traceSource(reader: OptionalKindReader, reference: FluxReference): Promise<readonly FailingObject[]> {
 	const live = await reader.get(sourceApiVersion, reference);
 	if (live === 'absent') {
-		return [{...reference, message: 'not found', isTransient: false}];
+		return [{...reference, message: 'not found', state: 'invalid-reference'}];
 	}
 
 	// Ready is Unknown while a failed fetch is retried.
@@ -77,7 +77,7 @@ async function traceSource(reader: OptionalKindReader, reference: FluxReference)
 	const repository = toReference(objectAt(live, 'spec.sourceRef'), reference.namespace);
 	const hasRepository = reference.kind === 'HelmChart' && repository.kind !== 'HelmChart';
 	return [
-		{...reference, message: failure.message, isTransient: false},
+		{...reference, message: failure.message, state: 'failed'},
 		...(hasRepository ? await traceSource(reader, repository) : []),
 	];
 }
@@ -104,24 +104,27 @@ async function traceFailure(
 		const isReferenced = ({namespace, name}: LiveHelmRelease): boolean =>
 			namespace === reference.namespace && name === reference.name;
 		if (path.some(item => isReferenced(item))) {
-			return [{...reference, message: 'dependsOn forms a cycle', isTransient: false}];
+			return [{...reference, message: 'dependsOn forms a cycle', state: 'invalid-reference'}];
 		}
 
 		const live =
 			listed.find(item => isReferenced(item))?.live ?? (await reader.get(helmReleaseKind.apiVersion, reference));
 		if (live === 'absent') {
-			return [{...reference, message: 'not found', isTransient: false}];
+			return [{...reference, message: 'not found', state: 'invalid-reference'}];
 		}
 
 		const dependency = live && toLiveHelmRelease(live);
 		if (dependency !== null && !isReadyDependency(dependency.live)) {
 			if (dependency.state === 'suspended') {
-				return [{...reference, message: 'suspended', isTransient: false}];
+				return [{...reference, message: 'suspended', state: 'failed'}];
 			}
 
 			const isTransient = dependency.state === 'progressing';
 			const message = isTransient ? 'still reconciling' : (dependency.failure?.message ?? 'not reconciled yet');
-			return [{...reference, message, isTransient}, ...(await traceFailure(reader, dependency, path))];
+			return [
+				{...reference, message, state: isTransient ? 'reconciling' : 'failed'},
+				...(await traceFailure(reader, dependency, path)),
+			];
 		}
 	}
 
@@ -170,7 +173,7 @@ export async function readGitOps(session: GitOpsSession, history: History, signa
 	const reader = await createReader(session, signal);
 	const {release, revisions} = history;
 	const helmRelease = await readHelmRelease(reader, history);
-	session.redactor.learnJson(helmRelease?.live ?? null);
+	session.redactor?.learnJson(helmRelease?.live ?? null);
 	return {
 		flux: helmRelease && (await readFluxFacts(reader, helmRelease)),
 		argo:

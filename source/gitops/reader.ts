@@ -6,7 +6,7 @@ import {isMapping, type Mapping} from '../shared/json.ts';
 import type {AppError} from '../shared/result.ts';
 import type {FluxReference, GitOpsFacts} from './types.ts';
 
-export type GitOpsSession = {readonly cluster: Cluster | null; readonly redactor: Pick<Redactor, 'learnJson'>};
+export type GitOpsSession = {readonly cluster: Cluster | null; readonly redactor?: Pick<Redactor, 'learnJson'>};
 
 /** Reads kinds that may not be installed, in whichever version the cluster serves, and notes what it cannot read. */
 export type OptionalKindReader = {
@@ -88,7 +88,7 @@ export async function createReader(
 				return lookup.found === 'absent' ? 'absent' : null;
 			}
 
-			redactor.learnJson(lookup.value);
+			redactor?.learnJson(lookup.value);
 			return isMapping(lookup.value) ? lookup.value : null;
 		},
 	};

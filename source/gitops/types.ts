@@ -5,8 +5,11 @@ export type LiveHelmRelease = HelmRelease & {readonly live: Mapping};
 
 export type FluxReference = {readonly kind: string; readonly namespace: string; readonly name: string};
 
-/** An object that a HelmRelease waits for. `isTransient` means that it is still being reconciled. */
-export type FailingObject = FluxReference & {readonly message: string; readonly isTransient: boolean};
+/** An object that a HelmRelease waits for. An invalid reference leads nowhere or forms a cycle. */
+export type FailingObject = FluxReference & {
+	readonly message: string;
+	readonly state: 'failed' | 'reconciling' | 'invalid-reference';
+};
 
 /** An entry of `spec.valuesFrom`. `text` is empty if the object or key is missing, and null if it is unreadable. */
 export type ValuesSource = FluxReference & {
@@ -29,7 +32,7 @@ export type FluxFacts = {
 export type ArgoApplication = {
 	readonly name: string;
 	readonly namespace: string;
-	readonly workloads: readonly ApiObject[];
+	readonly workloads: readonly Mapping[];
 	/** The Application, or null if it could not be read. */
 	readonly live: ApiObject | null;
 };
@@ -40,5 +43,3 @@ export type GitOpsFacts = {
 	readonly argo: readonly ArgoApplication[];
 	readonly notChecked: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };
-
-export const noGitOps: GitOpsFacts = {flux: null, argo: [], notChecked: []};

@@ -4,7 +4,6 @@ import {checkSuspensionHolds, describeKustomization} from '../../gitops/kustomiz
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {fail, type Result} from '../../shared/result.ts';
-import type {GitOpsSubjectFacts} from '../../triage/detect/gitops/facts.ts';
 import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
 import {buildTriageCommand} from '../../triage/recommend/options.ts';
 import type {Facts} from '../../triage/types.ts';
@@ -25,7 +24,7 @@ const isFluxBlocker = ({code, object}: PlanBlocker): boolean => code === 'owned-
 type FluxRollbackInput = {
 	readonly plan: RollbackPlan;
 	readonly context: PlanContext & {readonly acknowledge: readonly string[]};
-	readonly facts: Facts & GitOpsSubjectFacts;
+	readonly facts: Facts;
 	readonly suspend: boolean;
 };
 

@@ -18,7 +18,7 @@ const descriptions = {
 	},
 	resume: {effect: 'Flux deploys the current spec', reverse: 'helm-triage rollback NAME --suspend'},
 	reset: {
-		effect: 'Flux clears its failure counts and tries the current spec again',
+		effect: 'Flux clears its failure counts and deploys the current spec again',
 		reverse: 'helm-triage rollback NAME --suspend',
 	},
 };
@@ -28,9 +28,12 @@ function listEdits({live}: LiveHelmRelease, operation: FluxOperation): ReadonlyA
 		return [[['spec', 'suspend'], operation === 'suspend' ? true : null]];
 	}
 
-	// Flux needs the same new token in both annotations. A timestamp would give each preview another digest.
+	// Flux needs the same new token in all three annotations. A timestamp would give each preview another digest.
 	const token = hashJson([getAnnotations(live), textAt(live, 'status.lastHandledResetAt')]).slice(0, 16);
-	return ['requestedAt', 'resetAt'].map(key => [['metadata', 'annotations', `reconcile.fluxcd.io/${key}`], token]);
+	return ['requestedAt', 'resetAt', 'forceAt'].map(key => [
+		['metadata', 'annotations', `reconcile.fluxcd.io/${key}`],
+		token,
+	]);
 }
 
 export function createFluxStep(helmRelease: LiveHelmRelease, operation: FluxOperation): PlanStep {

@@ -41,4 +41,25 @@ export const gitOpsCauses: CauseEntries = {
 		rules: ['not-ready'],
 		pattern: /(?:HelmChart|OCIRepository) \S+ is not ready/iv,
 	},
+	'flux-release-failed': {
+		title: 'Flux fails before Helm writes a revision',
+		fix: 'Fix the template, value or post-renderer that the error names',
+	},
+	'flux-retry-loop': {
+		title: 'Flux keeps retrying a failing change',
+		fix: 'Suspend the HelmRelease, then revert the change in Git',
+	},
+	'flux-not-reconciling': {
+		title: 'helm-controller has not processed a change',
+		fix: 'Make sure that the controller is running',
+	},
+	'flux-suspended': {title: 'The HelmRelease is suspended', fix: 'Resume it once Git has the intended state'},
+	'flux-no-records': {
+		title: 'A HelmRelease has no records in this cluster',
+		fix: 'Wait for the install, or triage the cluster that it deploys to',
+	},
+	'argo-application': {
+		title: 'Argo CD manages the workloads',
+		fix: 'Triage a workload, and make the change in Git or Argo CD',
+	},
 };

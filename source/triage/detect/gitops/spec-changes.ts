@@ -164,7 +164,7 @@ export const formatSpecChanges = (changes: readonly SpecChange[], limit = 3): st
 /** A sentence that says how to undo the changes that Flux would deploy again. */
 export function describeGitChange({helmRelease}: FluxFacts, changes: readonly SpecChange[]): string {
 	if (changes.length === 0) {
-		return `In Git, revert the last change to ${formatHelmRelease(helmRelease)} or its chart.`;
+		return `In Git, fix or revert the last change to ${formatHelmRelease(helmRelease)} or its chart.`;
 	}
 
 	const edits = changes

@@ -1,0 +1,177 @@
+/** Adapts the options of every finding to the tool that manages the release. */
+import {getDriftDetectionMode} from '../../../drift/flux-ignore.ts';
+import {formatHelmRelease, summarizeFluxProblem} from '../../../gitops/helm-release.ts';
+import {checkSuspensionHolds} from '../../../gitops/kustomization.ts';
+import {wouldRollbackMisplaceResources} from '../../../gitops/target-namespace.ts';
+import type {FluxFacts} from '../../../gitops/types.ts';
+import {lockRuleIds} from '../../link/rank.ts';
+import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../../ownership/owner.ts';
+import {runsRollback} from '../../recommend/assess.ts';
+import {buildTriageCommand} from '../../recommend/options.ts';
+import type {Advice, Facts, Option, OptionId} from '../../types.ts';
+import {usesServerSideApply} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
+import type {Cause} from '../types.ts';
+import {isLockedByFlux} from './attempt.ts';
+import {buildControllerCheck, buildFluxOption, buildGitOption, buildRevertOption} from './options.ts';
+import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from './remediation.ts';
+import {describeGitChange, listSpecChanges} from './spec-changes.ts';
+
+const addPrerequisite = (option: Option, first: string): Option => ({
+	...option,
+	needs: option.needs === null ? first : `${first}; then ${option.needs}`,
+});
+
+/** Without knowing what the tool would do next, no action can be recommended. */
+function requirePause(owners: readonly ExternalOwner[], {options, avoid}: Advice): Advice {
+	const {tool} = owners[0]!;
+	const pause = `${toolDisplayNames[tool]} paused first: ${pauseInstructions[tool]}`;
+	return {
+		options: options.map(option => (option.id === 'wait' ? option : addPrerequisite(option, pause))),
+		recommended: null,
+		avoid: [`Do not act until ${toolDisplayNames[tool]} is paused: it can undo your changes.`, ...avoid],
+		evidence: owners.map(owner =>
+			createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
+		),
+	};
+}
+
+export function describeDriftCorrection({helmRelease}: FluxFacts): string {
+	if (helmRelease.state === 'suspended') {
+		return 'Flux leaves manual edits in place while it is suspended.';
+	}
+
+	return getDriftDetectionMode(helmRelease) === 'enabled'
+		? 'Drift detection is on: Flux reverts manual edits to the fields that it does not ignore.'
+		: 'Drift correction is off: manual edits stay until the next upgrade.';
+}
+
+function adaptRollback(facts: Facts, flux: FluxFacts, option: Option): Option {
+	const {state} = flux.helmRelease;
+	if (option.revision === facts.history.believed.last && state === 'ready') {
+		const effect = 'Flux upgrades with the same spec, which restores missing resources and edited fields.';
+		return {...buildFluxOption(facts, flux, 'reset', effect), title: 'Have Flux apply the release again'};
+	}
+
+	const changes = listSpecChanges(facts, flux, option.revision);
+	if (wouldRollbackMisplaceResources(facts.history, option.revision!)) {
+		return buildRevertOption(flux, changes);
+	}
+
+	// With server-side apply, helm-controller owns every field that the rollback changes.
+	const flags = ['--suspend', ...(usesServerSideApply(facts) ? ['--force-conflicts'] : [])];
+	const {needs, ...command} = buildTriageCommand(facts, 'rollback', [
+		...new Set([...option.request!.arguments, ...flags]),
+	]);
+	return {
+		...option,
+		...command,
+		needs: needs ?? option.needs,
+		title: state === 'suspended' ? option.title : `Suspend Flux and roll back to revision ${option.revision}`,
+		effect: [option.effect, ...checkSuspensionHolds(flux, true), describeGitChange(flux, changes)].join(' '),
+	};
+}
+
+function adaptUpgrade(facts: Facts, flux: FluxFacts, {title, request}: Option): Option {
+	const edits = (request?.arguments ?? []).flatMap(flag => {
+		const [, verb, value] = /^--(set|unset)[\w\-]*=(.*)$/sv.exec(flag) ?? [];
+		return verb === undefined ? [] : [`${verb} ${value}`];
+	});
+	const subject = formatHelmRelease(flux.helmRelease);
+	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux);
+	if (changes.length > 0) {
+		return buildRevertOption(flux, changes);
+	}
+
+	return buildGitOption(
+		flux,
+		`${title} (in Git)`,
+		edits.length === 0 ? `Change ${subject} or its chart.` : `In the values of ${subject}, ${edits.join(' and ')}.`,
+	);
+}
+
+/** Flux answers any change to the records with an upgrade or a new install. */
+const recordOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'complete', 'set-aside', 'repair', 'uninstall']);
+
+function adaptOption(facts: Facts, flux: FluxFacts, option: Option): Option {
+	if (option.request?.release !== undefined) {
+		return option;
+	}
+
+	if (runsRollback(option)) {
+		return adaptRollback(facts, flux, option);
+	}
+
+	if (option.id === 'upgrade') {
+		return adaptUpgrade(facts, flux, option);
+	}
+
+	return recordOptionIds.has(option.id) && flux.helmRelease.state !== 'suspended'
+		? addPrerequisite(option, 'the HelmRelease suspended first')
+		: option;
+}
+
+/** Returns a step that takes precedence over the one that would be recommended without Flux. */
+function findFirstStep(facts: Facts, flux: FluxFacts, cause: Cause, preferred: Option | undefined): Option | undefined {
+	const {state} = flux.helmRelease;
+	if (state === 'suspended' || preferred?.id === 'wait') {
+		return undefined;
+	}
+
+	if (isLockedByFlux(facts) && [...lockRuleIds, 'final-write-lost'].includes(cause.rule)) {
+		return buildControllerCheck(facts);
+	}
+
+	if (state === 'stalled' && cause.isReleaseState === true && hasRecoveredSinceTimeout(facts)) {
+		return offerResetAfterTimeout(facts, flux);
+	}
+
+	return preferred !== undefined && recordOptionIds.has(preferred.id)
+		? buildFluxOption(facts, flux, 'suspend', `Keeps Flux from interfering with the next step: ${preferred.title}.`)
+		: undefined;
+}
+
+function listWarnings(facts: Facts, {helmRelease}: FluxFacts): readonly string[] {
+	const {state, storageNamespace} = helmRelease;
+	if (facts.release.targetNamespace !== undefined) {
+		return [
+			`Do not run helm rollback or helm upgrade: they can create duplicates in namespace ${storageNamespace}.`,
+		];
+	}
+
+	return state === 'suspended' ? [] : ['Do not run helm rollback or helm upgrade: Flux replaces that revision.'];
+}
+
+function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Advice): Advice {
+	const {helmRelease} = flux;
+	const adapted = advice.options.map(option => adaptOption(facts, flux, option));
+	const preferred = adapted[advice.options.findIndex(({id}) => id === advice.recommended)];
+	const isInfo = cause.severity === 'info';
+	const first = (isInfo ? undefined : findFirstStep(facts, flux, cause, preferred)) ?? preferred;
+	const options = [...(first ? [first] : []), ...adapted].filter(
+		(option, index, all) => all.findIndex(({title}) => title === option.title) === index,
+	);
+	const status = summarizeFluxProblem(helmRelease, facts.now ?? 0) ?? `managed by Flux (${helmRelease.state})`;
+	const concernsEdits = cause.rule === 'drift' || cause.changes?.some(({revision}) => revision === null) === true;
+	const notes = [status, ...(concernsEdits || preferred?.id === 'fix' ? [describeDriftCorrection(flux)] : [])];
+	return {
+		options,
+		recommended: first?.id ?? null,
+		avoid: isInfo ? advice.avoid : [...listWarnings(facts, flux), ...advice.avoid],
+		evidence: [
+			...(advice.evidence ?? []),
+			...(isInfo ? [] : notes.map(note => createEvidence(note, formatHelmRelease(helmRelease)))),
+		],
+	};
+}
+
+export function adviseForOwners(facts: Facts, cause: Cause, advice: Advice): Advice {
+	if (cause.rule.startsWith('gitops-')) {
+		return advice;
+	}
+
+	const flux = facts.gitops?.flux;
+	const others = facts.owners.filter(({tool}) => tool !== 'flux' || !flux);
+	const adapted = flux ? adviseUnderFlux(facts, flux, cause, advice) : advice;
+	return others.length === 0 || cause.severity === 'info' ? adapted : requirePause(others, adapted);
+}
