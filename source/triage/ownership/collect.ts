@@ -1,6 +1,9 @@
 import type {ExpectedOwner} from '../../drift/object-state.ts';
 import {commonChartKinds} from '../../drift/related-objects.ts';
+import {listHelmReleases} from '../../gitops/collect.ts';
+import {createReader} from '../../gitops/reader.ts';
 import type {Release} from '../../helm/types.ts';
+import {getName, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy, isKeptAtUninstall} from '../../manifest/objects.ts';
@@ -10,12 +13,10 @@ import {readRecords} from '../../session/load-history.ts';
 import {listCandidateRevisions} from '../../session/served-apis.ts';
 import {readStoredManifest, type ManifestScope} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
-import {getObjectField, getStringField, isApiObject, type JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {Facts} from '../types.ts';
-import {parseHelmRelease} from './flux.ts';
-import {managesRelease, releaseControllerKinds} from './gitops.ts';
+import {releaseControllerKinds} from './gitops.ts';
 import {
 	determineResourceOwner,
 	getPendingDeletion,
@@ -67,7 +68,15 @@ const readLatestRelease = async (
 	{namespace, name}: {readonly namespace: string; readonly name: string},
 	signal: AbortSignal,
 ): Promise<LatestReleaseLookup> => {
-	const listed = await drainSteps(session.store.list({namespace, name}, signal));
+	// The annotations name the target namespace, while Flux may keep the records in another one.
+	const reader = await createReader(session, signal);
+	const helmReleases = await listHelmReleases(reader, namespace);
+	const managed = helmReleases.find(
+		item => item.targetNamespace === namespace && item.releaseName === name && !item.isRemote,
+	);
+	const listed = await drainSteps(
+		session.store.list({namespace: managed?.storageNamespace ?? namespace, name}, signal),
+	);
 	if (!listed.ok) {
 		return {found: 'unknown'};
 	}
@@ -77,7 +86,7 @@ const readLatestRelease = async (
 		.filter(object => belongsToRelease(object, name))
 		.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
 	if (newest === undefined) {
-		return {found: readErrors.length === 0 ? 'none' : 'unknown'};
+		return {found: readErrors.length + reader.notChecked.length === 0 ? 'none' : 'unknown'};
 	}
 
 	const read = await drainSteps(
@@ -85,15 +94,6 @@ const readLatestRelease = async (
 	);
 	const release = read.ok ? (read.value.records[0]?.decoded?.release ?? null) : null;
 	return release === null ? {found: 'unknown'} : {found: 'release', release};
-};
-
-const maxControllerResourcesPerKind = 1000;
-
-const formatNamespacedName = (object: JsonValue): string => {
-	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};
-	return [getStringField(metadata, 'namespace'), getStringField(metadata, 'name')]
-		.filter(part => part !== null)
-		.join('/');
 };
 
 /**
@@ -107,39 +107,16 @@ export const readManagingControllers = async (
 	release: {readonly name: string; readonly namespace: string},
 	signal: AbortSignal,
 ): Promise<readonly ExternalOwner[]> => {
-	const discovery = await cluster.discover(signal);
-	const served = discovery.ok ? discovery.value.kinds : [];
+	const reader = await createReader({cluster}, signal);
 	const found = await Promise.all(
-		releaseControllerKinds.map(async ({tool, group, kind}): Promise<readonly ExternalOwner[]> => {
-			const servedKind = served.find(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
-			if (servedKind === undefined) {
-				return [];
-			}
-
-			const list = async (namespace: string | null): ReturnType<Cluster['list']> =>
-				cluster.list(
-					{
-						apiVersion: servedKind.apiVersion,
-						kind,
-						namespace,
-						labelSelector: null,
-						fieldSelector: null,
-						limit: maxControllerResourcesPerKind,
-					},
-					signal,
-				);
-			const clusterWide = await list(null);
-			const listed = clusterWide.ok || !servedKind.namespaced ? clusterWide : await list(release.namespace);
-			return listed.ok
-				? listed.value
-						.filter(object => managesRelease(kind, object, release))
-						.map(object => ({
-							tool,
-							mark: `${kind} ${formatNamespacedName(object)} manages this release`,
-							...(tool === 'flux' && isApiObject(object) && {helmRelease: parseHelmRelease(object)}),
-							where: 'live resources',
-						}))
-				: [];
+		releaseControllerKinds.map(async ({tool, manages, ...type}) => {
+			const objects = await reader.list(type, [null, release.namespace]);
+			return objects
+				.filter(object => manages(object, release))
+				.map(object => {
+					const name = [textAt(object, 'metadata.namespace'), getName(object)].filter(Boolean).join('/');
+					return {tool, mark: `${type.kind} ${name} manages this release`, where: 'live resources'};
+				});
 		}),
 	);
 	return found.flat();

@@ -1,77 +1,45 @@
+import {toLiveHelmRelease} from '../../gitops/collect.ts';
+import {helmReleaseKind, managesRecords} from '../../gitops/helm-release.ts';
+import {getAnnotations, getName, mapAt, textAt} from '../../kubernetes/fields.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {helmSdkFieldManagers} from '../../release/history/writers.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	getStringMapField,
-	isApiObject,
-	type ApiObject,
-	type JsonValue,
-} from '../../shared/json.ts';
-import {findHelmReleaseInLabels} from './flux.ts';
+import {isApiObject, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {findToolMarkers, toolTrackingKeys, type DeploymentTool, type ExternalOwner} from './owner.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
-type ReleaseControllerKind = {readonly tool: DeploymentTool; readonly group: string; readonly kind: string};
+type ReleaseControllerKind = {
+	readonly tool: DeploymentTool;
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly manages: (object: Mapping, release: {readonly name: string; readonly namespace: string}) => boolean;
+};
 
-/** Covers Flux, the k3s and RKE2 Helm controller, and Crossplane's Helm provider. */
 export const releaseControllerKinds: readonly ReleaseControllerKind[] = [
-	{tool: 'flux', group: 'helm.toolkit.fluxcd.io', kind: 'HelmRelease'},
-	{tool: 'k3s', group: 'helm.cattle.io', kind: 'HelmChart'},
-	{tool: 'crossplane', group: 'helm.crossplane.io', kind: 'Release'},
+	{
+		tool: 'flux',
+		...helmReleaseKind,
+		manages: (object, release) => managesRecords(toLiveHelmRelease(object), release),
+	},
+	{
+		tool: 'k3s',
+		apiVersion: 'helm.cattle.io/v1',
+		kind: 'HelmChart',
+		manages: (object, {name, namespace}) =>
+			getName(object) === name &&
+			(textAt(object, 'spec.targetNamespace') ?? textAt(object, 'metadata.namespace')) === namespace,
+	},
+	{
+		tool: 'crossplane',
+		apiVersion: 'helm.crossplane.io/v1beta1',
+		kind: 'Release',
+		manages: (object, {name, namespace}) =>
+			(getAnnotations(object)['crossplane.io/external-name'] ?? getName(object)) === name &&
+			textAt(object, 'spec.forProvider.namespace') === namespace,
+	},
 ];
-
-type ManagedRelease = {readonly name: string | null; readonly namespaces: readonly string[]};
-
-const dropNulls = (values: ReadonlyArray<string | null>): readonly string[] => values.filter(value => value !== null);
-
-/** Returns the name of the managed release and the namespaces that may contain its records or resources. */
-const getManagedRelease = (kind: string, object: ApiObject): ManagedRelease => {
-	const [metadata, spec] = [getObjectField(object, 'metadata'), getObjectField(object, 'spec')];
-	const [name, namespace] = [getNonEmptyStringField(metadata, 'name'), getNonEmptyStringField(metadata, 'namespace')];
-	const target = getNonEmptyStringField(spec, 'targetNamespace');
-	switch (kind) {
-		case 'HelmRelease': {
-			// Flux defaults the release name to `TARGET_NAMESPACE-NAME` when `targetNamespace` is set.
-			return {
-				name:
-					getNonEmptyStringField(spec, 'releaseName') ??
-					(target === null || name === null ? name : `${target}-${name}`),
-				namespaces: dropNulls([target, namespace, getNonEmptyStringField(spec, 'storageNamespace')]),
-			};
-		}
-
-		case 'HelmChart': {
-			return {name, namespaces: dropNulls([target ?? namespace])};
-		}
-
-		case 'Release': {
-			return {
-				name: getStringMapField(metadata, 'annotations')['crossplane.io/external-name'] ?? name,
-				namespaces: dropNulls([getNonEmptyStringField(getObjectField(spec, 'forProvider'), 'namespace')]),
-			};
-		}
-
-		default: {
-			return {name: null, namespaces: []};
-		}
-	}
-};
-
-export const managesRelease = (
-	kind: string,
-	object: JsonValue,
-	release: {readonly name: string; readonly namespace: string},
-): boolean => {
-	const managed: ManagedRelease = isApiObject(object)
-		? getManagedRelease(kind, object)
-		: {name: null, namespaces: []};
-	return managed.name === release.name && managed.namespaces.includes(release.namespace);
-};
 
 /** Label and annotation prefixes that appear on a release record only if the given tool added them. */
 const toolPrefixesOnRecords: ReadonlyArray<readonly [string, DeploymentTool]> = [
@@ -90,18 +58,11 @@ const formatRecordSource = ({revision, record}: Revision): string =>
 	revision === null ? record.object.name : `revision ${revision}`;
 
 const findOwnersByFieldManager = (revision: Revision): readonly ExternalOwner[] =>
-	revision.record.object.writers.flatMap(({manager}) => {
-		const name = Object.keys(helmSdkFieldManagers).find(candidate => manager.startsWith(candidate));
-		return name === undefined
-			? []
-			: [
-					{
-						tool: helmSdkFieldManagers[name as keyof typeof helmSdkFieldManagers],
-						mark: `written by ${manager}`,
-						where: formatRecordSource(revision),
-					},
-				];
-	});
+	revision.record.object.writers.flatMap(({manager}) =>
+		Object.entries(helmSdkFieldManagers)
+			.filter(([prefix]) => manager.startsWith(prefix))
+			.map(([, tool]) => ({tool, mark: `written by ${manager}`, where: formatRecordSource(revision)})),
+	);
 
 const findOwnersByRecordMetadata = (revision: Revision): readonly ExternalOwner[] => {
 	const {labels, annotations} = revision.record.object;
@@ -116,21 +77,6 @@ const findOwnersByDescription = (revision: Revision): readonly ExternalOwner[] =
 		? [{tool: 'flux', mark: 'unlock message in the description', where: formatRecordSource(revision)}]
 		: [];
 
-const getJsonProperty = (value: JsonValue | undefined, key: string): JsonValue | undefined =>
-	value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key)
-		? (value as Readonly<Record<string, JsonValue>>)[key]
-		: undefined;
-
-/** Parses the whole body, which can be megabytes, so callers first check that the text contains a relevant key. */
-const parseChartAnnotations = (json: string): JsonValue | undefined => {
-	try {
-		const chart = getJsonProperty(JSON.parse(json) as JsonValue, 'chart');
-		return getJsonProperty(getJsonProperty(chart, 'metadata'), 'annotations');
-	} catch {
-		return undefined;
-	}
-};
-
 /** Charts packaged with k3s and RKE2 have a bundle ID although Fleet does not manage them. */
 const k3sBundleIds = new Set(['k3s', 'rke2']);
 
@@ -140,10 +86,11 @@ const findOwnersByChart = (revision: Revision): readonly ExternalOwner[] => {
 	const keys = ['fleet.cattle.io/bundle-id', 'catalog.cattle.io/ui-source-repo'].filter(key =>
 		json.includes(`"${key}"`),
 	);
-	const annotations = keys.length === 0 ? undefined : parseChartAnnotations(json);
+	// The body can be megabytes, so it is parsed only if it contains a key.
+	const body = keys.length === 0 ? null : parseJson(json);
 	return keys.flatMap(key => {
-		const value = getJsonProperty(annotations, key);
-		if (typeof value !== 'string' || value === '') {
+		const value = isMapping(body) ? (mapAt(body, 'chart.metadata.annotations')[key] ?? '') : '';
+		if (value === '') {
 			return [];
 		}
 
@@ -181,9 +128,7 @@ const findOwnersByLiveResource = (object: JsonValue): readonly ExternalOwner[] =
 		? findToolMarkers(object).map(({tool, mark}) => ({
 				tool,
 				mark,
-				where:
-					'live ' +
-					`${getStringField(object, 'kind') ?? 'object'}/${getStringField(getObjectField(object, 'metadata'), 'name') ?? '?'}`,
+				where: `live ${textAt(object, 'kind') ?? 'object'}/${textAt(object, 'metadata.name') ?? '?'}`,
 			}))
 		: [];
 
@@ -218,15 +163,5 @@ export const findExternalOwners = (
 		...live.flatMap(object => findOwnersByLiveResource(object)),
 		...declaredOwners,
 	];
-	const helmRelease =
-		declaredOwners.find(({tool}) => tool === 'flux')?.helmRelease ??
-		findHelmReleaseInLabels([
-			...live
-				.filter(object => isApiObject(object))
-				.map(object => getStringMapField(getObjectField(object, 'metadata'), 'labels')),
-			last?.record.object.labels ?? {},
-		]);
-	return found
-		.filter(({tool}, index) => found.findIndex(owner => owner.tool === tool) === index)
-		.map(owner => (owner.tool === 'flux' && helmRelease !== null ? {...owner, helmRelease} : owner));
+	return found.filter(({tool}, index) => found.findIndex(owner => owner.tool === tool) === index);
 };

@@ -4,6 +4,7 @@ import {getObjectList, getStringList} from '../../kubernetes/object-fields.ts';
 import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
+import {helmSdkFieldManagers} from '../../release/history/writers.ts';
 import {
 	getNonEmptyStringField,
 	getObjectField,
@@ -35,15 +36,11 @@ export const toolTrackingKeys: ReadonlyArray<readonly [string, DeploymentTool]> 
 
 /** Field manager name prefixes of deployment tools. Helm and interactive clients are not included. */
 const toolManagerPrefixes: ReadonlyArray<readonly [string, DeploymentTool]> = [
-	['helm-controller', 'flux'],
+	...Object.entries(helmSdkFieldManagers),
 	['kustomize-controller', 'flux'],
 	['argocd-controller', 'argocd'],
 	['argocd-application-controller', 'argocd'],
-	['fleetagent', 'fleet'],
-	['terraform-provider-helm', 'terraform'],
-	['pulumi-resource-kubernetes', 'pulumi'],
 	['pulumi-kubernetes', 'pulumi'],
-	['crossplane-helm-provider', 'crossplane'],
 ];
 
 export const findToolByFieldManager = (manager: string): DeploymentTool | null =>
@@ -79,20 +76,7 @@ export const findToolMarkers = (object: ApiObject): readonly ToolMarker[] => {
 };
 
 /** An external tool that manages the release. `mark` is the evidence for it, and `where` is where that was found. */
-export type ExternalOwner = {
-	readonly tool: DeploymentTool;
-	readonly mark: string;
-	readonly where: string;
-	readonly helmRelease?: FluxHelmRelease;
-};
-
-/** `isSuspended` and `stalled`, the message of the Stalled condition, are set only if the HelmRelease was read. */
-export type FluxHelmRelease = {
-	readonly namespace: string;
-	readonly name: string;
-	readonly isSuspended?: boolean;
-	readonly stalled?: string | null;
-};
+export type ExternalOwner = {readonly tool: DeploymentTool; readonly mark: string; readonly where: string};
 
 /**
  * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that
@@ -189,7 +173,7 @@ export const toolDisplayNames: Readonly<Record<ExternalOwner['tool'], string>> =
 
 /** How to stop each tool from reverting a manual change. */
 export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
-	flux: 'suspend its HelmRelease (flux suspend helmrelease)',
+	flux: 'suspend its HelmRelease (helm-triage flux NAME suspend)',
 	argocd: 'disable automated sync on its Application',
 	terraform: 'make sure that no terraform apply is running or scheduled',
 	rancher: 'make sure that no Rancher operation is running',
@@ -201,7 +185,7 @@ export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> 
 
 /** How to hand the release back to each tool without losing the manual change. */
 export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
-	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease)',
+	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (helm-triage flux NAME resume)',
 	argocd: 'make the same change in the source so that Argo CD does not revert it, then re-enable automated sync',
 	terraform: 'make the same change in the Terraform configuration before the next apply',
 	rancher: 'make the same change in the Rancher app before its next upgrade',

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {findExternalOwners, managesRelease} from '../../../source/triage/ownership/gitops.ts';
+import {findExternalOwners, releaseControllerKinds} from '../../../source/triage/ownership/gitops.ts';
 import {findToolByFieldManager, findToolMarkers, type ExternalOwner} from '../../../source/triage/ownership/owner.ts';
 import {buildHistory, type RecordInput} from '../../support/builders/record.ts';
 
@@ -10,7 +10,10 @@ type JsonFields = Readonly<Record<string, JsonValue>>;
 
 const object = (metadata: JsonFields, spec: JsonFields = {}): JsonValue => ({metadata, spec});
 
-describe('managesRelease', () => {
+const managesRelease = (kind: string, value: JsonValue, release: typeof web): boolean =>
+	releaseControllerKinds.some(entry => entry.kind === kind && entry.manages(value as JsonFields, release));
+
+describe('release controllers', () => {
 	it.each<readonly [string, string, JsonValue]>([
 		['a HelmRelease in the same namespace', 'HelmRelease', object({name: 'web', namespace: 'shop'})],
 		[
@@ -21,7 +24,7 @@ describe('managesRelease', () => {
 		[
 			'a HelmRelease with an explicit releaseName',
 			'HelmRelease',
-			object({name: 'b', namespace: 'flux-system'}, {targetNamespace: 'shop', releaseName: 'web'}),
+			object({name: 'b', namespace: 'shop'}, {targetNamespace: 'other', releaseName: 'web'}),
 		],
 		[
 			'a HelmRelease with a matching storageNamespace',
@@ -51,7 +54,7 @@ describe('managesRelease', () => {
 				kind,
 				value,
 				kind === 'HelmRelease' && JSON.stringify(value).includes('"targetNamespace":"a"')
-					? {name: 'a-b', namespace: 'a'}
+					? {name: 'a-b', namespace: 'flux-system'}
 					: web,
 			),
 		).toBe(true);
@@ -66,7 +69,12 @@ describe('managesRelease', () => {
 		],
 		['a Release for another namespace', 'Release', object({name: 'web'}, {forProvider: {namespace: 'other'}})],
 		['another kind with the same name', 'ConfigMap', object({name: 'web', namespace: 'shop'})],
-		['nothing', 'HelmRelease', null],
+		[
+			'a HelmRelease that keeps its records elsewhere',
+			'HelmRelease',
+			object({name: 'b', namespace: 'flux-system'}, {targetNamespace: 'shop', releaseName: 'web'}),
+		],
+		['a HelmRelease for another cluster', 'HelmRelease', object(web, {kubeConfig: {}})],
 	])('does not match %s', (_, kind, value) => {
 		expect(managesRelease(kind, value, web)).toBe(false);
 	});

@@ -2,14 +2,17 @@ import {isResourceIgnored} from '../../../drift/ignore.ts';
 import type {ApplyOutcomeStatus, DriftChange, ObjectDrift} from '../../../drift/types.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
+import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
+import {reportState} from '../cause.ts';
 import {buildUnreadyEvidence, formatKindAndName} from '../live-state.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
-import {createEvidence, createRecordEvidence} from '../evidence.ts';
+import {createEvidence, createRecordEvidence, limitEvidence} from '../evidence.ts';
 import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
 import {findUnsavedResources} from '../../render/not-checked.ts';
-import type {Evidence, Facts, Finding, Rule} from '../../types.ts';
+import type {Evidence, Facts} from '../../types.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import type {Cause, Detector} from '../types.ts';
 
 const maxListedDifferences = 6;
 
@@ -68,18 +71,18 @@ const buildResourceDriftEvidence = (object: ObjectDrift): readonly Evidence[] =>
 const formatDriftTitle = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {
 	const count = (state: ObjectDrift['state']): number => objects.filter(object => object.state === state).length;
 	const [missing, unlisted, foreign] = [count('missing'), count('unlisted'), count('foreign')];
-	const formatCount = (number: number): string => (number === 1 ? '1 resource' : `${number} resources`);
+	const resources = formatCount(objects.length, 'resource');
 	if (missing === objects.length) {
-		return `${formatCount(missing)} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}.`;
+		return `${resources} of revision ${revision} ${missing === 1 ? 'is' : 'are'} missing: ${worst}`;
 	}
 
 	if (unlisted === objects.length) {
-		return `${formatCount(unlisted)} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}.`;
+		return `${resources} of this release ${unlisted === 1 ? 'exists but is' : 'exist but are'} not in revision ${revision}`;
 	}
 
 	return foreign === objects.length
-		? `${formatCount(foreign)} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata.`
-		: `${formatCount(objects.length)} drifted from revision ${revision}: ${worst}.`;
+		? `${resources} of revision ${revision} ${foreign === 1 ? 'has' : 'have'} another release's ownership metadata`
+		: `${resources} drifted from revision ${revision}: ${worst}`;
 };
 
 const describeUpgradeEffect = (outcome: ApplyOutcomeStatus): string =>
@@ -90,33 +93,32 @@ const describeUpgradeEffect = (outcome: ApplyOutcomeStatus): string =>
 		unknown: 'Do a dry run first: the effect of an upgrade on these differences is unknown.',
 	})[outcome];
 
-const buildUnknownDriftFinding = (revision: number | null, unsaved: readonly ObjectDrift[]): Finding => ({
-	row: 'drift',
-	severity: 'info',
-	confidence: 'cannot-tell',
-	title:
-		`Cannot determine whether ${unsaved.length === 1 ? '1 resource' : `${unsaved.length} resources`} of ` +
-		`revision ${revision} ${unsaved.length === 1 ? 'exists' : 'exist'}.`,
-	meaning: 'The input has no resources of that kind: they were either deleted or not saved.',
-	evidence: unsaved.slice(0, maxListedDifferences).flatMap(object => buildResourceDriftEvidence(object)),
-	options: [],
-	recommended: null,
-	avoid: [
-		'Do not assume that a resource exists or was deleted: check with kubectl get, or add that kind to the input.',
-	],
-});
+const reportUnknownDrift = (facts: Facts, revision: number | null, unsaved: readonly ObjectDrift[]): readonly Cause[] =>
+	reportState(facts, {
+		rule: 'drift',
+		severity: 'info',
+		confidence: 'cannot-tell',
+		summary:
+			`Cannot determine whether ${formatCount(unsaved.length, 'resource')} of ` +
+			`revision ${revision} ${unsaved.length === 1 ? 'exists' : 'exist'}`,
+		meaning: 'The input has no resources of that kind: they were either deleted or not saved.',
+		evidence: unsaved.slice(0, maxListedDifferences).flatMap(object => buildResourceDriftEvidence(object)),
+		avoid: [
+			'Do not assume that a resource exists or was deleted: check with kubectl get, or add that kind to the input.',
+		],
+	});
 
-const evaluateDrift = (facts: Facts): Finding | null => {
+export const detectDrift: Detector = facts => {
 	const last = getLastRevision(facts.history);
 	const report = facts.drift.known ? facts.drift.value.report : null;
 	if (last?.status !== 'deployed' || report === null) {
-		return null;
+		return [];
 	}
 
 	const objects = report.objects.filter(object => isDrift(object, facts) && !isResourceIgnored(object));
 	if (objects.length === 0) {
 		const unsaved = findUnsavedResources(report);
-		return unsaved.length === 0 ? null : buildUnknownDriftFinding(last.revision, unsaved);
+		return unsaved.length === 0 ? [] : reportUnknownDrift(facts, last.revision, unsaved);
 	}
 
 	const upgradeOutcomes = new Set(objects.flatMap(({changes}) => changes.map(({next}) => next.upgrade.outcome)));
@@ -124,22 +126,18 @@ const evaluateDrift = (facts: Facts): Finding | null => {
 		(['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
 	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
 	const keep = buildUnreadyEvidence(facts).length === 0 ? offerKeepLiveChanges(facts, objects) : null;
-	return {
-		row: 'drift',
-		severity: 'warning',
+	return reportState(facts, {
+		rule: 'drift',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
-		title: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
+		summary: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
 		meaning:
 			'Helm does not record these changes. Find out who made them and why before reverting: they may be keeping the service up.',
 		evidence: [
-			...lines.slice(0, maxListedDifferences),
-			...(lines.length > maxListedDifferences
-				? [createEvidence(`${lines.length - maxListedDifferences} more differences`, 'live resources')]
-				: []),
+			...limitEvidence(lines, maxListedDifferences, 'differences'),
 			...buildUnreadyEvidence(facts),
 			createRecordEvidence(last, 'deployed according to Helm'),
 		],
-		options: [
+		fixes: [
 			keep ??
 				offerUpgrade(facts, {
 					title: 'Resolve the drift, then upgrade',
@@ -156,35 +154,5 @@ const evaluateDrift = (facts: Facts): Finding | null => {
 				? ['Do not upgrade, roll back or uninstall until you know which release owns the resource.']
 				: []),
 		],
-	};
-};
-
-export const driftRule: Rule = {
-	id: 'drift',
-	title: 'Live resources have drifted',
-	severity: 'warning',
-	page: {
-		meaning:
-			'Resources of a deployed release were changed, deleted or left behind outside Helm. ' +
-			'Helm does not read live resources until its next operation.',
-		impact:
-			'The next upgrade reverts the change, keeps it or fails. ' +
-			'Server-side apply rejects a field that another field manager owns. ' +
-			'Client-side apply overwrites it, except on custom resources.',
-		evidence:
-			'Check which field changed, which field manager changed it and when, and what the next upgrade ' +
-			'will do. helm-triage drift shows the values.',
-		safe:
-			'Find out who made the change and why. Copy intended changes into your values, and revert other fields ' +
-			'with a JSON patch that tests the old value. Then upgrade.',
-		dangerous:
-			'Assuming that an upgrade or rollback fixed the drift. Using --force-replace. ' +
-			'Applying a partial resource as field manager helm, which removes its other fields.',
-		sources: [
-			'helm/helm issues 13346 and 10363',
-			'databus23/helm-diff issues 455, 508 and 917',
-			'each kind of edit verified on Helm 3.22.0 and 4.3.1, client-side and server-side',
-		],
-	},
-	evaluate: evaluateDrift,
+	});
 };

@@ -2,20 +2,18 @@ import {parseFieldManagerEntries} from '../../../kubernetes/object-metadata.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {isHelmRecordManager} from '../../../release/history/writers.ts';
+import {isWrittenByFlux} from '../../../release/record/flux-origin.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {
-	buildFailureFinding,
-	findOperationFailure,
-	formatFailedOperation,
-	type FailureDetails,
-	type OperationFailure,
-} from '../operations/failure.ts';
+import {reportState, type ReleaseCauseInput} from '../cause.ts';
+import {describeDriftCorrection} from '../gitops/advise.ts';
+import {createFailureCause, findOperationFailure, type OperationFailure} from '../operations/failure.ts';
 import {createEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence.ts';
 import {buildUpgradeOption} from '../../recommend/options.ts';
 import {toolDisplayNames} from '../../ownership/owner.ts';
-import type {Evidence, Facts, Finding, Rule} from '../../types.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import type {Detector} from '../types.ts';
 
 /** Writes by two programs within this window count as competing. */
 const competingWriteWindowMs = 15 * 60 * 1000;
@@ -101,7 +99,7 @@ const findHelm3AfterHelm4 = ({
 	return newest === undefined || older === undefined ? null : {newest, older};
 };
 
-type MixedWritersSummary = Pick<Finding, 'title' | 'meaning' | 'evidence' | 'confidence'>;
+type MixedWritersSummary = Pick<ReleaseCauseInput, 'summary' | 'meaning' | 'evidence' | 'confidence'>;
 
 const maxListedPatchedResources = 3;
 
@@ -111,11 +109,10 @@ const maxListedPatchedResources = 3;
 const flagErrorPattern =
 	/server-?side|force|unknown (?:shorthand )?flag|none of the others|invalid (?:argument|wait input)|apply method/iv;
 
-const describeWriterFailure = (failure: OperationFailure): FailureDetails => {
-	const operation = formatFailedOperation(failure);
-	return flagErrorPattern.test(failure.parsed.text)
+const describeWriterFailure = (failure: OperationFailure): Parameters<typeof createFailureCause>[2] =>
+	flagErrorPattern.test(failure.parsed.text)
 		? {
-				title: `${operation} failed: its flags conflict or do not suit this Helm version.`,
+				problem: 'its flags conflict or do not suit this Helm version',
 				meaning:
 					'Nothing was applied. Helm 4 detects some flag conflicts only after it creates the ' +
 					'revision, and a dry run detects none.',
@@ -135,7 +132,7 @@ const describeWriterFailure = (failure: OperationFailure): FailureDetails => {
 				],
 			}
 		: {
-				title: `${operation} failed: a resource was modified concurrently.`,
+				problem: 'a resource was modified concurrently',
 				meaning: 'Another client changed or deleted the resource before Helm could write it.',
 				needs: 'the other writer identified, and finished or paused',
 				effect: 'The same upgrade succeeds once there are no concurrent writes.',
@@ -145,22 +142,25 @@ const describeWriterFailure = (failure: OperationFailure): FailureDetails => {
 					'Do not keep retrying until you have identified the other writer.',
 				],
 			};
-};
 
-const checkExternalOwners = ({owners}: Facts, last: Revision): MixedWritersSummary | null =>
+const checkExternalOwners = ({owners, gitops}: Facts, last: Revision): MixedWritersSummary | null =>
 	owners.length === 0
 		? null
 		: {
-				title:
+				summary:
 					`${owners.length > 2 ? `${owners.length} tools` : joinWithAnd(owners.map(({tool}) => toolDisplayNames[tool]))} ` +
-					`${owners.length === 1 ? 'manages' : 'manage'} this release: manual changes will be reverted.`,
+					`${owners.length === 1 ? 'manages' : 'manage'} this release: make changes in ${owners.length === 1 ? 'its' : 'one'} source`,
 				meaning:
-					'Changes made with the Helm CLI are reverted or replaced by a new revision. ' +
-					"Make the change in the tool's source configuration.",
+					'Changes made with the Helm CLI are replaced when the tool next deploys. ' +
+					(gitops?.flux
+						? describeDriftCorrection(gitops.flux)
+						: "Make the change in the tool's source configuration."),
 				confidence: 'certain',
 				evidence: [
 					createRecordEvidence(last, `deployed: ${summarizeDescription(last)}`),
-					createUncheckedEvidence('whether the managing tool is paused', 'not read'),
+					...(gitops?.flux
+						? []
+						: [createUncheckedEvidence('whether the managing tool is paused', 'not read')]),
 				],
 			};
 
@@ -169,11 +169,11 @@ const checkCompetingWriters = (facts: Facts, last: Revision): MixedWritersSummar
 	return writers === null
 		? null
 		: {
-				title:
+				summary:
 					writers.first.length + writers.second.length < 45
 						? `Two programs write this release: ${writers.first} and ${writers.second}, ` +
-							`${formatShortDuration(writers.seconds, 'sentence')} apart.`
-						: `Two programs write this release, ${formatShortDuration(writers.seconds, 'sentence')} apart.`,
+							`${formatShortDuration(writers.seconds, 'sentence')} apart`
+						: `Two programs write this release, ${formatShortDuration(writers.seconds, 'sentence')} apart`,
 				meaning: "Each applies its own values and flags, overwriting the other's changes.",
 				confidence: 'certain',
 				evidence: [
@@ -215,9 +215,9 @@ const checkMixedApplyMethods = (facts: Facts, last: Revision): MixedWritersSumma
 
 	const isHelm3 = last.applyMethod === null;
 	return {
-		title: isHelm3
-			? `Helm 3 wrote revision ${last.revision} of a release previously applied by Helm 4.`
-			: `Revision ${last.revision} used client-side apply after an earlier server-side apply.`,
+		summary: isHelm3
+			? `Helm 3 wrote revision ${last.revision} of a release previously applied by Helm 4`
+			: `Revision ${last.revision} used client-side apply after an earlier server-side apply`,
 		meaning:
 			'The record no longer specifies server-side apply, so Helm 4 will also patch client-side. ' +
 			'It will not take field ownership from others or correct drift in custom resources.',
@@ -246,106 +246,60 @@ const checkMixedApplyMethods = (facts: Facts, last: Revision): MixedWritersSumma
 	};
 };
 
-const evaluateMixedWriters = (facts: Facts): Finding | null => {
+export const detectMixedWriters: Detector = facts => {
 	const failure = findOperationFailure(facts, 'mixed-writers');
 	if (failure !== null) {
-		return buildFailureFinding(facts, failure, describeWriterFailure(failure));
+		return [createFailureCause(facts, failure, describeWriterFailure(failure))];
 	}
 
 	const last = getLastRevision(facts.history);
 	if (last?.status !== 'deployed') {
-		return null;
+		return [];
 	}
 
-	const summary =
-		checkExternalOwners(facts, last) ?? checkCompetingWriters(facts, last) ?? checkMixedApplyMethods(facts, last);
 	// Argo CD writes no release records, so their presence shows a second writer.
 	const [owner, ...otherOwners] = facts.owners;
-	if (
-		summary !== null &&
-		owner !== undefined &&
-		owner.tool !== 'argocd' &&
-		otherOwners.length === 0 &&
-		findCompetingWriters(facts) === null
-	) {
-		const stalled = owner.helmRelease?.stalled ?? null;
-		return {
-			row: 'mixed-writers',
-			severity: stalled === null ? 'info' : 'warning',
-			...summary,
-			...(stalled === null
-				? {
-						evidence: [
-							createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
-							...summary.evidence,
-						],
-					}
-				: {
-						title: `Flux has stopped retrying: ${stalled}.`,
-						meaning: 'The latest change to the HelmRelease is not live.',
-					}),
-			options: [],
-			recommended: null,
-			avoid: ['Do not upgrade or roll back manually while the tool is active.'],
-		};
+	const isSoleOwner = owner !== undefined && owner.tool !== 'argocd' && otherOwners.length === 0;
+	const flux = facts.gitops?.flux;
+	// A manual rollback is the intended way to recover, as long as Flux is suspended or has taken over again.
+	const isHandedOver = flux && (flux.helmRelease.state === 'suspended' || isWrittenByFlux(last.record.object));
+	const competing = isHandedOver ? null : checkCompetingWriters(facts, last);
+	const summary = checkExternalOwners(facts, last) ?? competing ?? checkMixedApplyMethods(facts, last);
+	if (summary === null || (isSoleOwner && isHandedOver && flux.helmRelease.state !== 'ready')) {
+		return [];
 	}
 
-	return summary === null
-		? null
-		: {
-				row: 'mixed-writers',
-				severity: 'warning',
-				...summary,
-				options: [
-					{
-						...buildUpgradeOption(
-							'Leaves one tool, Helm version and apply method. ' +
-								'With Helm 4, one upgrade with --server-side=true switches the release to ' +
-								'server-side apply.',
-						),
-						title: 'Choose one tool, then upgrade',
-						needs: 'a single tool and Helm major version for the release',
-					},
-				],
-				recommended: null,
-				avoid: [
-					'Do not manually roll back a release that a controller manages: it reverts the rollback within minutes.',
-					'Do not alternate between Helm 3 and Helm 4: each switch loses fields of the release record.',
-					'Do not use --force-replace with server-side apply.',
-				],
-			};
-};
+	if (isSoleOwner && competing === null) {
+		return reportState(facts, {
+			rule: 'mixed-writers',
+			severity: 'info',
+			...summary,
+			evidence: [
+				createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
+				...summary.evidence,
+			],
+			avoid: ['Do not upgrade or roll back manually while the tool is active.'],
+		});
+	}
 
-export const mixedWritersRule: Rule = {
-	id: 'mixed-writers',
-	title: 'Mixed tools or apply methods',
-	severity: 'warning',
-	page: {
-		meaning:
-			'A controller or pipeline manages the release alongside the Helm CLI, Helm 3 and Helm 4 are both ' +
-			'used on it, or flags of the two versions were mixed.',
-		impact:
-			"The tools overwrite each other's changes. Helm 3 permanently drops the apply method from Helm 4 " +
-			'records. Conflicting flags are rejected only after a failed revision is created, and a dry run does ' +
-			'not detect them.',
-		evidence:
-			'Look for metadata from Flux, Argo CD, Terraform, Rancher, Fleet or similar tools on records and ' +
-			"resources. Check which programs wrote the latest records and when, each revision's apply method, " +
-			'and resources with two helm entries in managedFields.',
-		safe:
-			'Pause the managing tool, fix its source configuration, then resume it. ' +
-			'Use one Helm major version per release. To switch to server-side apply, upgrade once with ' +
-			'--server-side=true.',
-		dangerous:
-			'Manually rolling back a release that a controller manages. ' +
-			'Using --force-replace with server-side apply. Leaving --force-conflicts on permanently.',
-		sources: [
-			'kubermatic/kubermatic issue 16210',
-			'microsoft/Docker-Provider issue 1698',
-			'crossplane-contrib/provider-helm issue 403',
-			'helm/helm issue 31516',
-			'verified on Helm 3.22.0 and 4.3.1',
+	return reportState(facts, {
+		rule: 'mixed-writers',
+		...summary,
+		fixes: [
+			{
+				...buildUpgradeOption(
+					'Leaves one tool, Helm version and apply method. ' +
+						'With Helm 4, one upgrade with --server-side=true switches the release to ' +
+						'server-side apply.',
+				),
+				title: 'Choose one tool, then upgrade',
+				needs: 'a single tool and Helm major version for the release',
+			},
 		],
-	},
-	evaluate: evaluateMixedWriters,
+		avoid: [
+			'Do not manually roll back a release that a controller manages: it reverts the rollback within minutes.',
+			'Do not alternate between Helm 3 and Helm 4: each switch loses fields of the release record.',
+			'Do not use --force-replace with server-side apply.',
+		],
+	});
 };

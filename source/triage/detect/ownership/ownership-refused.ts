@@ -1,14 +1,15 @@
+import {createEvidence} from '../evidence.ts';
 import {
-	buildFailureFinding,
+	createFailureCause,
 	findOperationFailure,
-	formatFailedOperation,
 	formatResourceForTitle,
 	type FailureDetails,
 } from '../operations/failure.ts';
 import {formatResourceOwner} from '../foreign-resources.ts';
 import {buildAdoptOption, buildUpgradeOption} from '../../recommend/options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
-import type {Facts, Finding, Option, Rule} from '../../types.ts';
+import type {Facts, Option} from '../../types.ts';
+import type {Detector} from '../types.ts';
 
 /** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
 type ReportedOwner = 'another' | 'nobody' | 'unknown';
@@ -91,93 +92,53 @@ const describeLiveOwner = ({owner}: OwnedObject): string => {
 	}
 };
 
-/** Refines the finding with the live resource's owner. Adoption is never offered for a controller's resource. */
-const refineWithLiveOwner = (finding: Finding, live: OwnedObject): Finding => {
+/** Adoption is never offered for a resource that has an owner. */
+const describeLiveConflict = (live: OwnedObject, reported: ReportedOwner): Partial<FailureDetails> => {
 	const {owner, address} = live;
-	const evidence = [
-		...finding.evidence.filter(({seen}) => seen),
-		{
-			what: `live resource: ${describeLiveOwner(live)}`,
-			where: address,
-			seen: owner.kind !== 'unknown',
-			revision: null,
-		},
-	];
-	const mayAdopt = owner.kind === 'nobody' || owner.kind === 'unknown';
+	const isUnknown = owner.kind === 'unknown';
 	return {
-		...finding,
-		meaning:
-			owner.kind === 'controller'
-				? `${owner.by} created the resource and would conflict with a chart that also includes it.`
-				: finding.meaning,
-		evidence,
-		options: finding.options.filter(({id}) => id !== 'adopt' || mayAdopt),
-		recommended:
-			owner.kind === 'this-release' || owner.kind === 'absent'
-				? 'upgrade'
-				: finding.recommended === 'adopt' && !mayAdopt
-					? null
-					: finding.recommended,
-		avoid:
-			owner.kind === 'controller'
-				? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`, ...finding.avoid]
-				: finding.avoid,
+		liveEvidence: [{...createEvidence(`live resource: ${describeLiveOwner(live)}`, address), seen: !isUnknown}],
+		...(reported === 'nobody' && owner.kind !== 'nobody' && !isUnknown && {first: [], recommended: null}),
+		...((owner.kind === 'this-release' || owner.kind === 'absent') && {recommended: 'upgrade'}),
+		...(owner.kind === 'controller' && {
+			meaning: `${owner.by} created the resource and would conflict with a chart that also includes it.`,
+		}),
 	};
 };
 
-const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
+export const detectOwnershipConflict: Detector = facts => {
 	const failure = findOperationFailure(facts, 'ownership-refused');
 	if (failure === null) {
-		return null;
+		return [];
 	}
 
-	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const reportedOwner = parseReportedOwner(failure.parsed.text);
 	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
 	const namespace = owningNamespacePattern.exec(failure.parsed.text)?.groups?.['name'];
 	const owner = namespace === undefined ? name : `${namespace}/${name ?? facts.release.name}`;
-	const finding = buildFailureFinding(facts, failure, {
-		title: `${operation} failed: ${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}.`,
-		meaning: ownershipExplanations[reportedOwner],
-		needs:
-			'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
-			'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +
-			'controller owns',
-		effect: 'Helm creates or adopts the resource and continues.',
-		notChecked: 'the owners of the live resource, and whether another release includes it',
-		first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
-		recommended: reportedOwner === 'nobody' ? 'adopt' : null,
-		avoid: [
-			'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
-			'Do not delete and recreate a resource that stores data or serves traffic.',
-		],
-		...(namespace !== undefined && describeSecondInstallation(object)),
-	});
 	const live = findConflictingResource(facts, failure.parsed.object);
-	return live === null ? finding : refineWithLiveOwner(finding, live);
-};
-
-export const ownershipRefusedRule: Rule = {
-	id: 'ownership-refused',
-	title: 'Resource ownership conflict',
-	severity: 'warning',
-	page: {
-		meaning:
-			'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
-		impact: 'Helm rejects the operation or fails at this resource.',
-		evidence:
-			"Check the live resource's managed-by label, meta.helm.sh annotations, field managers and owner " +
-			'references, and whether the other release still includes it.',
-		safe:
-			'If the resource has no owner, adopt it. If another release owns it, rename it, or set the keep policy ' +
-			'in that release and move it. If a controller owns it, omit it from the chart.',
-		dangerous: 'Leaving --take-ownership on permanently. Deleting a PVC, Service or CRD to recreate it.',
-		sources: [
-			'helm/helm issues 9125, 2730 and 31333',
-			'helm/helm pull request 13439',
-			'verified on Helm 3.22.0 and 4.3.1',
-		],
-	},
-	evaluate: evaluateOwnershipRefused,
+	return [
+		createFailureCause(facts, failure, {
+			problem: `${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}`,
+			meaning: ownershipExplanations[reportedOwner],
+			needs:
+				'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
+				'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +
+				'controller owns',
+			effect: 'Helm creates or adopts the resource and continues.',
+			notChecked: 'the owners of the live resource, and whether another release includes it',
+			first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
+			recommended: reportedOwner === 'nobody' ? 'adopt' : null,
+			avoid: [
+				...(live?.owner.kind === 'controller'
+					? [`Do not adopt the resource: ${live.owner.by} manages it and will revert your changes.`]
+					: []),
+				'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
+				'Do not delete and recreate a resource that stores data or serves traffic.',
+			],
+			...(namespace !== undefined && describeSecondInstallation(object)),
+			...(live !== null && describeLiveConflict(live, reportedOwner)),
+		}),
+	];
 };

@@ -1,6 +1,7 @@
 import type {Confidence} from '../../../explain/types.ts';
 import {getDeployedRevision, getLastRevision} from '../../../release/history/revisions.ts';
 import {formatRevisionList} from '../../../shared/format.ts';
+import {reportState} from '../cause.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../foreign-resources.ts';
 import {createEvidence, createUncheckedEvidence} from '../evidence.ts';
 import {
@@ -10,39 +11,27 @@ import {
 	formatAdoptSuggestion,
 } from '../../recommend/options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
-import type {Evidence, Facts, Finding, Option, OptionId, Rule} from '../../types.ts';
+import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
+import type {Detector} from '../types.ts';
 
 const maxListedForeignResources = 4;
 
-const buildOtherReleaseEvidence = (owner: Extract<ObjectOwner, {readonly kind: 'other-release'}>): Evidence => {
-	const {lists, namespace, name} = owner;
+const buildOtherReleaseEvidence = ({
+	lists,
+	namespace,
+	name,
+}: Extract<ObjectOwner, {kind: 'other-release'}>): Evidence => {
 	const release = `${namespace}/${name}`;
-	switch (lists) {
-		case 'yes': {
-			return createEvidence(`the latest revision of release ${release} includes it`, `records of ${release}`);
-		}
-
-		case 'no': {
-			return createEvidence(
-				`the latest revision of release ${release} does not include it: only the ownership metadata remains`,
-				`records of ${release}`,
-			);
-		}
-
-		case 'no-release': {
-			return createEvidence(
-				`release ${release} has no records: it was uninstalled or stores them elsewhere`,
-				`records of ${release}`,
-			);
-		}
-
-		case 'unknown': {
-			return createUncheckedEvidence(
-				`whether release ${release} includes it: its latest record was not read`,
-				`records of ${release}`,
-			);
-		}
-	}
+	const observations = {
+		yes: `the latest revision of release ${release} includes it`,
+		no: `the latest revision of release ${release} does not include it: only the ownership metadata remains`,
+		'no-release': `release ${release} has no records: it was uninstalled or stores them elsewhere`,
+		unknown: `whether release ${release} includes it: its latest record was not read`,
+	};
+	return (lists === 'unknown' ? createUncheckedEvidence : createEvidence)(
+		observations[lists],
+		`records of ${release}`,
+	);
 };
 
 const describeKeepPolicy = ({keep}: OwnedObject): string => {
@@ -177,7 +166,7 @@ const describeForeignOwnerImpact = (confidence: Confidence, ownerLabel: string):
 		: 'Uninstalling this release can delete the resource. ' +
 			'Any upgrade or rollback that includes it silently takes it back and overwrites it.';
 
-const evaluateStolenObject = (facts: Facts): Finding | null => {
+export const detectStolenResources: Detector = facts => {
 	const last = getLastRevision(facts.history);
 	const currentRevisions = new Set([last?.revision, getDeployedRevision(facts.history)?.revision]);
 	const foreignOwned = getForeignOwnedResources(facts).filter(({revisions}) =>
@@ -185,7 +174,7 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 	);
 	const [first] = foreignOwned;
 	if (last === null || first === undefined || last.status === 'uninstalled') {
-		return null;
+		return [];
 	}
 
 	const objects = formatResourceList(foreignOwned);
@@ -194,14 +183,14 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 	const isKept = foreignOwned.every(({keep}) => keep.live === true);
 	const isSafe = isKept && foreignOwned.every(({keep}) => keep.stored);
 	const protection: OptionId | null = confidence === 'cannot-tell' || isSafe ? null : 'repair';
-	return {
-		row: 'stolen-object',
+	return reportState(facts, {
+		rule: 'stolen-object',
 		severity: isSafe ? 'warning' : 'critical',
 		confidence,
-		title:
+		summary:
 			foreignOwned.length === 1
-				? `${first.kind}/${first.name} now belongs to ${ownerLabel}, but is still in this release.`
-				: `${foreignOwned.length} resources now have another owner, but are still in this release.`,
+				? `${first.kind}/${first.name} now belongs to ${ownerLabel}, but is still in this release`
+				: `${foreignOwned.length} resources now have another owner, but are still in this release`,
 		meaning: describeForeignOwnerImpact(confidence, ownerLabel),
 		evidence: [
 			...foreignOwned.slice(0, maxListedForeignResources).flatMap(object => buildForeignOwnerEvidence(object)),
@@ -215,7 +204,7 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 				: []),
 			...buildHelmVersionEvidence(facts),
 		],
-		options: [
+		fixes: [
 			...(isSafe ? [] : [buildKeepPolicyOption(facts, foreignOwned, objects)]),
 			buildRemoveFromChartOption(facts, foreignOwned, objects, ownerLabel),
 			buildReclaimOption(facts, foreignOwned, objects),
@@ -228,33 +217,5 @@ const evaluateStolenObject = (facts: Facts): Finding | null => {
 				? [`Do not edit ${objects} manually: ${ownerLabel} will overwrite your changes.`]
 				: []),
 		],
-	};
-};
-
-export const stolenObjectRule: Rule = {
-	id: 'stolen-object',
-	title: 'Resource owned by another release',
-	severity: 'critical',
-	page: {
-		meaning:
-			"A resource in this release's manifest now belongs to another release or a controller, typically " +
-			'after a chart split, --take-ownership or a manual edit. ' +
-			'Two releases that include the same resource take it from each other on every upgrade.',
-		impact:
-			'Before Helm 4.3, uninstalling this release deletes the resource that the other one uses. ' +
-			'An upgrade or rollback that includes the resource silently overwrites its content and ownership ' +
-			'metadata.',
-		evidence:
-			"Check the live resource's ownership label and annotations, whether the other release's latest " +
-			'revision includes it, and the Helm version. Uninstall reads the keep policy from the stored ' +
-			'manifest; upgrade and rollback read it from the live resource.',
-		safe:
-			'Do not upgrade or roll back while the manifest includes the resource. ' +
-			'To stop either from deleting it, annotate the live resource with exactly helm.sh/resource-policy: ' +
-			'keep. To protect it from an uninstall, add that policy to the stored manifest with helm-triage ' +
-			'repair, or use Helm 4.3 or later. Then remove it from one of the charts.',
-		dangerous: 'Uninstalling the old release after a chart split. Upgrading the two releases alternately.',
-		sources: ['helm/helm issues 31333, 32218, 12683 and 10983', 'verified on Helm 3.22.0 and 4.3.1'],
-	},
-	evaluate: evaluateStolenObject,
+	});
 };
