@@ -8,7 +8,10 @@ import {buildCollectionPath, describeApiRequest, type ResourceCollection} from '
 export type CollectionQuery = ResourceCollection & {
 	/** An empty selector matches everything. */
 	readonly labelSelector: string;
+	readonly fieldSelector?: string;
 	readonly isMetadataOnly?: boolean;
+	/** Listing fails with `not-found` if the kind is not installed. */
+	readonly isOptional?: boolean;
 };
 
 /** `resourceVersion` is where a watch starts. It is null if the source cannot be watched. */
@@ -24,7 +27,7 @@ type WatchRequest = {
 /** `expired` means 410 Gone: the collection must be listed again. */
 type WatchEnd = 'closed' | 'expired' | 'unavailable';
 
-/** Lists and watches built-in kinds, which need no discovery. */
+/** Lists and watches kinds whose path is known without discovery. */
 export type ListWatcher = {
 	/** Keeps only what `parse` returns, so that a large collection is never in memory as a whole. */
 	readonly list: <T>(
@@ -47,6 +50,11 @@ const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k
 /** RBAC denies the watch, or a gateway does not support it. */
 const unavailableStatuses = new Set([400, 403, 405, 406, 501]);
 
+const getSelectors = ({labelSelector, fieldSelector}: CollectionQuery): Record<string, string> => ({
+	labelSelector,
+	...(fieldSelector !== undefined && {fieldSelector}),
+});
+
 const watchCollection = async (
 	connection: Connection,
 	query: CollectionQuery,
@@ -54,7 +62,7 @@ const watchCollection = async (
 	signal: AbortSignal,
 ): Promise<Result<WatchEnd>> => {
 	const parameters = new URLSearchParams({
-		labelSelector: query.labelSelector,
+		...getSelectors(query),
 		watch: 'true',
 		allowWatchBookmarks: 'true',
 		resourceVersion,
@@ -124,9 +132,9 @@ export const createListWatcher = (connection: Connection): ListWatcher => ({
 			connection,
 			{
 				path: buildCollectionPath(query),
-				query: {labelSelector: query.labelSelector},
+				query: getSelectors(query),
 				accept: 'application/json',
-				asked: describeApiRequest(query, 'list', null),
+				asked: {...describeApiRequest(query, 'list', null), isOptional: query.isOptional ?? false},
 				pageSize,
 				ahead: false,
 				onHeaders: null,

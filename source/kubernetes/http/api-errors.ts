@@ -74,6 +74,8 @@ export const resolveWriteOutcome = async <State, T>(
 
 /** Describes an API request for error messages. */
 export type ApiRequestInfo = {
+	/** The kind may not be installed, so 404 is `not-found` for a list too. */
+	readonly isOptional?: boolean;
 	readonly verb: 'get' | 'list' | 'patch' | 'update' | 'create' | 'delete';
 	/** The plural name with its API group, such as `deployments.apps`. */
 	readonly resource: string;
@@ -204,7 +206,8 @@ export const checkResponseStatus = (
 	const detail = message === null ? '' : `: ${message}`;
 
 	if (status === 404) {
-		return requestInfo.name !== null && requestInfo.verb !== 'list' && requestInfo.verb !== 'create'
+		return requestInfo.isOptional === true ||
+			(requestInfo.name !== null && requestInfo.verb !== 'list' && requestInfo.verb !== 'create')
 			? fail('not-found', `${describeRequestTarget(requestInfo)} was not found.`).problem
 			: fail(
 					'server-error',
