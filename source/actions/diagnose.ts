@@ -51,11 +51,8 @@ function toRollbackCheck({backend}: Session, revision: number, plan: Result<Roll
 	};
 }
 
-/** Suspending Flux is recommended for the sake of the step after it. */
-function findRecommendedRollback({recommended, findings}: Triage): Option | undefined {
-	const candidates = recommended?.id === 'flux' ? findings[0]!.options : [recommended];
-	return candidates.filter(option => option !== null).find(option => runsRollback(option));
-}
+const findRecommendedRollback = ({recommended}: Triage): Option | undefined =>
+	recommended !== null && runsRollback(recommended) ? recommended : undefined;
 
 async function checkRollback(
 	session: CachedSession,

@@ -41,6 +41,9 @@ export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>
 
 	const unset =
 		cause.code === 'template-value-missing' ? /at <\$?\.Values\.([\w.]+)>/v.exec(message)?.[1] : undefined;
-	const subject = cause.code === 'duplicate-key' ? findRepeatedName(message) : unset;
+	const subject =
+		cause.code === 'duplicate-key'
+			? findRepeatedName(message)
+			: (unset ?? cause.pattern?.exec(message)?.groups?.['subject']);
 	return subject === undefined ? cause : {...cause, title: `${cause.title}: ${subject}`};
 }

@@ -21,7 +21,7 @@ export const ruleIds = [
 	'no-deployed-release',
 	'stolen-object',
 	'ledger-mismatch',
-	'gitops-failed',
+
 	'hook-leftover',
 	'hook-failed',
 	'immutable-field',
@@ -51,6 +51,7 @@ export const ruleIds = [
 	'resource-misconfigured',
 	'upgrade-rolled-back',
 	'not-ready',
+	'gitops-failed',
 	'log-errors',
 	'drift',
 	'gitops-suspended',

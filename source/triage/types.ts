@@ -2,7 +2,7 @@ import type {Policy, PolicyOperation} from '../config/policy.ts';
 import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../explain/types.ts';
-import type {EventRecord, Health} from '../health/types.ts';
+import type {ContainerLog, EventRecord, Health} from '../health/types.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
@@ -11,6 +11,7 @@ import type {EvaluatedLock} from '../release/history/lock.ts';
 import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
 import type {SameNameRelease} from '../session/find-release.ts';
+import type {ReadFailure} from '../session/read-errors.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './collect/cluster-conditions.ts';
@@ -51,6 +52,8 @@ export type Workload = ResourceReference & {
 	readonly podOwners: readonly ApiObject[];
 	/** All warning events in the workload's namespace, newest first. */
 	readonly events: readonly EventRecord[];
+	readonly logs?: readonly ContainerLog[];
+	readonly logErrors?: readonly ReadFailure[];
 };
 
 /** The effect on users, most severe first. `blocked` means that deploys fail or do not take effect. */

@@ -127,7 +127,7 @@ export async function gatherFacts(
 export type TriageQuery = ReleaseQuery & {
 	/** Also reads live resources. By default only release records are read, which is fast enough for list previews. */
 	readonly live?: boolean;
-	/** Also reads a sample of the logs of ready pods. */
+	/** Whether `live` includes a sample of the logs of ready pods. It does by default. */
 	readonly sampleLogs?: boolean;
 	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
@@ -214,7 +214,7 @@ async function* readClusterFacts(
 		collectSubjectFacts(session, loaded.history, signal),
 		drainSteps(readRunners(session, loaded.history, signal)),
 	]);
-	const live = yield* forwardProgress(readLiveFacts(session, loaded, signal));
+	const live = yield* forwardProgress(readLiveFacts(session, loaded, query.sampleLogs ?? true, signal));
 	const [context, subjectFacts, runners] = await others;
 	return {...(live.ok && live.value), ...context, ...subjectFacts, ...(runners.ok && {runners: runners.value})};
 }

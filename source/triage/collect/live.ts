@@ -19,7 +19,7 @@ import type {CachedSession} from '../../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown} from '../../shared/result.ts';
 import {getCreationTimeMs, getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
-import {readWorkloads} from '../detect/pods/read-workloads.ts';
+import {collectWorkloads} from '../detect/pods/read-workloads.ts';
 import type {Facts, LiveHook} from '../types.ts';
 
 type LiveFacts = Pick<Facts, 'drift' | 'health'>;
@@ -105,6 +105,7 @@ const readLiveHooks = async (
 export async function* readLiveFacts(
 	session: CachedSession,
 	{history}: Pick<LoadedHistory, 'history'>,
+	sampleLogs: boolean,
 	signal: AbortSignal,
 ): AsyncTask<LiveFacts> {
 	const [newest, ...otherRevisions] = selectRevisionsToCompare(history, await session.apis(history, signal));
@@ -114,7 +115,7 @@ export async function* readLiveFacts(
 
 	const liveHooks = readLiveHooks(session, session.cluster, history, signal);
 	const driftResult = yield* forwardProgress(
-		inspectDriftFromHistory(session, {history}, {revision: newest, server: false}, signal),
+		inspectDriftFromHistory(session, {history}, {revision: newest, server: false, logs: false}, signal),
 	);
 	if (!driftResult.ok) {
 		const unreadableFact = toUnknown(driftResult.problem);
@@ -132,7 +133,7 @@ export async function* readLiveFacts(
 			getRevisionByNumber(history, revision) === null
 				? null
 				: yield* forwardProgress(
-						inspectDriftFromHistory(session, {history}, {revision, server: false}, signal),
+						inspectDriftFromHistory(session, {history}, {revision, server: false, logs: false}, signal),
 					);
 		if (otherDrift?.ok === true) {
 			scores.push(computeMatchScore(revision, otherDrift.value.objects));
@@ -143,6 +144,6 @@ export async function* readLiveFacts(
 		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
 	);
 	const {hooks, targets} = await liveHooks;
-	const workloads = await readWorkloads(session, report.objects, targets, signal);
+	const workloads = await collectWorkloads(session, {resources: report.objects, hooks: targets, sampleLogs}, signal);
 	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, workloads})});
 }

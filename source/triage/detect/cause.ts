@@ -44,14 +44,27 @@ export const observe = (resource: Pick<ResourceReference, 'kind' | 'name'>, what
 export const quoteEvent = ({reason, message, about}: EventRecord): Evidence =>
 	createEvidence(`${reason}: ${message}`, `event on ${formatResource(about)}`);
 
-type CauseInput = Pick<Cause, 'code' | 'rule' | 'resource' | 'summary' | 'impact' | 'evidence' | 'fixes'> &
-	Partial<Cause>;
+/** A list whose items may be conditional. */
+type Sparse<T> = ReadonlyArray<T | null | undefined | false>;
 
-export const createCause = ({resource, explains = [], ...input}: CauseInput): Cause => ({
+const compact = <T>(items: Sparse<T> = []): readonly T[] => items.filter(Boolean) as T[];
+
+type CauseDetails = Partial<Omit<Cause, 'evidence' | 'fixes' | 'avoid'>> & {
+	readonly evidence?: Sparse<Evidence>;
+	readonly fixes?: Sparse<Option>;
+	readonly avoid?: Sparse<string>;
+};
+
+type CauseInput = Pick<Cause, 'code' | 'rule' | 'resource' | 'summary' | 'impact'> & CauseDetails;
+
+export const createCause = ({resource, explains = [], evidence, fixes, avoid, ...input}: CauseInput): Cause => ({
 	reason: null,
 	confidence: 'certain',
 	suspects: [],
 	...input,
+	evidence: compact(evidence),
+	fixes: compact(fixes),
+	...(avoid && {avoid: compact(avoid)}),
 	resource: toReference(resource),
 	explains: explains.map(workload => toReference(workload)),
 });
@@ -71,8 +84,7 @@ const riskRuleIds: ReadonlySet<RuleId> = new Set([
 	'unattended-action',
 ]);
 
-export type ReleaseCauseInput = Pick<Cause, 'rule' | 'summary' | 'evidence'> &
-	Partial<Cause> & {readonly meaning: string};
+export type ReleaseCauseInput = Pick<Cause, 'rule' | 'summary'> & CauseDetails & {readonly meaning: string};
 
 /** Reports a state of the whole release. It has the usual severity of its rule and recommends nothing by default. */
 export function createReleaseCause({release: {namespace, name}}: Facts, {meaning, ...input}: ReleaseCauseInput): Cause {
@@ -84,26 +96,14 @@ export function createReleaseCause({release: {namespace, name}}: Facts, {meaning
 		isReleaseState: true,
 		severity,
 		impact: {level: severity === 'info' ? 'info' : isRisk ? 'risk' : 'blocked', summary: meaning},
-		fixes: [],
 		recommended: null,
 		...input,
 	});
 }
 
-type StateInput = Omit<ReleaseCauseInput, 'evidence' | 'fixes' | 'avoid'> & {
-	readonly evidence: ReadonlyArray<Evidence | null>;
-	readonly fixes?: ReadonlyArray<Option | null>;
-	readonly avoid: ReadonlyArray<string | null>;
-};
-
-/** The result of a detector that found one release state. Null list items are left out. */
-export const reportState = (facts: Facts, {evidence, fixes = [], avoid, ...input}: StateInput): readonly Cause[] => [
-	createReleaseCause(facts, {
-		...input,
-		evidence: evidence.filter(item => item !== null),
-		fixes: fixes.filter(fix => fix !== null),
-		avoid: avoid.filter(text => text !== null),
-	}),
+/** The result of a detector that found one release state. */
+export const reportState = (facts: Facts, input: ReleaseCauseInput): readonly Cause[] => [
+	createReleaseCause(facts, input),
 ];
 
 /** Combines detectors of which only the first with a result is of interest. */

@@ -57,7 +57,8 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 	const isLock = lockRuleIds.includes(rule);
 	const summary =
 		root.summary + (duplicateCount === 0 ? '' : `; same for ${formatCount(duplicateCount, 'other workload')}`);
-	const hasCode = !root.isReleaseState || (root.isRejection === true && symptomOf === undefined);
+	const hasCode =
+		!root.isReleaseState || ((root.isRejection === true || code !== root.rule) && symptomOf === undefined);
 	const runTimes = [root, ...effects].flatMap(({survivedMs}) => survivedMs ?? []);
 	return {
 		row: rule,

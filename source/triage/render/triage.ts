@@ -32,6 +32,11 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
 export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], check?: RollbackCheck): Triage {
 	const findings = diagnoses.map(diagnosis => renderFinding(facts, diagnosis, diagnoses));
 	const [first] = findings;
+	const unknown = [
+		...(check?.unchecked ? [{what: `rollback preflight: ${check.unchecked}`, verb: null}] : []),
+		...listUncheckedItems(facts),
+		...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
+	];
 	return {
 		release: facts.history.release,
 		verdict: facts.lock?.verdict ?? 'none',
@@ -51,10 +56,6 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 			: [],
 		live: countLiveResources(facts),
 		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
-		unknown: [
-			...(check?.unchecked ? [{what: `rollback preflight: ${check.unchecked}`, verb: null}] : []),
-			...listUncheckedItems(facts),
-			...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
-		],
+		unknown: [...new Map(unknown.map(item => [item.what, item])).values()],
 	};
 }

@@ -11,6 +11,7 @@ import type {Facts} from '../../types.ts';
 import {reportState} from '../cause.ts';
 import {createEvidence, createRecordEvidence} from '../evidence.ts';
 import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources, formatKindAndName} from '../live-state.ts';
+import {isStarting} from '../pods/pods.ts';
 import type {Detector} from '../types.ts';
 import {failedStates} from './failure.ts';
 
@@ -34,7 +35,10 @@ export const detectNotReady: Detector = facts => {
 	const {history} = facts;
 	const last = getLastRevision(history);
 	const objects = findUnreadyResources(facts).filter(
-		({address, health}) => !hasDrifted(address, facts) && (!isSettling(health) || isTerminating(address, facts)),
+		({address, kind, name, health}) =>
+			!isStarting(facts, {kind, name}) &&
+			!hasDrifted(address, facts) &&
+			(!isSettling(health) || isTerminating(address, facts)),
 	);
 	const [worst] = objects;
 	if (last?.status !== 'deployed' || worst === undefined) {
