@@ -11,7 +11,7 @@ import type {ContainerLog, LogSource} from '../types.ts';
 import {learnPodSecrets} from './secrets.ts';
 
 export const logLimits = {lines: 300, bytes: 64 * 1024};
-const maxFailureLogs = 8;
+const maxFailureLogs = 16;
 const maxSampledLogs = 32;
 const logTimeoutSeconds = 5;
 

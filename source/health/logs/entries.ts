@@ -1,7 +1,7 @@
 /** Groups the lines of any application's log into entries, by conventions that languages and log libraries share. */
 import {textAt} from '../../kubernetes/fields.ts';
 import type {LogLine} from '../../kubernetes/log-lines.ts';
-import {isApiObject, parseJson, type ApiObject} from '../../shared/json.ts';
+import {getStringField, isApiObject, parseJson, type ApiObject} from '../../shared/json.ts';
 
 type LogLevel = 'fatal' | 'error' | 'warning' | 'info' | 'debug';
 
@@ -37,7 +37,7 @@ const datePattern = String.raw`(?:\d{4}[\-\/]\d\d[\-\/]\d\d[ T]+|\d\d[ \-]\w{3}[
 
 /** Timestamps, process IDs and klog headers. */
 const prefixPattern = new RegExp(
-	String.raw`^(?:[EFIW]\d{4} [^\]]+\]|(?:\d+:[CMSX] )?\[?${datePattern}?${clockPattern}(?: \d{4})?\]?)[\s\|:\-]*(?:(?:\[\d+\]|\d+(?= \[)|[#*]) )?`,
+	String.raw`^(?:[EFIW]\d{4} [^\]]+\]|(?:\d+:[CMSX] |[a-z\-]+ )?\[?${datePattern}?${clockPattern}(?: \d{4})?\]?)[\s\|:\-]*(?:(?:\[\d+\]|\d+(?= \[)|[#*]) )?`,
 	'v',
 );
 
@@ -73,7 +73,7 @@ function parseFields(line: string): ApiObject | null {
 const fieldNames = {
 	level: ['level', 'lvl', 'severity', 'levelname', 'level_name', 'log.level', 'LogLevel', '@level', '@l', 's'],
 	message: ['msg', 'message', 'Message', '@message', '@m', '@mt', 'event', 'fields.message'],
-	error: ['err', 'error', 'err.message', 'error.message', 'attr.error', 'exception', 'Exception', 'reason', 'cause'],
+	error: ['err', 'error', 'err.message', 'error.message', 'attr.error', 'exception', 'Exception'],
 	status: ['status', 'status_code', 'statusCode', 'response_code', 'res.statusCode', 'DownstreamStatus', 'code'],
 	path: ['path', 'uri', 'url', 'request_uri', 'req.url', 'request.uri', 'RequestPath', 'route', 'request'],
 };
@@ -96,18 +96,22 @@ const standardFields = new Set([
 type EntryHeader = Pick<LogEntry, 'level' | 'message' | 'context' | 'request'>;
 
 function parseStructuredLine(line: string, fields: ApiObject): EntryHeader {
+	// Keys such as `log.level` may be nested or flat.
 	const find = (names: readonly string[]): string =>
-		names.map(name => (typeof fields[name] === 'string' ? fields[name] : textAt(fields, name))).find(Boolean) ?? '';
-	const parts = new Set([find(fieldNames.message), find(fieldNames.error)].filter(part => part !== ''));
+		names.map(name => getStringField(fields, name) ?? textAt(fields, name)).find(Boolean) ?? '';
+	const error = find(fieldNames.error).replace(/^(?:false|null|none|<?nil>?|0)$/iv, '');
 	const status = find(fieldNames.status);
 	const path = find(fieldNames.path);
-	const error = find(fieldNames.error);
+	const context = Object.keys(fields)
+		.filter(key => !standardFields.has(key) && find([key]) !== '')
+		.map(key => `${key}=${find([key])}`);
+	const text = [...new Set([find(fieldNames.message), error])].filter(part => part !== '').join(': ');
+	// Without an error, the other fields often hold the subject of the message.
+	const subject = error === '' && [text, ...context].join(' ').length <= maxMessageLength ? context : [];
 	return {
-		level: parseLevel(find(fieldNames.level)) ?? (error === '' || error === 'false' ? null : 'error'),
-		message: parts.size === 0 ? line : [...parts].join(': '),
-		context: Object.keys(fields)
-			.filter(key => !standardFields.has(key))
-			.flatMap(key => textAt(fields, key) ?? []),
+		level: parseLevel(find(fieldNames.level)) ?? (error === '' ? null : 'error'),
+		message: text === '' ? line : [text, ...subject].join(' '),
+		context,
 		request: /^[1-5]\d\d$/v.test(status) && path !== '' ? {path, status: Number(status)} : null,
 	};
 }
@@ -117,6 +121,7 @@ const statusPattern = String.raw`(?<status>[1-5]\d\d)(?![\w.\/]| ?ms)`;
 
 /** The status follows the request in the Common Log Format and its relatives, and precedes it in HAProxy and Gin. */
 const accessLogPatterns = [
+	new RegExp(String.raw`^(?=.*\b(?:path|ur[il])="?(?<path>\/[^\s"]*)).*\bstatus(?:_code)?=${statusPattern}`, 'v'),
 	new RegExp(String.raw`${requestPattern}(?: HTTP\/[\d.]+)?"?(?: [\-=>]+)? (?:status[=:] ?)?${statusPattern}`, 'v'),
 	new RegExp(String.raw`(?:\/\+?\d+|\|) ${statusPattern} .*${requestPattern}`, 'v'),
 ];
@@ -138,14 +143,19 @@ function parseHeader(line: string): EntryHeader {
 }
 
 const stackFramePattern =
-	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$)/v;
+	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$)/v;
 const detailPattern = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LINE \d+|Caused by|Require stack|Stack trace):/v;
 const tracebackPattern = /^Traceback \(most recent/v;
 const chainedTracebackPattern = /^(?:During handling of|The above exception was)/v;
 
+const causePattern = /^\s*(?:Caused by|\[cause\]): |^ *-{3}> |^(?=(?:\w+\.)+\w*(?:Exception|Error)(?::|$))/v;
+
+/** Introduces a list, as in `2 validation errors for Settings`. */
+const errorCountPattern = /: \[?[1-9]\d*\]? (?:\w+ )?(?:errors?|checks failed)\b/v;
+
 /** What runtimes and shells print around an error, and lines without text, such as rulers and progress bars. */
 const noisePattern =
-	/^\P{Letter}*$|^Node\.js v\d|^note: run with|^\[signal |no job control|can't access tty|cannot set terminal process|TERM environment|^tput: |not a tty|^\s*\d+%|^\++ /v;
+	/^\P{Letter}*$|^Node\.js v\d|^npm (?:ERR!|error|notice)(?! Missing| enoent)|^note: run with|^\[signal |no job control|can't access tty|cannot set terminal process|TERM environment|^tput: |not a tty|^\s*\d+%|^\++ /v;
 
 /** A Python traceback ends with its first unindented line, which is the exception. */
 const isInsideTraceback = (lines: readonly string[]): boolean =>
@@ -172,20 +182,27 @@ function continuesEntry(lines: readonly string[], line: string): boolean {
 	}
 
 	const isBanner = /^\*{3} .*(?:ERROR|FATAL)|^[A-Z ]*FAILED[A-Z ]*$/v.test(lines[0]!);
-	return (isBanner || lines.at(-1)!.endsWith(':')) && findLevel(line, message) === null;
+	return (
+		(isBanner || lines.slice(-6).some(other => errorCountPattern.test(other)) || lines.at(-1)!.endsWith(':')) &&
+		findLevel(line, message) === null
+	);
 }
 
 /** Puts the innermost cause and as much detail as fits after the first line. */
 function summarizeLines(header: string, lines: readonly string[]): string {
-	const traceback = lines.findLastIndex(line => tracebackPattern.test(line));
-	const exception = traceback === -1 ? undefined : lines.slice(traceback + 1).find(line => !/^\s/v.test(line));
-	if (exception !== undefined) {
-		return exception;
+	// Python prints the cause of an exception first, and other runtimes last.
+	const unindented = lines.filter(line => !/^\s/v.test(line));
+	const exceptions = unindented.filter((_, index) => tracebackPattern.test(unindented[index - 1] ?? ''));
+	const last = exceptions.at(-1);
+	if (last !== undefined) {
+		const text = lines.slice(lines.lastIndexOf(last)).join(' ');
+		const chain = `${text} (from ${exceptions[0]})`;
+		return exceptions.length > 1 && chain.length <= maxMessageLength ? chain : text;
 	}
 
-	const cause = lines.slice(1).findLast(line => /^Caused by: |^(?:\w+\.)+\w*(?:Exception|Error)(?::|$)/v.test(line));
+	const cause = lines.slice(1).findLast(line => causePattern.test(line));
 	if (cause !== undefined) {
-		return cause.replace('Caused by: ', '');
+		return cause.replace(causePattern, '');
 	}
 
 	let message = header;

@@ -3,7 +3,7 @@ import type {LogEntry} from './entries.ts';
 
 /** Wording that reports a failure in an entry without a level. */
 const errorPattern =
-	/(?:error|exception)\b|\b(?:fatal|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iv;
+	/(?:errors?|exception)\b|\b(?:fatal|segmentation fault|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iv;
 
 /** Wording that is common in healthy logs too, but explains an exit. */
 const complaintPattern =
@@ -13,10 +13,10 @@ const complaintPattern =
 const harmlessMentionPattern =
 	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giv;
 
-const toleratedPattern =
-	/\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal|optional|deprecat\w+)\b/iv;
+const toleratedPattern = /\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal)\b/iv;
 const retryPattern = /\b(?:retrying|will retry|trying again)\b/iv;
-const usagePattern = /^(?:usage\b|options\b|flags:|-)|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iv;
+const usagePattern =
+	/^(?:usage\b|options\b|flags:|--|-\w+(?: |$))|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iv;
 const successPattern =
 	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iv;
 
@@ -26,16 +26,18 @@ const genericWords = new Set(
 		'a abort aborted aborting above after alert all an and app application are at attempts be below boot bye cache caches ' +
 		'can cannot check child code command complete config configuration container continue could crit critical details down ' +
 		'due during emerg encountered err error errors exception exit exited exiting fail failed failure fatal file for found ' +
-		'giving goodbye has in info init initialization initialize internal is load log logs main master more not now npm ' +
-		'occurred of on panic previous process program quitting request run running s see server service shut shutdown shutting ' +
+		'giving goodbye has in info init initialization initialize internal is load log logs main master more not now ' +
+		'occurred of on panic pid previous proceed process program quitting request root run running s see server service shut shutdown shutting ' +
 		'some something start starting startup status stopped stopping sync system terminated terminating test the there to ' +
 		'unable uncaught unexpected unhandled unrecoverable up wait was went were while will with worker wrong'
 	).split(' '),
 );
 
+const listSpecificWords = ({message}: LogEntry): readonly string[] =>
+	(message.toLowerCase().match(/\p{Letter}+/gv) ?? []).filter(word => !genericWords.has(word));
+
 /** False for messages such as `Aborting` or `Fatal errors found in configuration`. */
-export const isSpecific = ({message}: LogEntry): boolean =>
-	(message.toLowerCase().match(/\p{Letter}+/gv) ?? []).some(word => !genericWords.has(word));
+export const isSpecific = (entry: LogEntry): boolean => listSpecificWords(entry).length > 0;
 
 export const reportsSuccess = (entry: LogEntry): boolean => successPattern.test(entry.message) && !isError(entry);
 
@@ -59,29 +61,38 @@ export function isError(entry: LogEntry): boolean {
 const maxEntriesBetweenErrors = 8;
 const maxPauseBetweenErrorsMs = 5000;
 
-/** Returns the errors with which a log ends. The application has outlived the earlier ones. */
+const haveSameSubject = (a: LogEntry, b: LogEntry): boolean =>
+	listSpecificWords(a).some(
+		word => word.length > 4 && !errorPattern.test(word) && listSpecificWords(b).includes(word),
+	);
+
+/**
+ * Returns the errors with which a log ends. An application that went on working after an error has outlived it, unless
+ * a later error is about the same thing.
+ */
 function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
 	const errors: LogEntry[] = [];
-	let distance = 0;
+	let progress = 0;
 	for (const entry of entries.toReversed()) {
 		const pauseMs = ((errors[0] ?? entries.at(-1)!).time ?? 0) - (entry.time ?? 0);
-		const isExplained = errors.some(error => isSpecific(error));
-		const isDistant = pauseMs > maxPauseBetweenErrorsMs && (isExplained || distance > 1);
+		const next = errors.find(error => isSpecific(error));
+		const isDistant = pauseMs > maxPauseBetweenErrorsMs && (next !== undefined || progress > 1);
 		if (
 			isDistant ||
-			(isExplained && distance > maxEntriesBetweenErrors) ||
+			(next !== undefined && progress > maxEntriesBetweenErrors) ||
 			(errors.length > 0 && reportsSuccess(entry))
 		) {
 			break;
 		}
 
 		const isComplaint =
-			entry.level === null && distance === 0 && errors.length === 0 && complaintPattern.test(entry.message);
-		if ((isError(entry) || isComplaint) && !isTolerated(entry)) {
+			entry.level === null && progress === 0 && next === undefined && complaintPattern.test(entry.message);
+		const isOutlived = isTolerated(entry) || (next !== undefined && progress > 0 && !haveSameSubject(entry, next));
+		if ((isError(entry) || isComplaint) && !isOutlived) {
 			errors.unshift(entry);
-			distance = 0;
-		} else if (entry.level !== 'warning') {
-			distance++;
+			progress = 0;
+		} else if (entry.level !== 'warning' && isSpecific(entry)) {
+			progress++;
 		}
 	}
 
@@ -147,7 +158,7 @@ export function explainExit(log: readonly LogEntry[]): ExitExplanation | null {
 
 const maxConsequenceDelayMs = 1000;
 
-/** A fatal error outranks earlier ones, unless it follows one at once and so is likely to be its consequence. */
+/** A fatal error outranks earlier ones, unless it follows one at once and adds no stack trace that the other lacks. */
 function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
 	const final = errors.filter(({message}) => !retryPattern.test(message));
 	const fatal = final.find(({level}) => level === 'fatal');
@@ -157,5 +168,7 @@ function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
 
 	const isImmediateCause = ({time, level}: LogEntry): boolean =>
 		level === 'error' && time !== null && fatal.time! - time <= maxConsequenceDelayMs;
-	return final.find(error => error === fatal || (fatal.lines.length === 1 && isImmediateCause(error)));
+	return final.find(
+		error => error === fatal || ((fatal.lines.length === 1 || error.lines.length > 1) && isImmediateCause(error)),
+	);
 }
