@@ -195,6 +195,8 @@ export const hasReplicaSets = ({kind}: TypeMeta): boolean => kind === 'Deploymen
 /** Whether the kind owns its pods through Jobs. */
 export const hasJobs = ({kind}: TypeMeta): boolean => kind === 'CronJob';
 
+export const isBatchKind = (kind: string): boolean => kind === 'Job' || kind === 'CronJob';
+
 export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean =>
 	getApiGroup(apiVersion) === '' && kind === 'PersistentVolumeClaim';
 
@@ -279,7 +281,7 @@ export function isWorkloadFailure(
 	hasTimedOut = false,
 ): boolean {
 	const {problem, isFailing, current, leftOver, phase} = pod;
-	const isBatch = kind === 'Job' || kind === 'CronJob';
+	const isBatch = isBatchKind(kind);
 	const isReplaced =
 		(status === 'ready' && (leftOver || phase === 'Failed')) || (kind === 'CronJob' && current === false);
 	if (problem === null || isReplaced) {

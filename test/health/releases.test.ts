@@ -1,11 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {collectHealthFacts} from '../../source/health/releases/collect.ts';
-import {
-	buildHealthIndex,
-	hasGracePeriod,
-	summarizePod,
-	summarizeWorkload,
-} from '../../source/health/releases/evaluate.ts';
+import {buildHealthIndex, hasGracePeriod} from '../../source/health/releases/evaluate.ts';
+import {summarizePod, summarizeWorkload} from '../../source/health/releases/summaries.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
 import {fail, type AppError} from '../../source/shared/result.ts';
 import {runCli} from '../cli/host.ts';
@@ -35,6 +31,7 @@ const deployment = (ready: number, status: object = {}, replicas = 1): ApiObject
 
 const pod = (status: object, metadata: object = {}): ApiObject => ({
 	metadata: {name: 'web-1', namespace: 'apps', labels: {app: 'web'}, creationTimestamp, ...metadata},
+	spec: {nodeName: 'a'},
 	status,
 });
 
@@ -50,8 +47,10 @@ function evaluate(
 ): string {
 	const {releases, fallback} = buildHealthIndex(
 		{
-			workloads: [{items: workloads.map(object => summarizeWorkload(object, kind)!), problem}],
-			pods: [{items: pods.flatMap(object => summarizePod(object) ?? []), problem: null}],
+			workloads: [{kind, items: workloads.map(object => summarizeWorkload(object, kind, 0)), problem}],
+			events: [],
+			isPartial: false,
+			pods: [{kind: 'Pod', items: pods.flatMap(object => summarizePod(object) ?? []), problem: null}],
 		},
 		Date.parse(creationTimestamp) + seconds * 1000,
 	);
@@ -86,7 +85,14 @@ describe('release health', () => {
 	});
 
 	it('needs a timer only until the last grace period ends', () => {
-		const facts = {workloads: [], pods: [{items: [summarizePod(pod({}))!], problem: null}]};
+		const facts = {
+			workloads: [
+				{kind: 'Deployment', items: [summarizeWorkload(deployment(0), 'Deployment', 0)], problem: null},
+			],
+			pods: [],
+			events: [],
+			isPartial: false,
+		};
 		expect(hasGracePeriod(facts, Date.parse(creationTimestamp) + 120_000)).toBe(true);
 		expect(hasGracePeriod(facts, Date.parse(creationTimestamp) + 120_001)).toBe(false);
 	});
@@ -94,7 +100,7 @@ describe('release health', () => {
 	it('gives a new pod time to start', () => {
 		const pods = [pod(waiting('ContainerCreating'))];
 		expect(evaluate([deployment(0)], pods)).toBe('progressing 0/1 rollout in progress');
-		expect(evaluate([deployment(0)], pods, {seconds: 121})).toBe('down 0/1 ContainerCreating');
+		expect(evaluate([deployment(0)], pods, {seconds: 301})).toBe('down 0/1 ContainerCreating');
 	});
 
 	it.each([
@@ -113,10 +119,10 @@ describe('release health', () => {
 		expect(evaluate([deployment(0)], [pod(crash)], {problem})).toBe('down 0/1 CrashLoopBackOff');
 	});
 
-	it('reads all releases with four lists', async () => {
+	it('reads all releases with one list for each kind of workload and one for pods', async () => {
 		const {session} = await demoSession();
 		const {workloads, pods} = await collectHealthFacts(session, null, new AbortController().signal);
-		expect([workloads.length, pods.length]).toEqual([3, 1]);
+		expect([workloads.length, pods.length]).toEqual([5, 1]);
 	});
 });
 

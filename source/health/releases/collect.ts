@@ -1,5 +1,6 @@
 /**
- * Reads the health of all releases with one list per kind of workload, and a few for the pods of unready workloads.
+ * Reads the health of all releases with one list per kind of workload, and a few for the pods and events of
+ * workloads that are unready or may be between crashes.
  *
  * Workloads are read in full, not as a server-side Table. While the new pod of a one-replica Deployment crashes, its
  * Table row is that of a healthy one: READY 1/1, UP-TO-DATE 1, AVAILABLE 1.
@@ -11,30 +12,38 @@ import {compareText} from '../../shared/format.ts';
 import {getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {isBatchKind} from '../owned-pods.ts';
+import {buildHealthIndex, hasGracePeriod, type HealthFacts, type HealthIndex, type SummaryList} from './evaluate.ts';
 import {
-	buildHealthIndex,
-	hasGracePeriod,
+	summarizeEvent,
 	summarizePod,
 	summarizeResource,
 	summarizeWorkload,
-	type HealthFacts,
-	type HealthIndex,
+	type EventSummary,
 	type PodSummary,
 	type ResourceSummary,
-	type SummaryList,
 	type WorkloadSummary,
-} from './evaluate.ts';
+} from './summaries.ts';
 
 type Source<T> = {readonly query: CollectionQuery; readonly parse: (object: ApiObject) => T | null};
 
-const getWorkloadSources = (namespace: string | null): ReadonlyArray<Source<WorkloadSummary>> =>
-	['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({
+const getWorkloadSources = (
+	{backend, clock}: Session,
+	namespace: string | null,
+): ReadonlyArray<Source<WorkloadSummary>> =>
+	['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'].map(kind => ({
 		query: {
-			served: {apiVersion: 'apps/v1', kind, plural: `${kind.toLowerCase()}s`, namespaced: true},
+			served: {
+				apiVersion: isBatchKind(kind) ? 'batch/v1' : 'apps/v1',
+				kind,
+				plural: `${kind.toLowerCase()}s`,
+				namespaced: true,
+			},
 			namespace,
 			labelSelector: 'app.kubernetes.io/managed-by=Helm',
 		},
-		parse: object => summarizeWorkload(object, kind),
+		// In saved files, every change counts as recent.
+		parse: object => summarizeWorkload(object, kind, backend === 'folder' ? 0 : clock.now()),
 	}));
 
 const commonLabelKeys = ['app.kubernetes.io/instance', 'release', 'app', 'app.kubernetes.io/name'];
@@ -43,14 +52,14 @@ const maxPodSelectors = 4;
 /** Gateways commonly reject URLs over 8 KB. */
 const maxSelectorLength = 4000;
 
-/** Covers the pods of all unready workloads with a few `key in (…)` selectors, or else with one list of all pods. */
+/** Covers the pods that are needed with a few `key in (…)` selectors, or else with one list of all pods. */
 const getPodSources = (
 	lists: HealthFacts['workloads'],
 	namespace: string | null,
 ): ReadonlyArray<Source<PodSummary>> => {
 	const valuesByKey = new Map<string, Set<string>>();
-	for (const {status, selector} of lists.flatMap(({items}) => items)) {
-		if (status === 'progressing' || status === 'failed') {
+	for (const {selector} of lists.flatMap(({items}) => items)) {
+		if (selector !== null) {
 			const labels = getStringMapField(selector, 'matchLabels');
 			const key = [...commonLabelKeys, ...Object.keys(labels)].find(name => (labels[name] ?? '') !== '') ?? '';
 			valuesByKey.set(key, (valuesByKey.get(key) ?? new Set<string>()).add(labels[key] ?? ''));
@@ -71,6 +80,23 @@ const getPodSources = (
 	}));
 };
 
+const maxEventNamespaces = 4;
+
+/** Events show a pod's problem before its grace period ends, so they matter most where a workload has just changed. */
+const getEventSources = (lists: HealthFacts['workloads']): ReadonlyArray<Source<EventSummary>> => {
+	const namespaces = lists
+		.flatMap(({items}) => items.filter(({selector}) => selector !== null))
+		.toSorted((a, b) => b.changedAt - a.changedAt)
+		.map(({namespace}) => namespace);
+	const served = {apiVersion: 'v1', kind: 'Event', plural: 'events', namespaced: true};
+	return [...new Set(namespaces)]
+		.slice(0, maxEventNamespaces)
+		.map(namespace => ({
+			query: {served, namespace, labelSelector: '', fieldSelector: 'type=Warning'},
+			parse: summarizeEvent,
+		}));
+};
+
 const listSource = async <T>(
 	{watcher, cluster}: Session,
 	{query, parse}: Source<T>,
@@ -87,12 +113,10 @@ const listSource = async <T>(
 	const {
 		served: {apiVersion, kind},
 		namespace,
+		fieldSelector = null,
 	} = query;
 	const labelSelector = query.labelSelector === '' ? null : query.labelSelector;
-	const listed = await cluster.list(
-		{apiVersion, kind, namespace, labelSelector, fieldSelector: null, limit: null},
-		signal,
-	);
+	const listed = await cluster.list({apiVersion, kind, namespace, labelSelector, fieldSelector, limit: null}, signal);
 	return listed.ok
 		? ok({
 				items: listed.value.map(item => (isApiObject(item) ? parse(item) : null)).filter(item => item !== null),
@@ -101,20 +125,34 @@ const listSource = async <T>(
 		: listed;
 };
 
+type SourceReader = <T extends ResourceSummary>(source: Source<T>) => Promise<SummaryList<T>>;
+
+const readHealthFacts = async (
+	session: Session,
+	namespace: string | null,
+	read: SourceReader,
+): Promise<HealthFacts> => {
+	const workloads = await Promise.all(getWorkloadSources(session, namespace).map(read));
+	const [pods, events] = await Promise.all([
+		Promise.all(getPodSources(workloads, namespace).map(read)),
+		Promise.all(getEventSources(workloads).map(read)),
+	]);
+	return {workloads, pods, events, isPartial: session.backend === 'folder' && namespace === null};
+};
+
 /** A failed list is part of the result. A null namespace means all namespaces. */
 export const collectHealthFacts = async (
 	session: Session,
 	namespace: string | null,
 	signal: AbortSignal,
-): Promise<HealthFacts> => {
-	const read = async <T>(source: Source<T>): Promise<SummaryList<T>> => {
+): Promise<HealthFacts> =>
+	readHealthFacts(session, namespace, async source => {
+		const {kind} = source.query.served;
 		const listed = await listSource(session, source, signal);
-		return listed.ok ? {items: listed.value.items, problem: null} : {items: [], problem: listed.problem};
-	};
-
-	const workloads = await Promise.all(getWorkloadSources(namespace).map(async source => read(source)));
-	return {workloads, pods: await Promise.all(getPodSources(workloads, namespace).map(async source => read(source)))};
-};
+		return listed.ok
+			? {kind, items: listed.value.items, problem: null}
+			: {kind, items: [], problem: listed.problem};
+	});
 
 type Informer<T> = {
 	/** Waits for the first list. */
@@ -175,7 +213,7 @@ const startInformer = <T extends ResourceSummary>(
 	return {
 		async read() {
 			await synced.promise;
-			return {items: items.values().toArray(), problem};
+			return {kind: source.query.served.kind, items: items.values().toArray(), problem};
 		},
 		statuses: () => statuses,
 		stop() {
@@ -217,32 +255,34 @@ export async function* watchHealth(
 	};
 
 	feed.supervise(tick());
-	const workloadInformers = getWorkloadSources(namespace).map(source => startInformer(session, source, feed, signal));
-	const podInformers = new Map<string, Informer<PodSummary>>();
+	const informers = new Map<string, Informer<ResourceSummary>>();
+	const unused = new Set<string>();
+	const read = async <T extends ResourceSummary>(source: Source<T>): Promise<SummaryList<T>> => {
+		const key = JSON.stringify(source.query);
+		const informer =
+			(informers.get(key) as Informer<T> | undefined) ?? startInformer(session, source, feed, signal);
+		informers.set(key, informer);
+		unused.delete(key);
+		return informer.read();
+	};
+
+	feed.notify();
 	for await (const _ of feed.batches()) {
-		const workloads = await Promise.all(workloadInformers.map(async ({read}) => read()));
-		const sources = new Map(
-			getPodSources(workloads, namespace).map(source => [source.query.labelSelector, source]),
-		);
-		for (const [selector, informer] of podInformers) {
-			if (!sources.delete(selector)) {
+		const facts = await readHealthFacts(session, namespace, read);
+		for (const [key, informer] of informers) {
+			if (unused.delete(key)) {
 				informer.stop();
-				podInformers.delete(selector);
+				informers.delete(key);
+			} else {
+				unused.add(key);
 			}
 		}
 
-		for (const [selector, source] of sources) {
-			podInformers.set(selector, startInformer(session, source, feed, signal));
-		}
-
-		const pods = await Promise.all(podInformers.values().map(async ({read}) => read()));
-		const status = getWorstStatus(
-			[...workloadInformers, ...podInformers.values()].flatMap(({statuses}) => statuses()),
-		);
+		const status = getWorstStatus([...informers.values()].flatMap(({statuses}) => statuses()));
 		const now = clock.now() + clockOffset;
-		isInGracePeriod = hasGracePeriod({workloads, pods}, now);
+		isInGracePeriod = hasGracePeriod(facts, now);
 		if (!signal.aborted) {
-			yield {kind: 'partial', value: {index: buildHealthIndex({workloads, pods}, now), status}};
+			yield {kind: 'partial', value: {index: buildHealthIndex(facts, now), status}};
 		}
 	}
 

@@ -1,19 +1,17 @@
-/** Summarizes the health of every release from its workloads and pods, without reading any manifest. */
-import {
-	findCondition,
-	findConditionWithStatus,
-	getIntegerField,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-	getTimestampField,
-} from '../../kubernetes/object-fields.ts';
+/** Summarizes the health of every release from its workloads and pods. */
+import type {Release} from '../../helm/types.ts';
+import {getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
-import type {ReleaseRow} from '../../release/history/types.ts';
-import {getObjectField, getStringField, getStringMapField, type ApiObject} from '../../shared/json.ts';
+import {splitManifest} from '../../manifest/split.ts';
+import type {ManifestDocument} from '../../manifest/types.ts';
+import type {ReleaseRecord, ReleaseRow} from '../../release/history/types.ts';
+import {isApiObject} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
-import {evaluateResourceHealth} from '../status.ts';
-import type {HealthStatus} from '../types.ts';
+import {getPodSeverity, readinessGracePeriodMs} from '../containers.ts';
+import {indexWarnings} from '../events.ts';
+import {isBatchKind, isWorkloadFailure, toEventTarget} from '../owned-pods.ts';
+import {evaluatePod, type EvaluatedPod} from '../pods.ts';
+import type {EventSummary, PodSummary, WorkloadSummary} from './summaries.ts';
 
 /** Worst first. `none` means that the release has no Deployment, StatefulSet or DaemonSet. */
 export const releaseHealthStatuses = ['down', 'degraded', 'progressing', 'unknown', 'ready', 'none'] as const;
@@ -27,225 +25,216 @@ export type ReleaseHealth = {
 	readonly problem: string | null;
 	/** Differs whenever a workload, or a pod of an unready workload, has changed. */
 	readonly version: string;
+	readonly workloads: readonly string[];
+	/** Whether the latest record was read and all its workloads were looked for. Only then is a release healthy. */
+	readonly isVerified: boolean;
 };
 
 export type HealthIndex = {
 	readonly releases: ReadonlyMap<string, ReleaseHealth>;
 	/** The health of a release for which no workload was found. */
 	readonly fallback: ReleaseHealth;
+	/** `NAMESPACE/NAME` of all workloads, for each kind that was listed completely. */
+	readonly existing: ReadonlyMap<string, ReadonlySet<string>>;
 	readonly readErrors: readonly AppError[];
 };
 
 export type RowWithHealth = ReleaseRow & {readonly health: ReleaseHealth};
 
-export type ResourceSummary = {readonly namespace: string | null; readonly name: string; readonly version: string};
-
-export type WorkloadSummary = ResourceSummary & {
-	readonly release: string;
-	readonly ready: number;
-	readonly desired: number;
-	readonly status: HealthStatus;
-	/** Why the controller is not making progress. */
-	readonly failure: string | null;
-	readonly selector: ApiObject;
-	readonly changedAt: number;
+export const unknownHealth: ReleaseHealth = {
+	status: 'unknown',
+	ready: null,
+	desired: null,
+	problem: null,
+	version: '',
+	workloads: [],
+	isVerified: false,
 };
-
-export type PodSummary = ResourceSummary & {
-	readonly labels: Readonly<Record<string, string>>;
-	/** A reason that counts at once. */
-	readonly failure: string | null;
-	/** A reason that is normal for a new pod. Null if the pod is ready. */
-	readonly waiting: string | null;
-	readonly createdAt: number;
-};
-
-export const unknownHealth: ReleaseHealth = {status: 'unknown', ready: null, desired: null, problem: null, version: ''};
 const noWorkloads: ReleaseHealth = {...unknownHealth, status: 'none', ready: 0, desired: 0};
 
 const notReady = 'pods not ready';
 
-/** How long a new pod may be unready without an error before it counts as a problem. */
-const startupGracePeriodMs = 120_000;
-
-export const summarizeResource = (object: ApiObject): ResourceSummary => {
-	const metadata = getObjectField(object, 'metadata');
-	return {
-		namespace: getStringField(metadata, 'namespace'),
-		name: getStringField(metadata, 'name') ?? '',
-		version: getStringField(metadata, 'resourceVersion') ?? '',
-	};
-};
-
-const findWorkloadFailure = (object: ApiObject): string | null =>
-	findConditionWithStatus(object, 'ReplicaFailure', 'True')?.reason ??
-	findConditionWithStatus(object, 'Progressing', 'False')?.reason ??
-	(getSpec(object)['paused'] === true ? 'rollout paused' : null);
-
-const getLastChangeTime = (metadata: ApiObject): number =>
-	Math.max(
-		getTimestampField(metadata, 'creationTimestamp') ?? 0,
-		...getObjectList(metadata, 'managedFields').map(entry => getTimestampField(entry, 'time') ?? 0),
-	);
-
-/** Returns null for a workload without Helm's ownership annotations. */
-export const summarizeWorkload = (object: ApiObject, kind: string): WorkloadSummary | null => {
-	const metadata = getObjectField(object, 'metadata');
-	const annotations = getObjectField(metadata, 'annotations');
-	const release = getStringField(annotations, 'meta.helm.sh/release-name');
-	if (release === null) {
-		return null;
+/** Names a pod's problem in a few words, as `kubectl get pods` does where it can. */
+function labelPodProblem({problem, container, containers, status}: EvaluatedPod, isSurge: boolean): string {
+	const {code, reason} = problem!;
+	if (reason === 'Unhealthy') {
+		const probe = `${code.replace('-', ' ')} fails`;
+		return status === 'failed' ? `CrashLoopBackOff (${probe})` : probe;
 	}
 
-	const {namespace, name, version} = summarizeResource(object);
-	const counts = getResourceStatus(object);
-	const {status} = evaluateResourceHealth({apiVersion: 'apps/v1', kind, ...object});
-	const isDaemonSet = kind === 'DaemonSet';
-	return {
-		namespace,
-		name,
-		version,
-		release: `${getStringField(annotations, 'meta.helm.sh/release-namespace') ?? namespace}/${release}`,
-		ready: getIntegerField(counts, isDaemonSet ? 'numberReady' : 'readyReplicas') ?? 0,
-		desired: isDaemonSet
-			? (getIntegerField(counts, 'desiredNumberScheduled') ?? 0)
-			: (getIntegerField(getSpec(object), 'replicas') ?? 1),
-		status,
-		failure: status === 'ready' ? null : findWorkloadFailure(object),
-		selector: getObjectField(getSpec(object), 'selector'),
-		changedAt: status === 'ready' ? 0 : getLastChangeTime(metadata),
-	};
-};
-
-const startupReasons = new Set(['ContainerCreating', 'PodInitializing']);
-
-const getStateReason = (container: ApiObject, field: 'state' | 'lastState', state: string): string | null =>
-	getStringField(getObjectField(getObjectField(container, field), state), 'reason');
-
-const findContainerFailure = (container: ApiObject): string | null => {
-	const reason = getStateReason(container, 'state', 'waiting') ?? getStateReason(container, 'state', 'terminated');
-	if (container['ready'] === true || startupReasons.has(reason ?? '')) {
-		return null;
+	if (reason === null || reason === 'ContainersNotReady') {
+		return isSurge ? `new ${notReady}` : notReady;
 	}
 
-	// A crashing container is briefly running between restarts.
-	const lastExit = getStateReason(container, 'lastState', 'terminated');
-	return reason === null || (reason === 'CrashLoopBackOff' && lastExit === 'OOMKilled') ? lastExit : reason;
-};
+	const isInit = status === 'failed' && containers.some(({name, role}) => name === container && role !== 'container');
+	return isInit ? `Init:${reason}` : reason;
+}
 
-/** Returns null for a pod that says nothing about a workload, although its labels may match. */
-export const summarizePod = (pod: ApiObject): PodSummary | null => {
-	const metadata = getObjectField(pod, 'metadata');
-	const status = getResourceStatus(pod);
-	if (
-		['Succeeded', 'Failed'].includes(getStringField(status, 'phase') ?? '') ||
-		getStringField(metadata, 'deletionTimestamp') !== null ||
-		getObjectList(metadata, 'ownerReferences').some(owner => owner['kind'] === 'Job')
-	) {
-		return null;
-	}
-
-	const containers = getObjectList(status, 'containerStatuses');
-	const initFailure = getObjectList(status, 'initContainerStatuses')
-		.map(container => findContainerFailure(container))
-		.find(reason => reason !== null && reason !== 'Completed');
-	const failure =
-		typeof initFailure === 'string'
-			? `Init:${initFailure}`
-			: containers.map(container => findContainerFailure(container)).find(reason => reason !== null);
-	const waiting =
-		findConditionWithStatus(pod, 'PodScheduled', 'False')?.reason ??
-		containers.map(container => getStateReason(container, 'state', 'waiting')).find(reason => reason !== null);
-	return {
-		...summarizeResource(pod),
-		labels: getStringMapField(metadata, 'labels'),
-		failure: failure ?? null,
-		waiting: findCondition(pod, 'Ready')?.status === 'True' ? null : (waiting ?? notReady),
-		createdAt: getTimestampField(metadata, 'creationTimestamp') ?? 0,
-	};
-};
-
-const evaluateWorkload = (workload: WorkloadSummary, candidates: readonly PodSummary[], now: number): ReleaseHealth => {
-	const {status, ready, desired, selector} = workload;
-	if (status === 'ready' || status === 'unknown') {
-		return {status, ready, desired, problem: null, version: workload.version};
-	}
-
-	const pods = candidates.filter(({labels, waiting}) => waiting !== null && labelSelectorMatches(selector, labels));
-	const version = [workload, ...pods].map(resource => resource.version).join(',');
-	const isStalled = pods.length === 0 && now - workload.changedAt > startupGracePeriodMs;
-	const overdue = pods.find(({createdAt}) => now - createdAt > startupGracePeriodMs)?.waiting;
+function evaluateWorkload(
+	workload: WorkloadSummary,
+	pods: readonly EvaluatedPod[],
+	now: number,
+): Pick<ReleaseHealth, 'status' | 'problem'> {
+	const {kind, status, ready, desired, failure, changedAt} = workload;
+	const failing = pods
+		.filter(pod => isWorkloadFailure(workload, pod))
+		.toSorted((a, b) => getPodSeverity(b) - getPodSeverity(a));
+	const isStalled =
+		status === 'progressing' && pods.every(pod => pod.ready) && now - changedAt > readinessGracePeriodMs;
+	const stall = ready < desired ? notReady : 'rollout stalled';
 	const problem =
-		pods.find(({failure}) => failure !== null)?.failure ??
-		(overdue === notReady && ready >= desired ? `new ${notReady}` : overdue) ??
-		workload.failure ??
-		(isStalled ? (ready < desired ? notReady : 'rollout stalled') : null);
-	return problem === null
-		? {
-				status: 'progressing',
-				ready,
-				desired,
-				version,
-				problem: pods.some(({waiting}) => waiting === 'Unschedulable')
-					? 'Unschedulable'
-					: 'rollout in progress',
-			}
-		: {status: ready === 0 && desired > 0 ? 'down' : 'degraded', ready, desired, version, problem};
-};
+		failing[0] === undefined
+			? (failure ?? (isStalled ? stall : null))
+			: labelPodProblem(failing[0], ready >= desired);
+	if (problem !== null) {
+		const stable = ready - failing.filter(pod => pod.ready && pod.status === 'failed').length;
+		return {status: stable <= 0 && desired > 0 ? 'down' : 'degraded', problem};
+	}
+
+	if (status === 'ready' || status === 'unknown') {
+		return {status: isBatchKind(kind) ? 'none' : status, problem};
+	}
+
+	return {status: 'progressing', problem: 'rollout in progress'};
+}
 
 const combineHealth = (a: ReleaseHealth, b: ReleaseHealth): ReleaseHealth => ({
 	...(releaseHealthStatuses.indexOf(b.status) < releaseHealthStatuses.indexOf(a.status) ? b : a),
 	ready: (a.ready ?? 0) + (b.ready ?? 0),
 	desired: (a.desired ?? 0) + (b.desired ?? 0),
 	version: `${a.version} ${b.version}`,
+	workloads: [...a.workloads, ...b.workloads],
 });
 
 /** The resources of one kind, or the reason that they could not be listed. */
-export type SummaryList<T> = {readonly items: readonly T[]; readonly problem: AppError | null};
+export type SummaryList<T> = {readonly kind: string; readonly items: readonly T[]; readonly problem: AppError | null};
 
 export type HealthFacts = {
 	readonly workloads: ReadonlyArray<SummaryList<WorkloadSummary>>;
 	readonly pods: ReadonlyArray<SummaryList<PodSummary>>;
+	readonly events: ReadonlyArray<SummaryList<EventSummary>>;
+	/** Saved files may have the workloads of only some namespaces. */
+	readonly isPartial: boolean;
 };
 
 /** Whether the health can still change with time alone. */
 export const hasGracePeriod = ({workloads, pods}: HealthFacts, now: number): boolean =>
-	workloads.some(({items}) => items.some(({changedAt}) => now - changedAt <= startupGracePeriodMs)) ||
-	pods.some(({items}) => items.some(({createdAt}) => now - createdAt <= startupGracePeriodMs));
+	workloads.some(({items}) =>
+		items.some(({status, changedAt}) => status !== 'ready' && now - changedAt <= readinessGracePeriodMs),
+	) || pods.some(({items}) => items.length > 0);
 
 /** `not-found` only means that offline input has no resources of a kind. */
 const listReadErrors = (lists: ReadonlyArray<SummaryList<unknown>>): readonly AppError[] =>
 	lists.flatMap(({problem}) => (problem === null || problem.code === 'not-found' ? [] : [problem]));
 
 /** If a kind of workload could not be listed, problems are still reported but no release counts as ready. */
-export const buildHealthIndex = ({workloads, pods}: HealthFacts, now: number): HealthIndex => {
+export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFacts, now: number): HealthIndex => {
 	const podsByNamespace = Map.groupBy(
 		pods.flatMap(({items}) => items),
 		({namespace}) => namespace,
 	);
+	const findWarnings = indexWarnings(events.flatMap(({items}) => items).toSorted((a, b) => b.at - a.at));
 	const releases = new Map<string, ReleaseHealth>();
 	for (const workload of workloads.flatMap(({items}) => items)) {
-		const health = evaluateWorkload(workload, podsByNamespace.get(workload.namespace) ?? [], now);
-		const others = releases.get(workload.release);
-		releases.set(workload.release, others === undefined ? health : combineHealth(others, health));
+		const {kind, namespace, name, release, selector, ready, desired} = workload;
+		if (release === null) {
+			continue;
+		}
+
+		const selected =
+			(selector &&
+				podsByNamespace
+					.get(namespace)
+					?.filter(
+						({labels, isJobPod}) => isJobPod === (kind === 'Job') && labelSelectorMatches(selector, labels),
+					)) ??
+			[];
+		const evaluated = selected.map(({live}) => evaluatePod(live, findWarnings(toEventTarget(live)), now));
+		const version = [workload, ...selected].map(resource => resource.version).join(',');
+		const health = {
+			...evaluateWorkload(workload, evaluated, now),
+			ready,
+			desired,
+			version,
+			workloads: [name],
+			isVerified: false,
+		};
+		const others = releases.get(release);
+		releases.set(release, others === undefined ? health : combineHealth(others, health));
 	}
 
-	const workloadErrors = listReadErrors(workloads);
-	for (const [key, {status, version}] of releases) {
-		if (status === 'unknown' || (status === 'ready' && workloadErrors.length > 0)) {
-			releases.set(key, {...unknownHealth, version});
+	const rollouts = workloads.filter(({kind}) => !isBatchKind(kind));
+	const isIncomplete = listReadErrors(rollouts).length > 0;
+	for (const [key, health] of releases) {
+		if (health.status === 'unknown' || (health.problem === null && isIncomplete)) {
+			releases.set(key, {...health, status: 'unknown', ready: null, desired: null});
 		}
 	}
 
+	const complete = rollouts.filter(({problem}) => problem === null && !isPartial);
 	return {
 		releases,
-		fallback: workloads.every(({problem}) => problem === null) ? noWorkloads : unknownHealth,
-		readErrors: [...workloadErrors, ...listReadErrors(pods).slice(0, 1)],
+		fallback: rollouts.every(({problem}) => problem === null) ? noWorkloads : unknownHealth,
+		existing: new Map(
+			complete.map(({kind, items}) => [kind, new Set(items.map(item => `${item.namespace}/${item.name}`))]),
+		),
+		readErrors: [...listReadErrors(workloads), ...listReadErrors(pods).slice(0, 1)],
 	};
 };
 
-export const getReleaseHealth = (index: HealthIndex | null, {namespace, name}: ReleaseRow): ReleaseHealth =>
-	index === null ? unknownHealth : (index.releases.get(`${namespace}/${name}`) ?? index.fallback);
+const rolloutKindPattern = /kind"?: *["']?(?:Deployment|StatefulSet|DaemonSet)\b/v;
+const storedWorkloads = new WeakMap<Release, readonly ManifestDocument[]>();
+
+/** Parses only the documents that may be workloads. Jobs are left out, because they may delete themselves. */
+function listStoredWorkloads(release: Release): readonly ManifestDocument[] {
+	const documents =
+		storedWorkloads.get(release) ??
+		splitManifest(release.manifest, text => rolloutKindPattern.test(text)).filter(
+			({apiVersion}) => apiVersion === 'apps/v1',
+		);
+	storedWorkloads.set(release, documents);
+	return documents;
+}
+
+/** `namespace` is that of the release's resources. Deleted workloads are found once `newest` has been decoded. */
+export function getReleaseHealth(
+	index: HealthIndex | null,
+	{
+		namespace,
+		name,
+		status,
+		newest,
+	}: Pick<ReleaseRow, 'namespace' | 'name' | 'status'> & {readonly newest: ReleaseRecord | null},
+): ReleaseHealth {
+	const health = index?.releases.get(`${namespace}/${name}`) ?? index?.fallback ?? unknownHealth;
+	const release = newest?.decoded?.release ?? null;
+	if (index === null || release === null) {
+		return health;
+	}
+
+	const stored = status === 'deployed' ? listStoredWorkloads(release) : [];
+	const exists = (document: ManifestDocument): boolean | undefined =>
+		index.existing.get(document.kind ?? '')?.has(`${document.namespace ?? namespace}/${document.name}`);
+	const missing = stored.filter(
+		document => exists(document) === false && (document.namespace ?? namespace) === namespace,
+	);
+	const [first] = missing;
+	if (first === undefined) {
+		return {
+			...health,
+			isVerified:
+				index.readErrors.length === 0 &&
+				stored.every(document => exists(document) ?? health.workloads.includes(document.name ?? '')),
+		};
+	}
+
+	const desired = missing.reduce(
+		(sum, {value}) => sum + (isApiObject(value) ? (getIntegerField(getSpec(value), 'replicas') ?? 1) : 1),
+		0,
+	);
+	const problem = `${first.kind}/${first.name} ${missing.length > 1 ? `and ${missing.length - 1} more are` : 'is'} missing`;
+	return combineHealth({...noWorkloads, status: 'down', desired, problem, isVerified: true}, health);
+}
 
 export const isUnhealthy = ({status}: ReleaseHealth): boolean => status === 'down' || status === 'degraded';
 

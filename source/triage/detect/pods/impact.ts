@@ -1,3 +1,4 @@
+import {isBatchKind} from '../../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getLabels, isPodReady, mapAt} from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
@@ -5,7 +6,7 @@ import {isApiObject} from '../../../shared/json.ts';
 import type {Facts, Impact} from '../../types.ts';
 import {formatResource} from '../cause.ts';
 import type {Workload} from './types.ts';
-import {getWorkloads, isBatch, listLiveResources} from './workloads.ts';
+import {getWorkloads, listLiveResources} from './workloads.ts';
 
 const maxListedServices = 2;
 
@@ -31,7 +32,7 @@ function listDependentServices(facts: Facts, {pods}: Workload): readonly string[
 export function describeImpact(facts: Facts, workload: Workload, failing: readonly EvaluatedPod[]): Impact {
 	const {live, pods, isHook} = workload;
 	const name = formatResource(workload);
-	if (isHook || isBatch(workload)) {
+	if (isHook || isBatchKind(workload.kind)) {
 		return {
 			level: 'blocked',
 			summary: isHook ? 'Deploys fail until this hook succeeds.' : `${name} does not complete.`,

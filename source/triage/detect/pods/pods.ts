@@ -2,7 +2,7 @@ import type {RuleId} from '../../../explain/types.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {podCreationFailurePrefix} from '../../../health/messages.ts';
-import {findLatestJob, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
+import {findLatestJob, isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
 import {getTransitionTime, podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
 import {objectAt, timeAt} from '../../../kubernetes/fields.ts';
 import {
@@ -27,7 +27,7 @@ import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {describePodFailure} from './pod-failures.ts';
 import type {PodFailure, Workload} from './types.ts';
-import {evaluateWorkloadPods, getWorkloads, isBatch, listLiveResources} from './workloads.ts';
+import {evaluateWorkloadPods, getWorkloads, listLiveResources} from './workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */
 export const unreadySymptoms: readonly RuleId[] = [
@@ -156,7 +156,8 @@ function observeController(facts: Facts, workload: Workload, hasFailingPods: boo
 	}
 
 	const job = workload.kind === 'CronJob' ? findLatestJob(workload.podOwners) : live;
-	const failed = isBatch(workload) && !hasFailingPods ? findConditionWithStatus(job ?? {}, 'Failed', 'True') : null;
+	const failed =
+		isBatchKind(workload.kind) && !hasFailingPods ? findConditionWithStatus(job ?? {}, 'Failed', 'True') : null;
 	if (failed === null) {
 		return null;
 	}
@@ -255,10 +256,10 @@ function reportFailure(
 		suspects: listSuspects(workload, observation),
 		fixes: [offerMisplacedValues(facts, failure) ?? buildFix(facts, workload, failure)],
 		since: Number.isFinite(since) ? since : null,
-		wasHealthy: !isBatch(workload) && hasRolledOut(workload),
+		wasHealthy: !isBatchKind(workload.kind) && hasRolledOut(workload),
 		symptoms: listSymptoms(workload, failure),
 		// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
-		...(!isApplication && !isHook && {groupKey: message}),
+		...(!isApplication && !isHook && {groupKey: message.replace(` (${reason})`, '')}),
 	});
 }
 
@@ -339,7 +340,7 @@ function diagnoseWorkload(facts: Facts, workload: Workload): ReadonlyArray<Cause
 		return [reportFailure(facts, workload, observation, failing)];
 	}
 
-	const pod = pods.find(candidate => !isObsoletePod(candidate) && !isBatch(workload));
+	const pod = pods.find(candidate => !isObsoletePod(candidate) && !isBatchKind(workload.kind));
 	const diagnose = pod?.status === 'ready' ? reportRestart : diagnoseStart;
 	return [diagnoseLogErrors(facts, workload), pod === undefined ? null : diagnose(facts, workload, pod)];
 }

@@ -16,8 +16,6 @@ export const evaluateWorkloadPods = (
 	{live, pods, podOwners, events}: Workload,
 ): readonly EvaluatedPod[] => evaluatePods(live, {pods: pods ?? [], between: podOwners}, indexWarnings(events), now);
 
-export const isBatch = ({kind}: Workload): boolean => kind === 'Job' || kind === 'CronJob';
-
 export const isSameResource = (a: ResourceReference, b: ResourceReference): boolean =>
 	a.kind === b.kind &&
 	a.name === b.name &&

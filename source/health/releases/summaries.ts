@@ -1,0 +1,138 @@
+/** Reduces workloads and pods to what the release list needs, so that a whole cluster fits in memory. */
+import {
+	getAnnotations,
+	getLabels,
+	getName,
+	isPodActive,
+	listAt,
+	objectAt,
+	textAt,
+	timeAt,
+} from '../../kubernetes/fields.ts';
+import {findConditionWithStatus, getIntegerField, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {parseEvent} from '../events.ts';
+import {isBatchKind} from '../owned-pods.ts';
+import {evaluatePod} from '../pods.ts';
+import {evaluateResourceHealth} from '../status.ts';
+import type {EventRecord, HealthStatus} from '../types.ts';
+
+export type ResourceSummary = {readonly namespace: string | null; readonly name: string; readonly version: string};
+
+export type WorkloadSummary = ResourceSummary & {
+	readonly kind: string;
+	/** `NAMESPACE/NAME` from Helm's ownership annotations, if it has them. */
+	readonly release: string | null;
+	readonly ready: number;
+	readonly desired: number;
+	readonly status: HealthStatus;
+	/** Why the controller is not making progress. */
+	readonly failure: string | null;
+	/** Null if the workload's pods cannot tell more than its status. */
+	readonly selector: ApiObject | null;
+	readonly changedAt: number;
+};
+
+export type PodSummary = ResourceSummary & {
+	readonly labels: Readonly<Record<string, string>>;
+	readonly isJobPod: boolean;
+	readonly live: ApiObject;
+};
+
+export type EventSummary = ResourceSummary & EventRecord;
+
+export const summarizeResource = (object: ApiObject): ResourceSummary => ({
+	namespace: textAt(object, 'metadata.namespace'),
+	name: getName(object),
+	version: textAt(object, 'metadata.resourceVersion') ?? '',
+});
+
+/** The kubelet's back-off before a container's second restart. */
+const minCrashLoopMs = 10_000;
+const maxCrashIntervalMs = 60 * 60_000;
+
+/** Every crash changes a workload's status, so one that is unchanged since its rollout is not between crashes. */
+function mayBeBetweenCrashes(object: ApiObject, changedAt: number, now: number): boolean {
+	const writes = listAt(object, 'metadata.managedFields');
+	const progress = listAt(object, 'status.conditions').find(({type}) => type === 'Progressing');
+	const settledAt = timeAt(progress, 'lastUpdateTime') ?? timeAt(object, 'metadata.creationTimestamp') ?? 0;
+	return writes.length === 0 || (changedAt >= settledAt + minCrashLoopMs && now - changedAt < maxCrashIntervalMs);
+}
+
+type WorkloadState = Pick<WorkloadSummary, 'ready' | 'desired' | 'status' | 'failure'> & {readonly needsPods: boolean};
+
+function getBatchState(object: ApiObject, kind: string): WorkloadState {
+	const isActive = listAt(object, 'status.active').length > 0 || Number(textAt(object, 'status.active')) > 0;
+	const hasLastRunFailed =
+		!isActive &&
+		getSpec(object)['suspend'] !== true &&
+		(timeAt(object, 'status.lastScheduleTime') ?? 0) > (timeAt(object, 'status.lastSuccessfulTime') ?? 0);
+	const reason =
+		findConditionWithStatus(object, 'Failed', 'True')?.reason ?? (hasLastRunFailed ? 'latest run' : null);
+	return {
+		ready: 0,
+		desired: 0,
+		status: reason === null ? 'ready' : 'failed',
+		failure: reason === null ? null : `${kind}/${getName(object)} failed (${reason})`,
+		needsPods: isActive && kind === 'Job',
+	};
+}
+
+function getRolloutState(object: ApiObject, kind: string, changedAt: number, now: number): WorkloadState {
+	const counts = getResourceStatus(object);
+	const {status} = evaluateResourceHealth({apiVersion: 'apps/v1', kind, ...object});
+	const isDaemonSet = kind === 'DaemonSet';
+	const findFailure = (): string | null =>
+		findConditionWithStatus(object, 'ReplicaFailure', 'True')?.reason ??
+		findConditionWithStatus(object, 'Progressing', 'False')?.reason ??
+		(getSpec(object)['paused'] === true ? 'rollout paused' : null);
+	return {
+		ready: getIntegerField(counts, isDaemonSet ? 'numberReady' : 'readyReplicas') ?? 0,
+		desired: isDaemonSet
+			? (getIntegerField(counts, 'desiredNumberScheduled') ?? 0)
+			: (getIntegerField(getSpec(object), 'replicas') ?? 1),
+		status,
+		failure: status === 'ready' ? null : findFailure(),
+		needsPods: status === 'ready' ? mayBeBetweenCrashes(object, changedAt, now) : status !== 'unknown',
+	};
+}
+
+export function summarizeWorkload(object: ApiObject, kind: string, now: number): WorkloadSummary {
+	const resource = summarizeResource(object);
+	const annotations = getAnnotations(object);
+	const name = 'helm.sh/hook' in annotations ? undefined : annotations['meta.helm.sh/release-name'];
+	const changedAt = Math.max(
+		timeAt(object, 'metadata.creationTimestamp') ?? 0,
+		...listAt(object, 'metadata.managedFields').map(entry => timeAt(entry, 'time') ?? 0),
+	);
+	const {needsPods, ...state} = isBatchKind(kind)
+		? getBatchState(object, kind)
+		: getRolloutState(object, kind, changedAt, now);
+	return {
+		...resource,
+		...state,
+		kind,
+		release:
+			name === undefined
+				? null
+				: `${annotations['meta.helm.sh/release-namespace'] ?? resource.namespace}/${name}`,
+		selector: needsPods && name !== undefined ? objectAt(object, 'spec.selector') : null,
+		changedAt,
+	};
+}
+
+/** Returns null for a pod that has no problem or has been replaced. Time alone does not give a pod a problem. */
+export function summarizePod(pod: ApiObject): PodSummary | null {
+	if (!isPodActive(pod) || evaluatePod(pod, [], 0).problem === null) {
+		return null;
+	}
+
+	return {
+		...summarizeResource(pod),
+		labels: getLabels(pod),
+		isJobPod: listAt(pod, 'metadata.ownerReferences').some(({kind}) => kind === 'Job'),
+		live: {...pod, kind: 'Pod', metadata: {...objectAt(pod, 'metadata'), managedFields: null, annotations: null}},
+	};
+}
+
+export const summarizeEvent = (event: ApiObject): EventSummary => ({...summarizeResource(event), ...parseEvent(event)});
