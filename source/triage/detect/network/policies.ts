@@ -90,11 +90,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 
 	const workload = getWorkloads(facts).find(item => isSameResource(item, target));
 	const condition = findConditionWithStatus(live, 'ScalingActive', 'False');
-	// New and unready pods have no metrics yet.
-	if (
-		workload?.health.status !== 'ready' ||
-		!(health.reason?.includes('missing request') || isPastGracePeriod(facts, live))
-	) {
+	if (workload?.health.status !== 'ready') {
 		return null;
 	}
 
@@ -111,7 +107,8 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 		});
 	}
 
-	return condition?.reason.endsWith('Metric')
+	// New pods have no metrics yet.
+	return condition?.reason.endsWith('Metric') && isPastGracePeriod(facts, live)
 		? createCause({
 				...shared,
 				code: 'autoscaler-metrics-unavailable',
