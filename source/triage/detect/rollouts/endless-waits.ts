@@ -4,7 +4,7 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import type {Cause, Detector} from '../types.ts';
 import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {findOperationFailure} from '../operations/failure.ts';
+import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/advice.ts';
 import {
 	getContainerStatuses,
 	getName,
@@ -26,15 +26,8 @@ import {
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
-import type {Facts, Option, Workload} from '../../types.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
-
-const hasWaitTimedOut = (facts: Facts): boolean =>
-	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
-
-const offerUpgradeWithoutWait = (facts: Facts, effect: string): Option =>
-	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, flags: ['--wait=hookOnly']});
 
 function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	const service = listAwaitedServices(workload).find(
@@ -67,12 +60,27 @@ function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 
 const setupTasks = ['migrat', 'schema', 'bootstrap'];
 
-/** An init container names the hook or its task. A new database cluster is instead unready until it is initialized. */
+/** Errors about something that has not been set up, and the names of hooks that would do it. */
+const missingSetup: ReadonlyArray<readonly [error: RegExp, task: RegExp]> = [
+	[/no matches for kind|could not find the requested resource|\bCRDs?\b/v, /crd/v],
+	[
+		/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such table|(?:pending|unapplied) migration/iv,
+		/migrat|schema|init|setup|db/v,
+	],
+];
+
+/** An init container or an error names the hook's task. A new database cluster is instead unready until it is initialized. */
 function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean {
 	const container = findRunningInitContainer(workload);
 	if (container !== undefined) {
 		const text = `${textAt(container, 'name')} ${getCommandLine(container)}`;
 		return [hook.name, ...setupTasks].some(task => hook.name.includes(task) && text.includes(task));
+	}
+
+	const isMissingSetup = (line: string): boolean =>
+		missingSetup.some(([error, task]) => error.test(line) && task.test(hook.name));
+	if (workload.health.status !== 'ready' && workload.health.log.some(line => isMissingSetup(line))) {
+		return true;
 	}
 
 	const statuses = (workload.pods ?? []).flatMap(pod => getContainerStatuses(pod));
@@ -88,14 +96,9 @@ function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean
 
 function detectHookDeadlock(facts: Facts, workload: Workload): Cause | null {
 	const last = getLastRevision(facts.history);
-	const event = last?.revision === 1 ? 'post-install' : 'post-upgrade';
-	const hook = last?.record.decoded?.release?.hooks.find(
-		item =>
-			['Job', 'Pod'].includes(item.kind) &&
-			item.events.includes(event) &&
-			awaitsHook(workload, item, last.revision === 1),
-	);
-	if (hook === undefined || workload.isHook || !hasWaitTimedOut(facts)) {
+	const event = getPostEvent(facts);
+	const hook = listBlockedHooks(facts).find(item => awaitsHook(workload, item, last?.revision === 1));
+	if (hook === undefined || workload.isHook) {
 		return null;
 	}
 

@@ -1,0 +1,148 @@
+/** Adjusts advice for hooks that an upgrade would not run. */
+import type {Hook} from '../../../helm/types.ts';
+import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
+import {buildKubectlCommand, buildUninstallOption} from '../../recommend/options.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {getWorkloads} from '../pods/workloads.ts';
+import type {Advice, Facts, Option} from '../../types.ts';
+import {buildInspection, formatResource} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
+import {findOperationFailure} from '../operations/failure.ts';
+import type {Cause, Subject} from '../types.ts';
+import {formatHookNames} from './hook-runs.ts';
+
+export const hasWaitTimedOut = (facts: Facts): boolean =>
+	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
+
+export const offerUpgradeWithoutWait = (facts: Facts, effect: string): Option =>
+	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, flags: ['--wait=hookOnly']});
+
+const listHooks = ({history}: Facts, event: RegExp): readonly Hook[] =>
+	(getLastRevision(history)?.record.decoded?.release?.hooks ?? []).filter(
+		({kind, events}) => ['Job', 'Pod'].includes(kind) && events.some(name => event.test(name)),
+	);
+
+export const getPostEvent = ({history}: Facts): string =>
+	history.believed.last === 1 ? 'post-install' : 'post-upgrade';
+
+/** Helm runs post hooks only after `--wait` has succeeded. */
+export const listBlockedHooks = (facts: Facts): readonly Hook[] =>
+	hasWaitTimedOut(facts)
+		? listHooks(facts, /^post/v).filter(
+				({events, lastRun}) => events.includes(getPostEvent(facts)) && lastRun.startedAt === null,
+			)
+		: [];
+
+/** After a failed install, an upgrade succeeds without the install hooks that failed or never ran. */
+function listSkippedHooks(facts: Facts): readonly Hook[] {
+	const isFailedInstall = getRevisionsVisibleToHelm(facts.history).every(
+		({revision, status}) => revision === 1 && status === 'failed',
+	);
+	return (isFailedInstall ? listHooks(facts, /-install$/v) : []).filter(
+		({events, lastRun}) => lastRun.phase !== 'Succeeded' && !events.some(event => event.endsWith('-upgrade')),
+	);
+}
+
+function offerHookLog(facts: Facts, hook: Hook, effect: string): Option | null {
+	const workload = getWorkloads(facts).find(({kind, name}) => kind === hook.kind && name === hook.name);
+	if (workload === undefined) {
+		return null;
+	}
+
+	const target = `${hook.kind.toLowerCase()}/${hook.name}`;
+	const hasLog = workload.health.pods.some(({started}) => started);
+	return buildInspection(
+		`Read the ${hasLog ? 'log' : 'events'} of ${formatResource(hook)}`,
+		buildKubectlCommand(
+			facts,
+			hasLog ? ['logs', target, '--all-containers'] : ['describe', target],
+			workload.namespace,
+		),
+		effect,
+	);
+}
+
+/** A specific fix, such as creating a ServiceAccount, says more than the log. */
+function recommendFix(log: Option | null, {options, avoid}: Advice): Advice {
+	const fix = options.find(({id}) => id === 'fix') ?? log;
+	return {options: [...new Set([...(fix === null ? [] : [fix]), ...options])], recommended: fix?.id ?? null, avoid};
+}
+
+const isCauseIn = ({resource}: Cause, {kind, name}: Hook): boolean => resource.kind === kind && resource.name === name;
+
+function adviseOnDeleteHook(facts: Facts, hook: Hook, {options, avoid}: Advice): Advice {
+	const log = offerHookLog(
+		facts,
+		hook,
+		'A delete hook may refuse on purpose. Resolve what it reports, then uninstall again.',
+	);
+	return recommendFix(log, {
+		options: options.filter(({id}) => id !== 'upgrade'),
+		recommended: null,
+		avoid: ['Do not use --no-hooks before you know what the hook protects or cleans up.', ...avoid],
+	});
+}
+
+function adviseOnInstallHooks(facts: Facts, cause: Cause, skipped: readonly Hook[], advice: Advice): Advice {
+	const warning = `An upgrade does not run install hook ${formatHookNames(skipped)}.`;
+	const failed = skipped.find(
+		hook => isCauseIn(cause, hook) || (cause.rule === 'hook-failed' && hook.lastRun.phase === 'Failed'),
+	);
+	if (failed === undefined) {
+		return {
+			...advice,
+			options: advice.options.map(option =>
+				option.id === 'upgrade' ? {...option, effect: `${option.effect} ${warning}`} : option,
+			),
+		};
+	}
+
+	const reinstall = buildUninstallOption(facts, {
+		title: 'Uninstall, then install again',
+		noHooks: false,
+		effect: 'Deletes the resources of the release. The next install runs the hook again.',
+	});
+	const log = offerHookLog(
+		facts,
+		failed,
+		'Fix the cause. Then install again, or add the upgrade event to the hook and upgrade.',
+	);
+	return recommendFix(log, {
+		options: [...advice.options.filter(({id}) => id !== 'upgrade' && id !== 'uninstall'), reinstall],
+		recommended: null,
+		avoid: [`Do not just upgrade: the release would be deployed without the hook's work. ${warning}`],
+	});
+}
+
+export const adviseOnHooks: NonNullable<Subject['advise']> = (facts, cause, advice) => {
+	const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
+	const deleteHook = isUninstall ? listHooks(facts, /-delete$/v).find(hook => isCauseIn(cause, hook)) : undefined;
+	if (deleteHook !== undefined) {
+		return adviseOnDeleteHook(facts, deleteHook, advice);
+	}
+
+	const skipped = listSkippedHooks(facts);
+	const adjusted = skipped.length === 0 ? advice : adviseOnInstallHooks(facts, cause, skipped, advice);
+	const blocked = cause.error?.isApplication && cause.changes?.length === 0 ? listBlockedHooks(facts) : [];
+	if (blocked.length === 0) {
+		return adjusted;
+	}
+
+	const names = formatHookNames(blocked);
+	const withoutWait = {
+		...offerUpgradeWithoutWait(facts, 'Helps only if the pods need the work of the hook.'),
+		title: `Upgrade without waiting, because ${getPostEvent(facts)} hook ${names} has not run`,
+	};
+	return {
+		...adjusted,
+		options: [
+			...adjusted.options,
+			...(blocked.some(({events}) => events.includes('post-upgrade')) ? [withoutWait] : []),
+		],
+		evidence: [
+			createEvidence(
+				`${getPostEvent(facts)} hook ${names} has not run: --wait runs it only after the pods are ready`,
+			),
+		],
+	};
+};
