@@ -5,17 +5,18 @@ import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/
 import type {History} from '../../release/history/types.ts';
 import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
+import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
 import type {Cause, Suspect} from '../detect/types.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
-import type {Change, Facts} from '../types.ts';
+import type {Change, Facts, ResourceReference} from '../types.ts';
 import {describeRevisionChanges, formatField, formatTransition, formatWhen, type DescribedChanges} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from './failure-kinds.ts';
 import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
 import {findMigration} from './migrations.ts';
 import {minLikelyScore, minSpecificScore, rankChanges, type RankedChange} from './rank.ts';
-import {listApplicationSuspects} from './scope.ts';
+import {listApplicationSuspects, listServerSuspects, listStoredResources} from './scope.ts';
 
 export {findStoredDocument} from './field-changes.ts';
 
@@ -40,6 +41,8 @@ export type Blame = DescribedChanges & {
 	readonly survivesRollback: string | null;
 	/** The latest revision is a rollback that no longer fits the stored data. The first baseline does. */
 	readonly causedByRollback: boolean;
+	/** Nothing in the error points at the changes. */
+	readonly isByElimination?: boolean;
 };
 
 const noBlame: Blame = {
@@ -61,7 +64,7 @@ export const listRecentRevisions = (history: History, time: number | null = null
 		.filter(revision => getCreationTime(revision) <= (time ?? Infinity))
 		.slice(0, maxSearchedRevisions);
 
-export const isBaseline = ({revision}: DecodedRevision): boolean =>
+const isBaseline = ({revision}: DecodedRevision): boolean =>
 	revision.completed === true && revision.seenFailing === undefined;
 
 const getError = ({error, summary, suspects}: Cause): NonNullable<Cause['error']> =>
@@ -207,9 +210,9 @@ function blameRevision(facts: Facts, cause: Cause): Blame {
 		edits: [],
 		values: changes.length === described.changes.length && !isUnsafeDowngrade ? described.values : [],
 		baselines: revisions.slice(index).filter(revision => isBaseline(revision)),
-		survivesRollback:
-			migration === null ? null : `${migration} may have migrated data, which a rollback does not undo.`,
+		survivesRollback: migration,
 		causedByRollback,
+		isByElimination: ranked[0]!.score < minLikelyScore,
 	};
 }
 
@@ -248,4 +251,42 @@ export function blameChanges(facts: Facts, cause: Cause): Blame {
 	}
 
 	return survivesRollback === undefined ? revision : {...revision, values: [], survivesRollback};
+}
+
+/** Lists the changes that the error itself points at, as opposed to those that are blamed for lack of any other. */
+export function listLikelyChanges(facts: Facts, cause: Cause): readonly Change[] {
+	const {changes, isByElimination = false} = blameChanges(facts, cause);
+	return isByElimination ? [] : changes;
+}
+
+/** Finds what the latest revision in `facts.history` changed in a server that gives its clients `error`. */
+export function blameServer(
+	facts: Facts,
+	service: ResourceReference,
+	error: string,
+	since: number | null,
+): Blame | null {
+	const revisions = listRecentRevisions(facts.history);
+	const index = revisions.findIndex((revision, position) => position > 0 && isBaseline(revision));
+	const [latest, baseline] = [revisions[0], revisions[index]];
+	if (
+		latest === undefined ||
+		baseline === undefined ||
+		Math.abs((since ?? facts.now ?? 0) - getCreationTime(latest)) > maxFailureDelayMs
+	) {
+		return null;
+	}
+
+	const suspects = listServerSuspects(service.name, listStoredResources(latest.release, baseline.release));
+	const fields = listFieldChanges(facts.redactor, suspects, baseline.release, latest.release);
+	const ranked = rankChanges(fields, {text: error, isApplication: true});
+	const later = revisions.slice(0, index);
+	return ranked.length === 0
+		? null
+		: {
+				...noBlame,
+				...describeRevisionChanges(facts, ranked, baseline, later),
+				baselines: [baseline],
+				survivesRollback: findMigration({...facts, health: notRequested}, baseline, later),
+			};
 }

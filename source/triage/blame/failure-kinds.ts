@@ -18,6 +18,9 @@ export const connectionErrorPattern =
 export const authenticationErrorPattern =
 	/authentication ?(?:fail|required|error)|access[ _](?:denied|refused)|wrongpass|noauth|no password|invalid (?:username|password|credentials|token|signature)|unauthorized|decrypt|pg_hba|role \S+ does not exist/iv;
 
+export const fileModeErrorPattern =
+	/(?:invalid|bad|insecure) permissions|group or world|too open|world.(?:read|writ)able|owner only/iv;
+
 export const lockErrorPattern =
 	/(?:acquire|obtain|get|take|hold|to|not|n't) (?:\w+ ){0,3}lock|\block (?:file|DB|held)|is locked|\block.*(?:unavailable|in use)|another (?:\w+ )?(?:process|instance|server) |already running/iv;
 
@@ -36,7 +39,7 @@ export const failureKinds: readonly FailureKind[] = [
 	{label: 'a read-only file system', error: /read-only file ?system|EROFS/iv, settings: [/readOnly/v, mount]},
 	{
 		label: 'wrong file permissions',
-		error: /(?:invalid|bad|insecure) permissions|group or world|too open|world.(?:read|writ)able/iv,
+		error: fileModeErrorPattern,
 		settings: [/fsGroup|defaultMode|\bmode\b|chmod/v, mount],
 	},
 	{

@@ -145,6 +145,27 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 	});
 }
 
+/** Ports and mounts are identified by their number and path, so changing that looks like a removal and an addition. */
+function mergeReplacedItems(changes: readonly DiffChange[]): readonly DiffChange[] {
+	const groups = Map.groupBy(
+		changes,
+		change => /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/v.exec(formatFieldPath(change.path))?.[0] ?? change,
+	);
+	return [...groups.values()].flatMap((group): readonly DiffChange[] => {
+		const [removed, added] = group;
+		return group.length === 2 && removed?.change === 'removed' && added?.change === 'added'
+			? [
+					{
+						...added,
+						change: 'changed',
+						before: removed.before,
+						locations: {...added.locations, before: removed.locations.before},
+					},
+				]
+			: group;
+	});
+}
+
 export function splitIntoEdits(before: string | null, after: string | null): readonly TextEdit[] {
 	const [oldLines = [], newLines = []] = [before?.split('\n'), after?.split('\n')];
 	const isFile = before !== null && after !== null && oldLines.length + newLines.length > 2;
@@ -170,7 +191,7 @@ function compareResource(
 		before === null || after === null
 			? [{...wholeResource, change: after === null ? 'removed' : 'added'}]
 			: realignArguments(
-					[...compareValues(before.value, after.value, getDocumentGroupKind(after))],
+					mergeReplacedItems([...compareValues(before.value, after.value, getDocumentGroupKind(after))]),
 					before.value,
 					after.value,
 				);

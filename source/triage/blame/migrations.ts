@@ -10,12 +10,14 @@ import {listStoredResources} from './scope.ts';
 
 const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :\-]upgrade|upgrade[ \-]?db|alter table/iv;
 
+const warning = 'may have migrated data, which a rollback does not undo.';
+
 const hasCompleted = (pod: ApiObject, {name}: ApiObject): boolean =>
 	getContainerStatuses(pod).some(
 		status => status['name'] === name && textAt(status, 'state.terminated.exitCode') === '0',
 	);
 
-/** Names a hook, Job or init container that may have migrated data in `revisions`, which came after `baseline`. */
+/** Warns of a hook, Job or init container that may have migrated data in `revisions`, which came after `baseline`. */
 export function findMigration(
 	facts: Facts,
 	baseline: DecodedRevision,
@@ -27,7 +29,7 @@ export function findMigration(
 			({kind, name, manifest}) => ['Job', 'Pod'].includes(kind) && migrationPattern.test(`${name} ${manifest}`),
 		);
 	if (hook !== undefined) {
-		return `Hook ${formatResource(hook)}`;
+		return `Hook ${formatResource(hook)} ${warning}`;
 	}
 
 	const oldImages = new Set(
@@ -46,5 +48,5 @@ export function findMigration(
 			),
 		),
 	);
-	return workload === undefined ? null : formatResource(workload);
+	return workload === undefined ? null : `${formatResource(workload)} ${warning}`;
 }

@@ -150,10 +150,10 @@ function listMountPaths({path, documents, edit}: FieldChange): readonly string[]
 		.flatMap(mount => textAt(mount, 'mountPath') ?? []);
 }
 
+export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w.\/\-]+/gv) ?? [];
+
 export const mentionsPath = (text: string, directory: string): boolean =>
-	(text.match(/(?<![\w.])\/[\w.\/\-]+/gv) ?? []).some(path =>
-		`${path}/`.startsWith(`${directory.replace(/\/$/v, '')}/`),
-	);
+	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/v, '')}/`));
 
 function findLocationClues(field: FieldChange, error: ParsedError): readonly Clue[] {
 	const {line} = field.edit;

@@ -10,17 +10,23 @@ import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
+import {loadHistory} from '../../session/load-history.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {drainSteps} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {detectPodFailures} from '../detect/pods/pods.ts';
+import type {Cause} from '../detect/types.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
 import type {Facts} from '../types.ts';
 import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
+import {findDependencies, listClientAddresses} from './dependencies.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {
 	buildListKey,
+	formatReleaseAddress,
 	getPreviousRevision,
 	listManifestResources,
 	listReleaseResources,
@@ -31,6 +37,7 @@ import type {RelatedResources} from './types.ts';
 
 /** Each manifest must be parsed, which is slow for large charts. */
 const maxEarlierManifests = 6;
+const maxFollowedDependencies = 5;
 
 /** Accumulates what it reads. A failed read leaves no entry, so it is never mistaken for an absent resource. */
 class ResourceReader {
@@ -233,6 +240,45 @@ function selectEarlierRevisions(facts: Facts): readonly Revision[] {
 	return [...revisions].filter(revision => revision !== undefined).slice(0, maxEarlierManifests);
 }
 
+/** Lists the Services and pods that failing clients may use. An error often has only an IP address, so their configuration counts too. */
+async function readServers(reader: ResourceReader, facts: Facts, clients: readonly Cause[]): Promise<void> {
+	const namespaces = listNamespaces(
+		clients.flatMap(client => {
+			const failing = listClientAddresses(facts, client);
+			return failing === null
+				? []
+				: [client.resource, ...[...failing.named, ...failing.configured].flatMap(({service}) => service ?? [])];
+		}),
+	);
+	await Promise.all(
+		namespaces
+			.slice(0, maxFollowedDependencies)
+			.flatMap(namespace => ['Service', 'Pod'].map(async kind => reader.list('v1', kind, namespace))),
+	);
+}
+
+async function readUpstreams(
+	session: CachedSession,
+	facts: Facts,
+	clients: readonly Cause[],
+	signal: AbortSignal,
+): Promise<Pick<RelatedResources, 'upstreams' | 'readErrors'>> {
+	const owners = clients.flatMap(client => findDependencies(facts, client)).flatMap(({upstream}) => upstream ?? []);
+	const results = await Promise.all(
+		[...Map.groupBy(owners, formatReleaseAddress)]
+			.slice(0, maxFollowedDependencies)
+			.map(async ([name, [owner]]) => ({name, loaded: await drainSteps(loadHistory(session, owner!, signal))})),
+	);
+	return {
+		upstreams: new Map(results.flatMap(({name, loaded}) => (loaded.ok ? [[name, loaded.value.history]] : []))),
+		readErrors: results.flatMap(({name, loaded}) =>
+			loaded.ok
+				? []
+				: toReadFailure(`the history of release ${name}`, `list ${facts.release.driver}s`, loaded.problem),
+		),
+	};
+}
+
 /** Follows references from a release's resources. Returns null if live resources were not read or are being removed. */
 export async function readRelatedResources(
 	session: CachedSession,
@@ -247,11 +293,13 @@ export async function readRelatedResources(
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;
 	const reader = new ResourceReader(cluster, served ?? [], signal);
+	const clients = detectPodFailures(facts);
 	const [claims, crds, warnings] = await Promise.all([
 		readStorage(reader, facts),
 		readCrds(reader, facts, session, signal),
 		Promise.all(listNamespaces(listReleaseResources(facts)).map(async namespace => reader.listWarnings(namespace))),
 		readNetworking(reader, facts),
+		readServers(reader, facts, clients),
 	]);
 	const manifests = new Map<number, readonly ManifestObject[]>();
 	for (const {revision, record} of selectEarlierRevisions(facts)) {
@@ -262,7 +310,7 @@ export async function readRelatedResources(
 		);
 	}
 
-	return {
+	const related = {
 		objects: reader.objects,
 		lists: reader.lists,
 		claims,
@@ -270,5 +318,8 @@ export async function readRelatedResources(
 		events: warnings.flat(),
 		manifests,
 		readErrors: [...reader.errors.keys()].toSorted().map(subject => reader.errors.get(subject)!),
+		upstreams: new Map(),
 	};
+	const {upstreams, readErrors} = await readUpstreams(session, {...facts, related}, clients, signal);
+	return {...related, upstreams, readErrors: [...related.readErrors, ...readErrors]};
 }

@@ -7,7 +7,8 @@ import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import type {Facts} from '../types.ts';
+import {getWorkloads, isSameResource} from '../detect/pods/workloads.ts';
+import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
 import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {LiveResource} from './references.ts';
 
@@ -27,6 +28,14 @@ export const listReleaseResources = (facts: Facts, ...kinds: readonly string[]):
 			? [{...resource, live, desired: document.value}]
 			: [];
 	});
+
+export const isInManifest = (facts: Facts, target: ResourceReference): boolean =>
+	listManifestResources(facts).some(resource => isSameResource(resource, target));
+
+export const findWorkload = (facts: Facts, target: ResourceReference): Workload | undefined =>
+	getWorkloads(facts).find(workload => isSameResource(workload, target));
+
+export const formatReleaseAddress = ({namespace, name}: ReleaseAddress): string => `${namespace}/${name}`;
 
 /** Returns null if the resource does not exist, and undefined if that is unknown. */
 export const findLive = ({related}: Facts, target: ObjectName): ApiObject | null | undefined =>

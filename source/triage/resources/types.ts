@@ -1,5 +1,6 @@
 import type {EventRecord} from '../../health/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
+import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {ApiObject} from '../../shared/json.ts';
 
@@ -18,5 +19,7 @@ export type RelatedResources = {
 	readonly events: readonly EventRecord[];
 	/** The resources of selected earlier revisions. */
 	readonly manifests: ReadonlyMap<number, readonly ManifestObject[]>;
+	/** The histories of other releases that failing applications depend on, by `NAMESPACE/NAME`. */
+	readonly upstreams: ReadonlyMap<string, History>;
 	readonly readErrors: readonly ReadFailure[];
 };

@@ -32,6 +32,23 @@ export const networkCauses: CauseEntries = {
 		title: 'No listener admits a route, or its controller reports an error',
 		fix: 'Resolve the quoted reason',
 	},
+	'dependency-down': {
+		title: 'A Service that the application uses has no ready endpoints',
+		fix: 'Triage the release that owns it',
+	},
+	'dependency-changed': {
+		title: 'Another release changed a server in a way that fits the error',
+		fix: 'Roll back that release, or adapt the values',
+	},
+	'dependency-port-missing': {
+		title: 'The application connects to a port that the Service does not have',
+		fix: 'Roll back the release that moved it, or correct the port',
+	},
+	'dependency-missing': {
+		title: 'The application cannot resolve a Service that does not exist',
+		fix: 'Create it, or correct the host',
+	},
+	'connection-lost': {title: 'A client keeps failing after its server restarted', fix: 'Run helm-triage restart'},
 	'autoscaler-target-missing': {title: 'scaleTargetRef cannot be resolved', fix: 'Patch the target'},
 	'autoscaler-request-missing': {title: 'A container lacks the measured request', fix: 'Set the request'},
 	'autoscaler-metrics-unavailable': {

@@ -32,6 +32,14 @@ export const rolloutCauses: CauseEntries = {
 		title: 'A revision changed a ConfigMap or Secret key after a container read it',
 		fix: 'Run helm-triage restart',
 	},
+	'config-empty': {
+		title: 'The application fails on a mounted file that is empty',
+		fix: 'Put the content into the values',
+	},
+	'config-overwritten': {
+		title: 'The application fails since Helm overwrote a manual edit of its configuration',
+		fix: 'Put the edit into the values',
+	},
 	'field-not-in-crd': {
 		title: 'A custom resource sets a field that no known CRD defines',
 		fix: 'Correct the field, or update the CRD from its own chart',

@@ -15,6 +15,18 @@ export const storageCauses: CauseEntries = {
 		title: '--wait timed out on a WaitForFirstConsumer claim without a pod',
 		fix: 'Mount or remove it',
 	},
+	'claim-shared': {
+		title: 'Two pods mount one claim, and the application locks its data',
+		fix: 'Run one replica, or use separate claims',
+	},
+	'claim-older-than-release': {
+		title: 'A claim has the password or data format of an earlier installation',
+		fix: 'Use the earlier credentials or version',
+	},
+	'volume-data-unusable': {
+		title: 'A volume is full, or its files are damaged, locked or have the wrong mode',
+		fix: 'Repair the volume; a rollback does not',
+	},
 	'volume-lost': {title: 'The volume of a bound claim was deleted', fix: 'Recreate the volume'},
 	'claim-terminating': {title: 'A mounted claim is being deleted', fix: 'Patch the volume to Retain'},
 	'volume-resize-failed': {title: 'An expansion failed', fix: 'Resolve the quoted error'},

@@ -1,3 +1,20 @@
-import type {Subject} from '../types.ts';
+import {isSameResource} from '../pods/workloads.ts';
+import type {Cause, Subject} from '../types.ts';
+import {traceToConfig} from './config-files.ts';
+import {dependsOnServer, traceToServer} from './servers.ts';
+import {traceToVolume} from './volumes.ts';
 
-export const dependencies: Subject = {detectors: []};
+const isExplained = ({resource}: Cause, causes: readonly Cause[]): boolean =>
+	causes.some(({explains = []}) => explains.some(other => isSameResource(other, resource)));
+
+export const dependencies: Subject = {
+	detectors: [],
+	trace: (facts, causes) =>
+		causes
+			.filter(cause => cause.error?.isApplication && !isExplained(cause, causes))
+			.flatMap(
+				cause =>
+					traceToServer(facts, cause) ?? traceToVolume(facts, cause) ?? traceToConfig(facts, cause) ?? [],
+			),
+	dependsOn: dependsOnServer,
+};

@@ -60,7 +60,9 @@ function describeConflict({events}: Workload, pod: ApiObject, replicas: number):
 
 	// With more replicas, stopping one old pod does not release the volume.
 	return replicas === 1 &&
-		events.some(({about, message}) => about.name === getName(pod) && message.includes('Multi-Attach'))
+		events.some(
+			({about, message}) => about.name === getName(pod) && /Multi-Attach|Waiting for detach/v.test(message),
+		)
 		? 'a volume that the old pod still uses (Multi-Attach error)'
 		: null;
 }
@@ -80,16 +82,24 @@ function detectDeadlock(facts: Facts, workload: Workload): Cause | null {
 			isDeepStrictEqual(getPlacement(pod), getPlacement(pending)),
 	);
 	const conflict = describeConflict(workload, pending, replicas);
-	if (conflict === null || old.length < Math.max(1, replicas)) {
-		return null;
-	}
+	return conflict === null || old.length < Math.max(1, replicas)
+		? null
+		: createDeadlockCause(facts, workload, old, conflict);
+}
 
+/** `conflict` is what the new pod needs from the `old` ones. */
+export function createDeadlockCause(
+	facts: Facts,
+	workload: Workload,
+	old: readonly ApiObject[],
+	conflict: string,
+): Cause {
 	const patch = buildPatchFix(facts, 'Let the rollout stop an old pod first', {...workload, apiVersion: 'apps/v1'}, [
 		['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'],
 		1,
 	]);
 	const downtime =
-		replicas === 1 ? 'The Deployment is down until the new pod is ready.' : 'One pod is down at a time.';
+		old.length === 1 ? 'The Deployment is down until the new pod is ready.' : 'One pod is down at a time.';
 	return createCause({
 		code: 'rollout-deadlock',
 		rule: 'not-ready',

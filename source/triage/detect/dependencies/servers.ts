@@ -1,0 +1,241 @@
+/** Traces the failure of a client to the server that it uses. */
+import {
+	getContainerStartTime,
+	getName,
+	getPodTemplate,
+	isPodReady,
+	listAt,
+	textAt,
+	timeAt,
+} from '../../../kubernetes/fields.ts';
+import {isApiObject} from '../../../shared/json.ts';
+import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
+import {blameServer, listLikelyChanges, type Blame} from '../../blame/blame.ts';
+import {
+	authenticationErrorPattern,
+	connectionErrorPattern,
+	nameResolutionErrorPattern,
+} from '../../blame/failure-kinds.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
+import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
+import {
+	findStored,
+	findWorkload,
+	formatReleaseAddress,
+	isInManifest,
+	listManifestResources,
+} from '../../resources/lookup.ts';
+import {selects} from '../../resources/services.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
+import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../cause.ts';
+import {isSameResource} from '../pods/workloads.ts';
+import type {Cause} from '../types.ts';
+import {explainFailure, quoteError} from './explain-failure.ts';
+
+/** Errors that begin this long after a server's restart have another cause. */
+const maxReconnectDelayMs = 10 * 60_000;
+
+const cannotReach = ({code, error}: Cause): boolean => code === 'init-waiting' || isUnavailableError(error?.text ?? '');
+
+/** `state` completes a sentence about the Service. */
+function findServiceProblem(
+	client: Cause,
+	{live, port, pods}: Dependency,
+): {readonly code: string; readonly state: string} | null {
+	if (live === null) {
+		return nameResolutionErrorPattern.test(client.error?.text ?? '')
+			? {code: 'dependency-missing', state: 'does not exist'}
+			: null;
+	}
+
+	if (!cannotReach(client) || pods === null) {
+		return null;
+	}
+
+	const ports = listAt(live, 'spec.ports').flatMap(item => textAt(item, 'port') ?? []);
+	if (port !== null && !ports.includes(port) && textAt(live, 'spec.clusterIP') !== 'None') {
+		return {code: 'dependency-port-missing', state: `has no port ${port}, only ${formatNames(ports)}`};
+	}
+
+	return pods.some(pod => isPodReady(pod)) ? null : {code: 'dependency-down', state: 'has no ready endpoints'};
+}
+
+function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: string, blame: Blame | null): Option {
+	const target = blame?.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null;
+	if (upstream !== null && target !== null) {
+		return buildFix(
+			`Roll back release ${formatReleaseAddress(upstream)} to revision ${target}`,
+			buildTriageCommand(facts, 'rollback', [String(target)], upstream),
+			'Affects every client of that release. If its change was intended, adapt the values of this release instead.',
+			'Run another upgrade or rollback of that release.',
+		);
+	}
+
+	if (code === 'dependency-port-missing') {
+		return buildChartFix(`Connect to a port that ${formatResource(service)} has`);
+	}
+
+	if (upstream !== null && code !== 'dependency-missing') {
+		return buildInspection(
+			`Triage release ${formatReleaseAddress(upstream)}`,
+			buildTriageCommand(facts, 'triage', [], upstream),
+			'Shows what is wrong with that release, and how to fix it.',
+		);
+	}
+
+	return buildInspection(
+		code === 'dependency-down'
+			? `Restore the pods behind ${formatResource(service)}`
+			: `Create ${formatResource(service)}, or correct the host in the values`,
+		buildKubectlCommand(facts, ['get', 'services,pods', '--output=wide'], service.namespace),
+		'Lists the Services and pods that exist.',
+	);
+}
+
+function blameUpstream(
+	facts: Facts,
+	{error, since = null}: Cause,
+	{service, port, upstream}: Dependency,
+): Blame | null {
+	const history = upstream && facts.related?.upstreams.get(formatReleaseAddress(upstream));
+	return history ? blameServer({...facts, history}, service, `${port ?? ''} ${error?.text}`, since) : null;
+}
+
+const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
+	pods === null
+		? []
+		: [
+				observe(
+					service,
+					`${pods.filter(pod => isPodReady(pod)).length}/${pods.length} pods ready in namespace ${service.namespace}`,
+				),
+			];
+
+function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency): Cause | null {
+	const {service} = dependency;
+	const blame = blameUpstream(facts, client, dependency);
+	const changes = blame?.changes ?? [];
+	const [change] = changes;
+	const problem =
+		findServiceProblem(client, dependency) ??
+		(change && {
+			code: 'dependency-changed',
+			state: `changed in revision ${change.revision}: ${quoteError(client)}`,
+		});
+	// The other detectors report why a Service of this release is down or missing.
+	const isOwn = isInManifest(facts, service) || findStored(facts, service) !== null;
+	if (problem === undefined || (isOwn && problem.code !== 'dependency-port-missing')) {
+		return null;
+	}
+
+	// A client that changed last is at fault, unless the server is down at an address that it used before.
+	const {code, state} = problem;
+	const isClientAtFault = listLikelyChanges(facts, client).some(({time, before, after}) =>
+		code === 'dependency-down'
+			? after?.includes(service.name) && !before?.includes(service.name)
+			: (parseTimestamp(time) ?? 0) > (parseTimestamp(change?.time ?? null) ?? 0),
+	);
+	if (isClientAtFault) {
+		return null;
+	}
+
+	const isServerAtFault = change !== undefined || code === 'dependency-down';
+	const upstream = isServerAtFault ? dependency.upstream : null;
+	const owner = upstream && formatReleaseAddress(upstream);
+	const server = formatResource(service) + (owner === null ? '' : ` of release ${owner}`);
+	return explainFailure(client, {
+		code,
+		rule: 'dependency-failed',
+		summary: `${formatResource(client.resource)} fails because ${server} ${state}`,
+		evidence: describeEndpoints(dependency),
+		fixes: [offerServerFix(facts, dependency, code, blame)],
+		changes: changes.map(item => ({...item, summary: `${owner}: ${item.summary}`})),
+		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],
+		...(upstream && {upstream}),
+	});
+}
+
+/** A client that connects only at startup stays broken after its server restarts. */
+function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Dependency): Cause | null {
+	const {rule, resource, error, since} = client;
+	const pod = findWorkload(facts, resource)?.pods?.find(item => getName(item) === error?.pod);
+	const started = getContainerStartTime(pod ?? {}, error?.container ?? '') ?? Infinity;
+	const restarted = Math.max(
+		...(pods ?? [])
+			.filter(server => isPodReady(server))
+			.flatMap(server => listAt(server, 'status.containerStatuses'))
+			.map(status => timeAt(status, 'state.running.startedAt') ?? 0),
+	);
+	const text = error?.text ?? '';
+	if (
+		rule !== 'log-errors' ||
+		!connectionErrorPattern.test(text) ||
+		authenticationErrorPattern.test(text) ||
+		restarted <= started ||
+		Math.abs((since ?? restarted) - restarted) > maxReconnectDelayMs ||
+		listLikelyChanges(facts, client).some(({time}) => (parseTimestamp(time) ?? Infinity) > started)
+	) {
+		return null;
+	}
+
+	const name = formatResource(resource);
+	const restart = buildFix(
+		`Restart ${name}`,
+		buildTriageCommand(facts, 'restart', [name]),
+		'The new pods open new connections.',
+		'A restart cannot be undone.',
+	);
+	return explainFailure(client, {
+		code: 'connection-lost',
+		rule: 'dependency-failed',
+		summary: `${name} lost its connection to ${formatResource(service)} and still fails: ${quoteError(client)}`,
+		evidence: [
+			observe(
+				service,
+				`restarted at ${formatUtcTime(restarted)} and is ready; the client has run since ${formatUtcTime(started)}`,
+			),
+		],
+		fixes: [{...restart, id: 'restart'}],
+		avoid: ['Do not expect a rollback to help unless it restarts the client.'],
+	});
+}
+
+export function traceToServer(facts: Facts, client: Cause): Cause | null {
+	const dependencies = findDependencies(facts, client);
+	return (
+		[detectServerFailure, detectLostConnection].flatMap(detect =>
+			dependencies.flatMap(dependency => detect(facts, client, dependency) ?? []),
+		)[0] ?? null
+	);
+}
+
+/** Whether a cause is in a Service that a client uses, or in a workload behind it. */
+function isServerOf(facts: Facts, client: Cause, server: Cause): boolean {
+	const resources = listManifestResources(facts).filter(resource =>
+		[server.resource, ...(server.explains ?? [])].some(other => isSameResource(other, resource)),
+	);
+	return (
+		!isSameResource(client.resource, server.resource) &&
+		findDependencies(facts, client).some(({service, live}) =>
+			resources.some(
+				({document, ...resource}) =>
+					isSameResource(resource, service) ||
+					(resource.namespace === service.namespace &&
+						isApiObject(document?.value) &&
+						selects(live, getPodTemplate(document.value))),
+			),
+		)
+	);
+}
+
+/** A client fails because its server is down. A server, in turn, logs the failed logins of its client. */
+export function dependsOnServer(facts: Facts, effect: Cause, cause: Cause): boolean {
+	if ([effect, cause].every(({error}) => authenticationErrorPattern.test(error?.text ?? ''))) {
+		return effect.rule === 'log-errors' && isServerOf(facts, cause, effect);
+	}
+
+	const isDown =
+		cause.impact.level === 'outage' ||
+		(cause.impact.level === 'degraded' && (cause.rule !== 'log-errors' || effect.rule === 'log-errors'));
+	return isDown && cannotReach(effect) && isServerOf(facts, effect, cause);
+}

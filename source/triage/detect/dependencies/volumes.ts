@@ -1,0 +1,175 @@
+/** Traces the failure of an application to the data on a PersistentVolumeClaim. */
+import {getAllContainers, getLabels, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatUtcTime} from '../../../shared/time.ts';
+import {getCreationTime, listLikelyChanges, listRecentRevisions, maxFailureDelayMs} from '../../blame/blame.ts';
+import {
+	authenticationErrorPattern,
+	dataVersionErrorPattern,
+	fileModeErrorPattern,
+	lockErrorPattern,
+} from '../../blame/failure-kinds.ts';
+import {listPaths, mentionsPath} from '../../blame/rank.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {findDependencies} from '../../resources/dependencies.ts';
+import {findWorkload, listLive} from '../../resources/lookup.ts';
+import {listClaimNames} from '../../resources/references.ts';
+import type {Facts} from '../../types.ts';
+import {buildChartFix, buildInspection, formatResource, observe} from '../cause.ts';
+import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
+import type {Cause} from '../types.ts';
+import {explainFailure, quoteError} from './explain-failure.ts';
+
+/** A failing pod, and the claim that its error is about. */
+type ClaimFailure = {readonly cause: Cause; readonly text: string; readonly pod: ApiObject; readonly claim: string};
+
+const toClaim = (name: string) => ({kind: 'PersistentVolumeClaim', name});
+
+/** An error that names only paths outside of a claim is not about it. */
+function findClaimInError(pod: ApiObject, {container, text}: NonNullable<Cause['error']>): string | undefined {
+	const hasPath = listPaths(text.split('\n')[0]!).length > 0;
+	return getAllContainers(pod)
+		.filter(({name}) => name === container)
+		.flatMap(item => listAt(item, 'volumeMounts'))
+		.filter(mount => !hasPath || mentionsPath(text, textAt(mount, 'mountPath') ?? ''))
+		.flatMap(
+			mount =>
+				textAt(
+					listAt(pod, 'spec.volumes').find(({name}) => name === mount['name']),
+					'persistentVolumeClaim.claimName',
+				) ?? [],
+		)[0];
+}
+
+/** ReadWriteOnce lets any number of pods on one node mount a volume, so only the application notices. */
+function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure): Cause | null {
+	const workload = findWorkload(facts, cause.resource)!;
+	const holder = listLive(facts, 'Pod', workload.namespace)?.find(
+		other => getName(other) !== getName(pod) && isPodReady(other) && listClaimNames(other).includes(claim),
+	);
+	if (holder === undefined || !lockErrorPattern.test(text)) {
+		return null;
+	}
+
+	const lock = `the lock on ${formatResource(toClaim(claim))}`;
+	const isOldPod =
+		workload.pods?.some(other => getName(other) === getName(holder)) &&
+		getLabels(holder)['pod-template-hash'] !== getLabels(pod)['pod-template-hash'];
+	if (isOldPod && (textAt(workload.live, 'spec.replicas') ?? '1') === '1') {
+		return createDeadlockCause(facts, workload, [holder], `${lock}, which the old pod holds`);
+	}
+
+	return explainFailure(cause, {
+		code: 'claim-shared',
+		summary: `${formatResource(workload)} cannot get ${lock}, which pod ${getName(holder)} also mounts`,
+		evidence: [],
+		suspects: [{resource: cause.resource, path: /^spec\.replicas|\.volumes/v}],
+		fixes: [buildChartFix('Run one replica, or give each pod a claim of its own')],
+		avoid: ['Do not delete the lock file: two writers would corrupt the data.'],
+	});
+}
+
+const volumeStates: ReadonlyArray<readonly [error: RegExp, state: string, fix: string]> = [
+	[fileModeErrorPattern, 'The file modes are stored on', 'Restore the file modes with chmod in an init container'],
+	[
+		/no space left|disk (?:is )?full|quota exceeded/iv,
+		'There is no space left on',
+		'Expand the claim, or free space on it',
+	],
+	[
+		/corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed/iv,
+		'The damaged files are on',
+		'Repair the data, or restore it from a backup',
+	],
+	[
+		/(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iv,
+		'The lock file is stored on',
+		'Check that no other pod uses the claim, then remove the lock file',
+	],
+];
+
+function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure): Cause | null {
+	const [pattern, state, fix] = volumeStates.find(([error]) => error.test(text)) ?? [];
+	const changes = fix === undefined ? [] : listLikelyChanges(facts, cause);
+	// Undoing a changed mount leads back to other files, and the previous version may be able to read these.
+	if (
+		fix === undefined ||
+		changes.some(({path}) => /\.volume|\.image$/v.test(path) && pattern !== fileModeErrorPattern)
+	) {
+		return null;
+	}
+
+	const explanation = `${state} ${formatResource(toClaim(claim))}, which a rollback does not change.`;
+	const inspect = buildKubectlCommand(
+		facts,
+		['describe', `persistentvolumeclaim/${claim}`],
+		cause.resource.namespace,
+	);
+	return explainFailure(cause, {
+		code: 'volume-data-unusable',
+		summary: `${formatResource(cause.resource)} cannot use its data on ${formatResource(toClaim(claim))}: ${quoteError(cause)}`,
+		evidence: [],
+		changes,
+		survivesRollback: explanation,
+		fixes: [
+			pattern === fileModeErrorPattern
+				? buildChartFix(
+						fix,
+						'Also set fsGroupChangePolicy: OnRootMismatch, or fsGroup changes the modes at every start.',
+					)
+				: buildInspection(fix, inspect, 'Shows the claim and the pods that use it.'),
+		],
+		avoid: [`Do not expect a rollback to help. ${explanation}`],
+	});
+}
+
+/** `helm uninstall` keeps the claims of a StatefulSet, and a database keeps the password of its first start. */
+function detectLeftoverClaim(facts: Facts, cause: Cause, pod: ApiObject, text: string): Cause | null {
+	const isLogin = authenticationErrorPattern.test(text);
+	const install = listRecentRevisions(facts.history).find(({revision}) => revision.revision === 1);
+	if (install === undefined || !(isLogin || dataVersionErrorPattern.test(text))) {
+		return null;
+	}
+
+	const servers = findDependencies(facts, cause).flatMap(({pods}) => pods ?? []);
+	const names = new Set((servers.length > 0 ? servers : [pod]).flatMap(item => listClaimNames(item)));
+	const getCreated = (claim: ApiObject): number => timeAt(claim, 'metadata.creationTimestamp') ?? Infinity;
+	const claim = facts.related?.claims.find(
+		item => names.has(getName(item)) && getCreated(item) < getCreationTime(install),
+	);
+	const beganLater = (cause.since ?? 0) - getCreationTime(install) > maxFailureDelayMs;
+	if (claim === undefined || beganLater || listLikelyChanges(facts, cause).length > 0) {
+		return null;
+	}
+
+	const reference = toClaim(getName(claim));
+	return explainFailure(cause, {
+		code: 'claim-older-than-release',
+		summary: `${formatResource(cause.resource)} fails with "${quoteError(cause)}", and ${formatResource(reference)} is older than the release`,
+		evidence: [
+			observe(
+				reference,
+				`created at ${formatUtcTime(getCreated(claim))}, before the install at ${formatUtcTime(getCreationTime(install))}`,
+			),
+		],
+		fixes: [
+			buildChartFix(`Use the ${isLogin ? 'credentials' : 'version'} of the installation that wrote the data`),
+		],
+		avoid: ['Do not reinstall: the claim stays. Delete it only if you do not need its data.'],
+	});
+}
+
+export function traceToVolume(facts: Facts, cause: Cause): Cause | null {
+	const {error} = cause;
+	const pod = findWorkload(facts, cause.resource)?.pods?.find(item => getName(item) === error?.pod);
+	if (pod === undefined || error === undefined) {
+		return null;
+	}
+
+	const claim = findClaimInError(pod, error);
+	const failure = claim === undefined ? null : {cause, text: error.text, pod, claim};
+	return (
+		(failure && (detectSharedClaim(facts, failure) ?? detectUnusableData(facts, failure))) ??
+		detectLeftoverClaim(facts, cause, pod, error.text)
+	);
+}
