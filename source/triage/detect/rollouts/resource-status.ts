@@ -1,17 +1,21 @@
 import {isResourceIgnored} from '../../../drift/ignore.ts';
 import type {ObjectDrift} from '../../../drift/types.ts';
-import {findConditionWithStatus} from '../../../kubernetes/object-fields.ts';
+import {formatStatusReason} from '../../../health/messages.ts';
+import {isBuiltInGroup} from '../../../health/owned-pods.ts';
+import {isTerminating} from '../../../kubernetes/fields.ts';
+import {getConditions, hasStatus, type Condition} from '../../../kubernetes/object-fields.ts';
+import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
-import {isApiObject} from '../../../shared/json.ts';
-import {formatKindAndName} from '../live-state.ts';
+import {isApiObject, type ApiObject} from '../../../shared/json.ts';
+import {createCause, formatResource, observe, suspect} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
-import {getPendingDeletion} from '../../ownership/owner.ts';
+import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {offerRetry} from '../../recommend/upgrade-options.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import type {Cause} from '../types.ts';
-import {getWorkloads, isSameResource, listLiveResources} from '../pods/workloads.ts';
+import {listLiveResources} from '../pods/workloads.ts';
 
 const servingKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Ingress']);
 
@@ -30,53 +34,77 @@ function findManualOutage(resource: ObjectDrift): Cause | null {
 		rule: 'drift',
 		resource,
 		reason: null,
-		summary: `${formatKindAndName(resource)} was ${isDeleted ? 'deleted' : 'scaled to 0 replicas'} outside Helm`,
+		summary: `${formatResource(resource)} was ${isDeleted ? 'deleted' : 'scaled to 0 replicas'} outside Helm`,
 		confidence: 'certain',
-		impact: {level: 'outage', summary: `${formatKindAndName(resource)} serves no requests.`},
+		impact: {level: 'outage', summary: `${formatResource(resource)} serves no requests.`},
 		evidence: [],
 		suspects: [{resource, path: /^spec\.replicas$/v}],
 		fixes: [],
 	};
 }
 
+const isError = ({type, reason}: Condition): boolean =>
+	/Err|Fail|Invalid|NotFound|Degraded|Stalled|Denied/v.test(type + reason);
+
+/** Lists the conditions that report a problem. Errors come first, and `Ready` last, because it sums up the others. */
+function listFailingConditions(live: ApiObject): readonly Condition[] {
+	const rank = (condition: Condition): number => (isError(condition) ? 0 : 2) + Number(condition.type === 'Ready');
+	return getConditions(live)
+		.filter(condition =>
+			/(?<!No)(?:Err|Fail|Invalid)|Degraded|Stalled|Denied|^(?:Not|Un)/v.test(condition.type)
+				? hasStatus(condition, 'True')
+				: hasStatus(condition, 'False') &&
+					(isError(condition) ||
+						/Ready|Available|Healthy|Synced|Valid|Accepted|Programmed|Reconciled|Succe/v.test(
+							condition.type,
+						)),
+		)
+		.toSorted((a, b) => rank(a) - rank(b));
+}
+
+const formatCondition = (condition: Condition): string =>
+	formatStatusReason(`${condition.type} is ${condition.status}`, condition);
+
 /** Reports a resource's own status, which is all there is for an APIService or a custom resource. */
 function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
-	const {health, live} = resource;
-	// Most operators report errors as Ready=False, which also means that they are still working.
-	const reportsError =
-		isApiObject(live) &&
-		/Err|Fail|Invalid|NotFound/v.test(findConditionWithStatus(live, 'Ready', 'False')?.reason ?? '');
-	const isStuck =
-		health?.status === 'progressing' && (reportsError || getLastRevision(facts.history)?.status === 'failed');
-	if (
-		!health?.reason ||
-		!(health.status === 'failed' || isStuck) ||
-		live === null ||
-		getPendingDeletion(live) !== null ||
-		getWorkloads(facts).some(workload => isSameResource(workload, resource))
-	) {
+	const {apiVersion, health, live} = resource;
+	const isBuiltIn = isBuiltInGroup(getApiGroup(apiVersion));
+	if (health === null || !isApiObject(live) || isTerminating(live) || (isBuiltIn && findWorkload(facts, resource))) {
 		return null;
 	}
 
-	const name = formatKindAndName(resource);
-	return {
+	// Most operators report errors as Ready=False, which also means that they are still working.
+	const conditions = isBuiltIn ? [] : listFailingConditions(live);
+	const error = conditions.find(condition => isError(condition));
+	const isStuck = health.status === 'progressing' && getLastRevision(facts.history)?.status === 'failed';
+	const [first] = conditions;
+	const reason = first === undefined || first.type === 'Ready' ? health.reason : formatCondition(first);
+	if (reason === null || !(health.status === 'failed' || isStuck || error !== undefined)) {
+		return null;
+	}
+
+	const name = formatResource(resource);
+	const isReady = health.status === 'ready';
+	return createCause({
 		code: 'resource-not-ready',
 		rule: 'not-ready',
 		resource,
-		reason: null,
-		summary: `${name} is not ready: ${health.reason}`,
+		summary: `${name} ${isReady ? 'reports an error' : 'is not ready'}: ${reason}`,
 		confidence: 'likely',
-		impact: {level: 'blocked', summary: `Anything that depends on ${name} may fail.`},
-		evidence: health.events.slice(0, 2).map(({reason, message}) => createEvidence(`${reason}: ${message}`, name)),
-		suspects: [{resource, path: /^spec/v}],
+		impact: {level: isReady ? 'risk' : 'blocked', summary: `Anything that depends on ${name} may fail.`},
+		evidence: [
+			...conditions.slice(1).map(condition => observe(resource, formatCondition(condition))),
+			...health.events.slice(0, 2).map(event => createEvidence(`${event.reason}: ${event.message}`, name)),
+		],
+		suspects: [suspect(resource, /^spec/v)],
 		fixes: [
 			{
 				...offerRetry(facts, 'Upgrade only if the fix is in the chart or values.'),
 				title: `Fix the error that ${name} reports`,
 			},
 		],
-		symptoms: unreadySymptoms,
-	};
+		symptoms: isReady ? [] : unreadySymptoms,
+	});
 }
 
 export const detectResourceFailures = (facts: Facts): readonly Cause[] =>
