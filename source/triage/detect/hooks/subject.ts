@@ -1,10 +1,5 @@
-import {fromRule} from '../from-rule.ts';
 import type {Subject} from '../types.ts';
 import {adviseOnHooks} from './advice.ts';
-import {hookFailedRule} from './hook-failed.ts';
-import {hookLeftoverRule} from './hook-leftover.ts';
+import {detectHookFailed, detectHookLeftover} from './failures.ts';
 
-export const hooks: Subject = {
-	detectors: [fromRule(hookLeftoverRule), fromRule(hookFailedRule)],
-	advise: adviseOnHooks,
-};
+export const hooks: Subject = {detectors: [detectHookLeftover, detectHookFailed], advise: adviseOnHooks};

@@ -1,0 +1,72 @@
+import {getTargetNamespace} from '../../../release/history/identity.ts';
+import {buildRepairOption} from '../../recommend/options.ts';
+import type {Facts} from '../../types.ts';
+import {createFailureCause, findOperationFailure, formatResourceForTitle} from '../operations/failure.ts';
+import type {Detector} from '../types.ts';
+
+export const detectHookFailed: Detector = facts => {
+	const failure = findOperationFailure(facts, 'hook-failed');
+	if (failure === null) {
+		return [];
+	}
+
+	const isPostHook = /post-(?:install|upgrade|rollback)/v.test(failure.parsed.text);
+	const hook = formatResourceForTitle(failure.parsed.object, 'a hook');
+	return [
+		createFailureCause(facts, failure, {
+			problem: `${hook} did not succeed`,
+			meaning: isPostHook
+				? "All resources were applied before this hook ran. The hook's own work may be incomplete."
+				: 'The hook ran before the new manifest, so nothing was applied. Any changes made by the hook remain.',
+			needs: `a fix for ${hook}: read and save its logs, fix the cause, and delete any finished leftover Job by name`,
+			effect: 'All hooks run again, so they must be idempotent.',
+			notChecked: 'the live Job, its pods and their logs',
+			avoid: [
+				'Do not use --no-hooks to skip a database migration.',
+				"Do not roll back after a migration has run: a rollback runs the target revision's hooks and does not restore data.",
+			],
+		}),
+	];
+};
+
+/** Returns the addresses of the latest revision's hook Jobs that have finished and still exist. */
+const findFinishedHookJobs = ({health, release}: Facts): readonly string[] =>
+	health.known
+		? health.value.hooks
+				.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed'))
+				.map(({name}) => `Job.batch/${getTargetNamespace(release) ?? ''}/${name}`)
+		: [];
+
+export const detectHookLeftover: Detector = facts => {
+	const failure = findOperationFailure(facts, 'hook-leftover');
+	if (failure === null) {
+		return [];
+	}
+
+	const hook = formatResourceForTitle(failure.parsed.object, 'a hook resource');
+	const finishedJobs = findFinishedHookJobs(facts);
+	return [
+		createFailureCause(facts, failure, {
+			problem: `${hook} is left over from an earlier run`,
+			meaning: 'The hook did not run. Its delete policy did not remove the resource from the earlier run.',
+			needs: `${hook} deleted by name, after it has finished and you have saved its logs`,
+			effect: 'The hook runs and the upgrade continues. Add the before-hook-creation delete policy to prevent this in future.',
+			first: [
+				buildRepairOption(facts, {
+					fix: 'hook-jobs',
+					more: finishedJobs.map(address => `--object=${address}`),
+					title: 'Delete the leftover hook Job',
+					effect: 'Saves the logs, then deletes the Job and its pods. A running Job is not deleted. The next upgrade runs the hook.',
+					revision: null,
+					undo: 'None: the hook recreates the Job. Its logs are in the backup.',
+				}),
+			],
+			recommended: finishedJobs.length > 0 ? 'repair' : 'upgrade',
+			notChecked: 'whether the Job has finished',
+			avoid: [
+				'Do not delete a running Job: its work would be interrupted.',
+				'Do not use --no-hooks to work around this: the hook would never run.',
+			],
+		}),
+	];
+};
