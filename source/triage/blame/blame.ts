@@ -18,8 +18,6 @@ import {findMigration} from './migrations.ts';
 import {minLikelyScore, minSpecificScore, rankChanges, type RankedChange} from './rank.ts';
 import {listApplicationSuspects, listServerSuspects, listStoredResources} from './scope.ts';
 
-export {findStoredDocument} from './field-changes.ts';
-
 /** A change that worked for a full daily traffic cycle is unlikely to be the cause. */
 export const maxFailureDelayMs = 24 * 60 * 60 * 1000;
 const maxSearchedRevisions = 10;
@@ -67,19 +65,14 @@ export const listRecentRevisions = (history: History, time: number | null = null
 const isBaseline = ({revision}: DecodedRevision): boolean =>
 	revision.completed === true && revision.seenFailing === undefined;
 
-const getError = ({error, summary, suspects}: Cause): NonNullable<Cause['error']> =>
-	error ?? {
-		text: summary.split(': ').slice(1).join(': '),
-		pod: null,
-		container: null,
-		isApplication: suspects.some(suspect => 'isFallback' in suspect),
-	};
+const getError = ({error, summary}: Cause): NonNullable<Cause['error']> =>
+	error ?? {text: summary, pod: null, container: null, isApplication: false};
 
 function listSuspects(cause: Cause, revisions: readonly DecodedRevision[]): readonly ScopedSuspect[] {
 	const error = getError(cause);
 	const releases = revisions.map(({release}) => release);
 	return [
-		...cause.suspects.filter(suspect => !('isFallback' in suspect)),
+		...cause.suspects,
 		...(error.isApplication ? listApplicationSuspects(cause.resource, error, releases) : []),
 	];
 }

@@ -1,6 +1,5 @@
 /** Finds the in-cluster addresses in errors and in the configuration of containers. */
 import {Buffer} from 'node:buffer';
-import {isIPv4} from 'node:net';
 import type {ApiObject} from '../../shared/json.ts';
 import {getAllContainers, getName, listAt, mapAt, textAt} from '../../kubernetes/fields.ts';
 import {listConfigUses} from './references.ts';
@@ -16,7 +15,7 @@ const maxSearchedLength = 100_000;
 
 const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]*)?@)`;
 const portPattern = String.raw`(?::|["']?(?: \([\d.]+\))?,? (?:port[ =]|-p ))(?<port>\d{2,5})\b`;
-const hostPrefixPattern = String.raw`(?::\/\/|@|(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))|(?:server (?:at|on)|upstream|address) (?=["'])|(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h) )["']?`;
+const hostPrefixPattern = String.raw`(?::\/\/|@|(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))|(?:server (?:at|on)|upstream|address) (?=["'])|(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) )["']?`;
 
 /** A word is a host if it has a port, stands where hosts do, or is the full name of a Service. */
 const addressPatterns = [
@@ -37,7 +36,7 @@ function toServiceName(host: string, namespace: string | null): Address['service
 		return {namespace: scope, name};
 	}
 
-	return labels.length > 2 || host === 'localhost' || isIPv4(host) || publicDomainPattern.test(host)
+	return labels.length > 2 || host === 'localhost' || /^\d/v.test(host) || publicDomainPattern.test(host)
 		? null
 		: {namespace: labels[1] ?? namespace, name: labels[0]!};
 }

@@ -202,12 +202,14 @@ describe('the change behind a failure', () => {
 		expect(JSON.stringify(findings)).not.toMatch(/kiwi7|plum8/v);
 	});
 
-	it('finds no cause in a pod that has only just started', async () => {
+	it('blames nothing for a pod that has only just started', async () => {
 		const {findings} = await diagnose([{}, {tag: 'v2'}], {
 			values: {tag: 'v2'},
 			since: 2001,
 			failure: {state: {running: {}}},
 		});
-		expect(findings.filter(({cause}) => cause !== undefined)).toEqual([]);
+		expect(findings.filter(({cause}) => cause !== undefined)).toMatchObject([
+			{severity: 'info', changes: [], recommended: 'wait'},
+		]);
 	});
 });

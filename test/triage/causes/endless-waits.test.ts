@@ -1,6 +1,6 @@
 import {expect, it} from 'vitest';
 import {claim, resource, service, workload} from '../../support/builders/manifests.ts';
-import {listCodes, run} from './situation.ts';
+import {diagnose, listCodes, run, waiting} from './situation.ts';
 
 const timedOut = {status: 'failed', description: 'Upgrade "web" failed: context deadline exceeded'};
 
@@ -49,4 +49,22 @@ it('reports an unmounted claim only once it has made Helm time out', async () =>
 	];
 	expect(await listCodes({live})).toEqual([]);
 	expect(await listCodes({live, revisions: [{status: 'deployed'}, timedOut]})).toEqual(['claim-not-mounted']);
+});
+
+it.each([
+	[['post-install', 'post-upgrade'], '--wait=hookOnly'],
+	[['post-install'], 'An upgrade does not run install hook Job/setup'],
+])('says that --wait kept a hook for %j from running while pods crash', async (events, advice) => {
+	const {findings} = await diagnose({
+		live: run(workload(), waiting('CrashLoopBackOff')),
+		revisions: [
+			{
+				status: 'failed',
+				description: 'Release "web" failed: context deadline exceeded',
+				hooks: [{name: 'setup', events}],
+			},
+		],
+	});
+	expect(JSON.stringify(findings[0]?.evidence)).toContain('post-install hook Job/setup has not run');
+	expect(JSON.stringify(findings[0]?.options)).toContain(advice);
 });

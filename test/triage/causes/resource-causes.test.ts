@@ -172,11 +172,16 @@ describe('resource causes', () => {
 		['a working autoscaler', served({...autoscaler('web'), status: condition('ScalingActive', 'True')})],
 		[
 			'a new autoscaler without metrics',
-			served({
-				...autoscaler('web'),
-				metadata: {name: 'web', creationTimestamp: at(now - 10)},
-				status: condition('ScalingActive', 'False', 'FailedGetResourceMetric'),
-			}),
+			{
+				live: [
+					...run(workload({container: {resources: {requests: {cpu: '1'}}}})),
+					{
+						...autoscaler('web'),
+						metadata: {name: 'web', creationTimestamp: at(now - 10)},
+						status: condition('ScalingActive', 'False', 'FailedGetResourceMetric'),
+					},
+				],
+			},
 		],
 		['a field that its CRD defines', served(widget(), widgetCrd('example.test', 'size'))],
 	])('finds no cause in %s', async (_title, situation) => {
