@@ -99,7 +99,7 @@ const findHelm3AfterHelm4 = ({
 	return newest === undefined || older === undefined ? null : {newest, older};
 };
 
-type MixedWritersSummary = Pick<ReleaseCauseInput, 'summary' | 'meaning' | 'evidence' | 'confidence'>;
+type MixedWritersSummary = Required<Pick<ReleaseCauseInput, 'summary' | 'meaning' | 'evidence' | 'confidence'>>;
 
 const maxListedPatchedResources = 3;
 
