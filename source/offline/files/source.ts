@@ -230,10 +230,18 @@ export type DumpSourceOptions = {
 	readonly maxDecodedBytes: number;
 };
 
-const createFolderSource = (
-	folder: string,
+const readDumpFile = async (
+	file: DumpFile,
 	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
-): DumpSource => ({
+	signal: AbortSignal,
+): Promise<Result<ParsedFile>> => {
+	const bytes = await readInput(file.path, maxFileBytes, signal);
+	return bytes.ok
+		? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
+		: bytes;
+};
+
+const createFolderSource = (folder: string, options: DumpSourceOptions): DumpSource => ({
 	label: folder,
 	folder,
 	find: signal => walkFolder(folder, signal),
@@ -249,61 +257,32 @@ const createFolderSource = (
 			});
 		}
 
-		const bytes = await readInput(file.path, maxFileBytes, signal);
-		return bytes.ok
-			? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
-			: bytes;
+		return readDumpFile(file, options, signal);
 	},
 });
 
-const walkSingleFile = async function* (file: DumpFile): AsyncGenerator<WalkEntry, void, void> {
-	yield {kind: 'file', file};
-};
-
-const createFileSource = (
-	inputPath: string,
-	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
-): DumpSource => ({
+const createFileSource = (inputPath: string, options: DumpSourceOptions): DumpSource => ({
 	label: inputPath,
 	folder: null,
 	async *find() {
 		yield {kind: 'file', file: describeFile(inputPath, inputPath, await stat(inputPath))};
 	},
-	async parse({name}, signal) {
-		const bytes = await readInput(inputPath, maxFileBytes, signal);
-		return bytes.ok
-			? ok(
-					parseFile(
-						bytes.value,
-						{name, expectsObjects: true},
-						{maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes},
-					),
-				)
-			: bytes;
-	},
+	parse: async (file, signal) => readDumpFile({...file, expectsObjects: true}, options, signal),
 });
 
 /** Reads on first use and caches the result, because standard input and pipes cannot be read twice. */
-const createStreamSource = (
-	inputPath: string,
-	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
-): DumpSource => {
+const createStreamSource = (inputPath: string, options: DumpSourceOptions): DumpSource => {
 	const label = inputPath === '-' ? 'standard input' : inputPath;
 	const file: DumpFile = {path: inputPath, name: label, size: 0, stamp: 'read once', expectsObjects: true};
-	const readOnce = async (signal: AbortSignal): Promise<Result<ParsedFile>> => {
-		const bytes = await readInput(inputPath, maxFileBytes, signal);
-		return bytes.ok
-			? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
-			: bytes;
-	};
-
 	let cachedRead: Promise<Result<ParsedFile>> | null = null;
 	return {
 		label,
 		folder: null,
-		find: () => walkSingleFile(file),
+		async *find() {
+			yield {kind: 'file', file};
+		},
 		async parse(_file, signal) {
-			cachedRead ??= readOnce(signal);
+			cachedRead ??= readDumpFile(file, options, signal);
 			return cachedRead;
 		},
 	};

@@ -38,15 +38,6 @@ export const filterDriver = (store: ReleaseStore, driver: StorageDriver): Releas
 	};
 };
 
-const sumNumbers = (numbers: Iterable<number>): number => {
-	let sum = 0;
-	for (const number of numbers) {
-		sum += number;
-	}
-
-	return sum;
-};
-
 /** Without a limit, a folder of templates that are not valid YAML would flood the output. */
 const maxListedReadErrors = 20;
 
@@ -123,7 +114,7 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 			return failReadInterrupted(label);
 		}
 
-		const resourceCount = sumNumbers(indexedFiles.map(file => file.others.length));
+		const resourceCount = indexedFiles.reduce((sum, {others}) => sum + others.length, 0);
 		const readErrors = truncateReadErrors(errors);
 		// Only a scenario folder has a server time. Its extra files are expected.
 		const skipped =

@@ -193,7 +193,7 @@ export const createMemoryBackend = (scenario: Scenario, options: MemoryBackendOp
 		store: createMemoryReleaseStore({...records, all: afterReconcile(records.all)}, clock),
 		writer: createMemoryReleaseWriter(records),
 		objects: createMemoryObjectWriter(live, clock),
-		cluster: createMemoryCluster(scenario, observed, {namespace, isWhole: true, controllers}),
+		cluster: createMemoryCluster(scenario, observed, namespace, controllers),
 		helm:
 			scenario.helmVersion === null
 				? null

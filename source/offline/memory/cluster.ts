@@ -2,15 +2,15 @@ import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import {buildJsonPatch, type ResourcePatchContent} from '../../kubernetes/object-patch.ts';
-import {describeObjectName, getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
-import {parseFieldSelector, parseLabelSelector} from '../../kubernetes/selectors.ts';
+import {describeObjectName, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult, DryRunQuery, ResourceWriter, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
 import {applyJsonPatch, splitJsonPointer} from '../../shared/json-patch.ts';
-import {getObjectField, getStringField, isApiObject, isList, type JsonValue} from '../../shared/json.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import type {Scenario, ScenarioMetadata, ScenarioResource} from '../scenario.ts';
+import {getStringField, isList, type JsonValue} from '../../shared/json.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {createOfflineCluster} from '../cluster.ts';
+import type {Scenario, ScenarioMetadata} from '../scenario.ts';
 import {
 	applyServerSideInMemory,
 	formatApplyConflictMessage,
@@ -22,7 +22,7 @@ import {
 import type {Controllers} from './controllers.ts';
 import {encodeFieldsV1, isEntryForManager, removeOwnedFields} from './field-ownership.ts';
 import {getChildMapping} from './merge.ts';
-import {createLiveObjects, deleteObject, formatServerTimestamp, type LiveObjects} from './objects.ts';
+import {deleteObject, formatServerTimestamp, type LiveObjects} from './objects.ts';
 
 /** A dry run is never stored, so any timestamp will do. */
 const dryRunTimestamp = '1970-01-01T00:00:00Z';
@@ -33,14 +33,7 @@ const simulateDryRunApply = (
 	live: LiveObjects,
 	{object, force}: DryRunQuery,
 ): DryRunApplyResult => {
-	const value = isApiObject(object) ? object : {};
-	const metadata = getObjectField(value, 'metadata');
-	const target = {
-		apiVersion: getStringField(value, 'apiVersion') ?? '',
-		kind: getStringField(value, 'kind') ?? '',
-		namespace: getStringField(metadata, 'namespace'),
-		name: getStringField(metadata, 'name') ?? '',
-	};
+	const target = getLiveObjectName(object);
 	if (!kinds.some(({apiVersion, kind}) => apiVersion === target.apiVersion && kind === target.kind)) {
 		return {
 			kind: 'refused',
@@ -70,142 +63,25 @@ const simulateDryRunApply = (
 		: {kind: 'refused', code: 'invalid', message: validationError, verb: null};
 };
 
-type MemoryClusterOptions = {
-	/** The session's default namespace. */
-	readonly namespace: string;
-	/** Whether every live resource is included. A recording covers only the kinds it contains or declares as listed. */
-	readonly isWhole: boolean;
-	readonly controllers?: Controllers | null;
-};
-
-type TypeMeta = {readonly apiVersion: string; readonly kind: string};
-
-const isSameGroupKind = (object: TypeMeta, kind: TypeMeta): boolean =>
-	object.kind === kind.kind && getApiGroup(object.apiVersion) === getApiGroup(kind.apiVersion);
-
-/** Creates an in-memory cluster that serves a scenario's identity, API discovery and resources. */
+/** Adds what only a simulation has: dry runs, permissions and the logs of its own pods. */
 export const createMemoryCluster = (
 	facts: ScenarioMetadata,
 	live: LiveObjects,
-	{namespace, isWhole: isComplete, controllers = null}: MemoryClusterOptions,
+	namespace: string,
+	controllers: Controllers | null,
 ): Cluster => {
 	const interrupted = fail('interrupted', 'Reading the cluster was interrupted.');
-	const containsKind = (kind: TypeMeta, targetNamespace: string | null): boolean =>
-		live.all().some(object => isSameGroupKind(object, kind) && object.namespace === targetNamespace);
-	const wasListed = (kind: TypeMeta, targetNamespace: string | null): boolean =>
-		targetNamespace !== null &&
-		facts.listed.some(listed => isSameGroupKind(listed, kind) && listed.namespaces.includes(targetNamespace));
-	/**
-	 * Returns an error if the recording has no resources of this kind and does not declare which kinds were listed,
-	 * because absence then proves nothing.
-	 */
-	const checkKindRecorded = (kind: TypeMeta, targetNamespace: string | null): AppError | null => {
-		const hasResources = live
-			.all()
-			.some(
-				object =>
-					isSameGroupKind(object, kind) &&
-					(targetNamespace === null || object.namespace === null || object.namespace === targetNamespace),
-			);
-		return isComplete || hasResources || facts.listed.length > 0
-			? null
-			: fail(
-					'not-found',
-					`The recording has no ${kind.kind} ` +
-						`resources${targetNamespace === null ? '' : ` in namespace ${targetNamespace}`} and does ` +
-						'not list which kinds were captured, so it is unknown whether any existed.',
-					'Record the cluster again.',
-				).problem;
-	};
-
-	const sortByNamespacedName = (objects: readonly ScenarioResource[]): ScenarioResource[] =>
-		objects.toSorted((left, right) => {
-			const [a, b] = [left, right].map(
-				({namespace: targetNamespace, name}) => `${targetNamespace ?? ''}/${name}`,
-			);
-			return a! < b! ? -1 : 1;
-		});
+	const cluster = createOfflineCluster('the cluster', async () =>
+		ok({namespace, facts, isComplete: true, listAll: async () => live.all()}),
+	);
 	return {
+		...cluster,
 		simulatesRollouts: async () => controllers !== null,
-		identity: async signal =>
-			signal.aborted
-				? interrupted
-				: ok({context: facts.context, server: facts.server, namespace, uid: facts.clusterUid}),
-		discover: async signal => (signal.aborted ? interrupted : ok({kinds: facts.kinds, unavailableGroups: []})),
-		async getMetadata(target, signal) {
-			if (signal.aborted) {
-				return interrupted;
-			}
-
-			const value = live.get(target);
-			const notRecordedError = value === null ? checkKindRecorded(target, live.locate(target).namespace) : null;
-			return notRecordedError === null
-				? ok(parseLiveObjectMetadata(value))
-				: {ok: false, problem: notRecordedError};
-		},
-		read: async (targets, signal) =>
-			targets.map(target => {
-				if (signal.aborted) {
-					return interrupted;
-				}
-
-				const value = live.get(target);
-				const {namespace: targetNamespace} = live.locate(target);
-				const missing =
-					isComplete || containsKind(target, targetNamespace) || wasListed(target, targetNamespace)
-						? 'absent'
-						: 'unseen';
-				return ok(value === null ? {found: missing} : {found: 'here', value});
-			}),
-		async list(query, signal) {
-			if (signal.aborted) {
-				return interrupted;
-			}
-
-			const labels = parseLabelSelector(query.labelSelector);
-			const fields = parseFieldSelector(query.fieldSelector);
-			if (labels === null || fields === null) {
-				return fail(
-					'server-error',
-					`Invalid selector: ${labels === null ? query.labelSelector : query.fieldSelector}.`,
-				);
-			}
-
-			const found = live
-				.all()
-				.filter(
-					object =>
-						isSameGroupKind(object, query) &&
-						(query.namespace === null ||
-							object.namespace === null ||
-							object.namespace === query.namespace) &&
-						isApiObject(object.value) &&
-						labels(object.value) &&
-						fields(object.value),
-				);
-			const notRecordedError = found.length === 0 ? checkKindRecorded(query, query.namespace) : null;
-			return notRecordedError === null
-				? ok(
-						sortByNamespacedName(found)
-							.slice(0, query.limit ?? undefined)
-							.map(({value}) => value),
-					)
-				: {ok: false, problem: notRecordedError};
-		},
 		dryRunApply: async (query, signal) =>
 			signal.aborted ? interrupted : ok(simulateDryRunApply(facts.kinds, live, query)),
 		async log(query, signal) {
-			const {namespace: targetNamespace, pod, container, previous} = query;
-			const found =
-				controllers?.readLog(query) ??
-				facts.logs.find(
-					log =>
-						log.namespace === targetNamespace &&
-						log.pod === pod &&
-						log.container === container &&
-						log.previous === previous,
-				)?.lines;
-			return signal.aborted ? interrupted : ok(found === undefined ? null : selectLogLines(found, query));
+			const lines = controllers?.readLog(query);
+			return lines ? ok(selectLogLines(lines, query)) : cluster.log(query, signal);
 		},
 		checkAccess: async (queries, signal) => (signal.aborted ? interrupted : ok(queries.map(() => true))),
 		whoAmI: async signal => (signal.aborted ? interrupted : ok(null)),
@@ -331,59 +207,17 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
  */
 export const createRecordedCluster = (
 	load: (signal: AbortSignal) => Promise<Result<Scenario>>,
-	clock: Clock,
+	_clock: Clock,
 	namespace: string | null,
 ): Cluster => {
-	let cluster: Cluster | null = null;
-	const getCluster = async (signal: AbortSignal): Promise<Result<Cluster>> => {
-		if (cluster === null) {
-			const scenario = await load(signal);
-			if (!scenario.ok) {
-				return scenario;
-			}
-
-			const {objects, kinds} = scenario.value;
-			const defaultNamespace = namespace ?? scenario.value.namespace;
-			cluster = createMemoryCluster(scenario.value, createLiveObjects(objects, kinds, defaultNamespace, clock), {
-				namespace: defaultNamespace,
-				isWhole: false,
-			});
+	let scenario: Result<Scenario> | undefined;
+	return createOfflineCluster('The recording', async signal => {
+		scenario = scenario?.ok === true ? scenario : await load(signal);
+		if (!scenario.ok) {
+			return scenario;
 		}
 
-		return ok(cluster);
-	};
-
-	const withCluster = async <T>(
-		signal: AbortSignal,
-		operation: (cluster: Cluster) => Promise<Result<T>>,
-	): Promise<Result<T>> => {
-		const found = await getCluster(signal);
-		return found.ok ? operation(found.value) : found;
-	};
-
-	return {
-		identity: async signal => withCluster(signal, async ({identity}) => identity(signal)),
-		discover: async signal => withCluster(signal, async ({discover}) => discover(signal)),
-		getMetadata: async (target, signal) =>
-			withCluster(signal, async ({getMetadata}) => getMetadata(target, signal)),
-		async read(targets, signal) {
-			const found = await getCluster(signal);
-			return found.ok ? found.value.read(targets, signal) : targets.map(() => found);
-		},
-		list: async (query, signal) => withCluster(signal, async ({list}) => list(query, signal)),
-		dryRunApply: async () =>
-			fail(
-				'usage',
-				'A server-side dry run needs an API server, but the input was read from files.',
-				'Run the command against the cluster, without --from.',
-			),
-		log: async (query, signal) => withCluster(signal, async ({log}) => log(query, signal)),
-		checkAccess: async () =>
-			fail(
-				'not-found',
-				'Permissions cannot be checked because the input was read from files.',
-				'Run the command against the cluster, without --from.',
-			),
-		whoAmI: async () => fail('not-found', 'The current user is unknown because the input was read from files.'),
-	};
+		const facts = scenario.value;
+		return ok({namespace: namespace ?? facts.namespace, facts, listAll: async () => facts.objects});
+	});
 };
