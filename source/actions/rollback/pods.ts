@@ -1,5 +1,6 @@
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
+import {evaluatePod} from '../../health/pods.ts';
 import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {getObjectList, getResourceStatus, getSpec, getTimestampField} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
@@ -111,6 +112,10 @@ const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boo
 	);
 };
 
+/** A pod that is ready between two crashes counts too, so that the plan is the same throughout the cycle. */
+export const isPodStuck = (pod: ApiObject, {now}: Pick<RollbackFacts, 'now'>): boolean =>
+	!isPodReady(pod) || evaluatePod(pod, [], now).isFailing;
+
 const formatPods = (pods: readonly ApiObject[]): string =>
 	limitItems(
 		pods.map(pod => getName(pod)),
@@ -218,7 +223,7 @@ const planWorkloadPods = (
 	const stuck = pods.filter(
 		pod =>
 			canGetStuck &&
-			!isPodReady(pod) &&
+			isPodStuck(pod, facts) &&
 			!isBelowPartition(pod, workload) &&
 			(isChanged || isRestarted || isPodOutdated(pod, workload)),
 	);

@@ -5,7 +5,7 @@
 import type {PolicySource} from '../../config/policy.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
-import {isPodReady, textAt} from '../../kubernetes/fields.ts';
+import {textAt} from '../../kubernetes/fields.ts';
 import {findCondition} from '../../kubernetes/object-fields.ts';
 import {formatWorkload, isRolloutKind} from '../../kubernetes/workloads.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -13,13 +13,14 @@ import {isMapping, type ApiObject} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {RollbackCheck} from '../preflight/blocker.ts';
 import type {RollbackFacts} from './facts.ts';
+import {isPodStuck} from './pods.ts';
 
 /** A StatefulSet has failed while one of its pods crashes or cannot be scheduled, and a Deployment after its deadline. */
 const hasFailed = (facts: RollbackFacts, workload: ApiObject): boolean =>
 	workload['kind'] === 'StatefulSet'
 		? (listOwnedPods(facts.related, workload) ?? []).some(
 				pod =>
-					!isPodReady(pod) &&
+					isPodStuck(pod, facts) &&
 					(textAt(pod, 'status.phase') === 'Running' ||
 						findCondition(pod, 'PodScheduled')?.reason === 'Unschedulable'),
 			)
