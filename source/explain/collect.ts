@@ -4,8 +4,8 @@ import type {LocalSession} from '../session/decode-file.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
-import {findChartError} from './chart-errors.ts';
 import {explainLogIncrementally, type ExplainedLog} from './explain-log.ts';
+import {explainUnrecognized} from './fallbacks.ts';
 
 /**
  * A Secret validation error prints the value after the field name, unless the API server gives one of its standard
@@ -132,18 +132,13 @@ export async function* explainLogFile(
 	for (let sliceStart = performance.now(); ;) {
 		const step = steps.next();
 		if (step.done === true) {
-			for await (const offset of registerLogSecrets(
-				session,
-				step.value.findings.length === 0 ? '' : text.value,
-				signal,
-			)) {
+			const explained = {...step.value, ...(step.value.findings.length === 0 && explainUnrecognized(text.value))};
+			const quotesLog = explained.findings.length > 0 || explained.errorLine !== undefined;
+			for await (const offset of registerLogSecrets(session, quotesLog ? text.value : '', signal)) {
 				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: offset, total: text.value.length};
 			}
 
-			const chartError = step.value.findings.length === 0 ? findChartError(text.value) : null;
-			return signal.aborted
-				? fail('interrupted', `Interrupted while analyzing ${name}.`)
-				: ok({...step.value, ...(chartError !== null && {chartError})});
+			return signal.aborted ? fail('interrupted', `Interrupted while analyzing ${name}.`) : ok(explained);
 		}
 
 		if (performance.now() - sliceStart < logParseSliceMs) {

@@ -5,7 +5,8 @@ import {cleanLog, countLogLines} from './clean.ts';
 import {contextKindByLiteralIndex, scanKnownLiterals} from './patterns/registry.ts';
 import {createLogContextTracker, type LogContextTracker} from './release-context.ts';
 import {createSegmentBuffer, type LiteralMatch, type LogPosition, type SegmentBuffer} from './scan.ts';
-import type {ExplainFinding, ExtractedNames, RuleId} from './types.ts';
+import {splitTableRows} from './tables.ts';
+import type {ExplainFinding, ExtractedNames, LogSegment, RuleId} from './types.ts';
 import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
 
 /** One possible reconstruction of a wrapped message, and the errors recognized in it. */
@@ -187,6 +188,34 @@ const buildDraftFindings = (
 	});
 };
 
+/** A table row that is not ready is a failure, whatever the other rows say and even if its message is unknown. */
+const includeFailedRows = (drafts: readonly DraftFinding[], rows: readonly LogSegment[]): readonly DraftFinding[] => [
+	...drafts.map(draft => (rows.some(({line}) => line === draft.line) ? {...draft, isWeak: false} : draft)),
+	...rows
+		.filter(
+			({line, about}) =>
+				!drafts.some(
+					draft =>
+						draft.line === line ||
+						(draft.release === about!.release && draft.namespace === about!.namespace),
+				),
+		)
+		.map(({text, line, about}): DraftFinding => ({
+			row: 'gitops-failed',
+			confidence: 'cannot-tell',
+			alternatives: [],
+			...about!,
+			object: null,
+			path: null,
+			manager: null,
+			text,
+			line,
+			isWeak: false,
+			piece: 0,
+			eventCode: null,
+		})),
+];
+
 const createCachedClassifier = (): ((text: string) => readonly LogError[]) => {
 	const cache = new Map<string, readonly LogError[]>();
 	return text => {
@@ -207,6 +236,8 @@ export type ExplainedLog = {
 	readonly lines: number;
 	/** Looked for only if there are no findings. */
 	readonly chartError?: ErrorCause;
+	/** The line of `chartError`, or else the one that most likely states the error. Not redacted. */
+	readonly errorLine?: Pick<LogSegment, 'text' | 'line'>;
 };
 
 /**
@@ -214,7 +245,12 @@ export type ExplainedLog = {
  * @yields The number of the last line read.
  */
 export function* explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
-	const segments = createSegmentBuffer(cleanLog(log));
+	const failedRows: LogSegment[] = [];
+	const segments = createSegmentBuffer(
+		splitTableRows(cleanLog(log), row => {
+			failedRows.push(row);
+		}),
+	);
 	const tracker = createLogContextTracker();
 	const classify = createCachedClassifier();
 	const drafts = new Map<string, DraftFinding>();
@@ -282,8 +318,11 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 	}
 
 	return {
-		findings: mergeFindings(drafts.values().toArray(), tracker.succeeded()),
-		isWhole: drafts.size < maxDistinctErrors,
+		findings: mergeFindings(
+			includeFailedRows(drafts.values().toArray(), failedRows.slice(0, maxDistinctErrors)),
+			tracker.succeeded(),
+		),
+		isWhole: Math.max(drafts.size, failedRows.length) < maxDistinctErrors,
 		lines: countLogLines(log),
 	};
 }

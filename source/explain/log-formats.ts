@@ -38,7 +38,8 @@ const findReleaseInFields = (fields: readonly LogField[]): ReleaseHint | null =>
 	const value = (...names: readonly string[]): string | null =>
 		fields.find(([name]) => names.includes(name))?.[1] ?? null;
 	const isFlux = fields.some(
-		([name, text]) => (name === 'controller' || name === 'controllerKind') && text.toLowerCase() === 'helmrelease',
+		([name, text]) =>
+			['controller', 'controllerKind', 'reconciler kind'].includes(name) && text.toLowerCase() === 'helmrelease',
 	);
 	const isHelm = /^(?:upgrade|install|uninstall|rollback)(?:ation)? failed$/v.test(value('msg') ?? '');
 	const release =

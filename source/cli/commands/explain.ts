@@ -16,9 +16,10 @@ import type {Output, SafeJson} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 /** The documented format of `explain -o json`. Details that are missing from the log are null. */
-const serializeLogFindings = ({findings, chartError}: ExplainedLog, output: Output): SafeJson => ({
+const serializeLogFindings = ({findings, chartError, errorLine}: ExplainedLog, output: Output): SafeJson => ({
 	findings: findings.map(finding => serializeLogFinding(finding, output)),
 	...(chartError !== undefined && {chartError: serializeCause(chartError, output)}),
+	...(errorLine !== undefined && {errorLine: {line: errorLine.line, text: output.text(errorLine.text)}}),
 });
 
 const serializeLogFinding = (
@@ -72,23 +73,37 @@ const emptyText = safeLiteral('');
 /** Longer messages are truncated in text output, but not in JSON. */
 const maxExcerptLength = 1000;
 
-const formatLogFindings = ({findings, lines, chartError}: ExplainedLog, output: Output): SafeText =>
-	findings.length === 0
-		? formatFindingSection(
-				null,
-				[
-					lines === 0
-						? safeLiteral('The log is empty.')
-						: chartError === undefined
-							? safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`
-							: output.text(`${chartError.title}. ${chartError.meaning} ${chartError.fix}.`),
-				],
-				output,
-			)
-		: joinSafeText(
-				findings.map(finding => formatLogFinding(finding, output)),
-				safeLiteral('\n\n'),
-			);
+const formatLogFindings = ({findings, lines, chartError, errorLine}: ExplainedLog, output: Output): SafeText => {
+	if (findings.length > 0) {
+		return joinSafeText(
+			findings.map(finding => formatLogFinding(finding, output)),
+			safeLiteral('\n\n'),
+		);
+	}
+
+	if (lines === 0) {
+		return safeLiteral('The log is empty.');
+	}
+
+	const [summary, label] =
+		chartError === undefined
+			? [
+					safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`,
+					safeLiteral('Likeliest error, line'),
+				]
+			: [output.text(`${chartError.title}. ${chartError.meaning} ${chartError.fix}.`), safeLiteral('Line')];
+	const quote =
+		errorLine === undefined
+			? []
+			: [
+					formatFindingSection(
+						safeText`${label} ${errorLine.line}`,
+						[truncateExcerpt(output.text(errorLine.text))],
+						output,
+					),
+				];
+	return joinSafeText([formatFindingSection(null, [summary], output), ...quote], newline);
+};
 
 const getWrapWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
@@ -231,7 +246,7 @@ const runExplain = async (path: string, {output, openLocal, format, signal}: Com
 		return output.problem(result.problem);
 	}
 
-	const {findings, isWhole: isComplete} = result.value;
+	const {findings, chartError, isWhole: isComplete} = result.value;
 
 	if (format === 'json') {
 		output.json(serializeLogFindings(result.value, output));
@@ -243,5 +258,5 @@ const runExplain = async (path: string, {output, openLocal, format, signal}: Com
 		output.remark(safeText`The log contains too many distinct errors, so the rest of it was not analyzed.`);
 	}
 
-	return findings.length === 0 ? 0 : 3;
+	return findings.length === 0 && chartError === undefined ? 0 : 3;
 };

@@ -57,6 +57,8 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	]),
 	defineErrorSignature('object-invalid', errorDepths.schema, [
 		'order in patch list',
+		'does not contain declared merge key',
+		'unknown object type "nil" in',
 		'unable to find api field in struct',
 	]),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating data'], {

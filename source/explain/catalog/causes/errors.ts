@@ -77,6 +77,59 @@ export const errorCauses: CauseEntries = {
 		rules: ['object-invalid'],
 		pattern: /order in patch list|duplicate entries for key/iv,
 	},
+	'blank-value': {
+		title: 'A field rendered empty because its value is blank',
+		meaning: 'The template printed nothing after the key, which YAML reads as null. Nothing was applied.',
+		fix: 'Set the value behind that field, or pipe it through quote in the template',
+		rules: ['object-invalid'],
+		pattern: /unknown object type "nil" in (?<subject>[\w\-.\[\]]*\w)/iv,
+	},
+	'merge-key-missing': {
+		title: 'A list entry lacks a required key',
+		meaning:
+			'Kubernetes merges this list by that key. It is missing or misspelled in the entry that the message prints.',
+		fix: 'Correct the key, including its case; if the deployed revision has the mistake, roll back to one without it',
+		rules: ['object-invalid'],
+		pattern: /does not contain declared merge key: (?<subject>\w+)/iv,
+	},
+	'post-render-failed': {
+		title: 'The post-renderer failed',
+		meaning: 'The chart rendered, but a patch or program that edits the result failed. Nothing was applied.',
+		fix: 'Check that the targets and paths of the post-renderer exist in this chart version',
+		rules: ['object-invalid'],
+		pattern: /running post.render/iv,
+	},
+	'force-needs-server-side': {
+		title: '--force-conflicts needs server-side apply',
+		meaning: 'This release uses client-side apply, as every release installed by Helm 3 does.',
+		fix: 'Add --server-side=true, or drop --force-conflicts',
+		rules: ['mixed-writers'],
+		pattern: /forceConflicts enabled when serverSideApply disabled/iv,
+	},
+	'force-needs-client-side': {
+		title: '--force-replace needs client-side apply',
+		meaning: 'Helm 4 cannot replace resources and apply them server-side in one operation.',
+		fix: 'Drop --force or --force-replace, or use it with --server-side=false and without --force-conflicts',
+		rules: ['mixed-writers'],
+		pattern: /and force replace together/iv,
+	},
+	'uninstall-incomplete': {
+		title: 'The uninstall finished with an error',
+		meaning:
+			'Helm went on to remove the release record, or to mark it uninstalled with --keep-history. ' +
+			'Resources may be left behind.',
+		fix: 'Look for leftover resources, and delete them once the error has passed',
+		check: ['kubectl', 'get', 'all,pvc,configmaps,secrets', '--selector=app.kubernetes.io/managed-by=Helm'],
+		rules: ['uninstall-stuck'],
+		pattern: /uninstallation completed with \d+ error\(s\): (?!.*purge)(?<subject>etcdserver: [a-z ]+)?/iv,
+	},
+	'flux-nothing-to-uninstall': {
+		title: 'Flux tried to uninstall a release that has no record',
+		meaning: 'The install probably failed before Helm wrote a record. The real error is that earlier one.',
+		fix: 'Find the install error earlier in the log or in the events of the HelmRelease',
+		rules: ['history-hole'],
+		pattern: /Helm uninstall failed.*Release not loaded/v,
+	},
 	'crd-outdated': {
 		title: 'The installed CRD is probably older than the chart',
 		meaning: 'The CRD does not declare a field that the chart sets. Helm never upgrades the CRDs in crds/.',
