@@ -18,11 +18,11 @@ import {
 	type ReleaseState,
 } from './state.ts';
 import {selectTriage, type TriageModel} from './triage/select.ts';
-import {updateRelease} from './update.ts';
+import {selectValues, updateWithAnnotations, withoutFooter, type ValuesModel} from './values/model.ts';
 
 export type ReleaseModel = {
 	readonly kind: 'release';
-	readonly body: TriageModel | HistoryModel | TextModel | NoticeModel;
+	readonly body: TriageModel | HistoryModel | TextModel | ValuesModel | NoticeModel;
 };
 
 const tabLabels: Readonly<Record<ReleaseTab, string>> = {
@@ -85,8 +85,8 @@ const selectRecordPartTab = (
 
 	const title = tab === 'values' && state.computed ? 'Computed values' : recordPartTitles[tab];
 	const titleSuffix = tab === 'values' ? (state.computed ? ': chart defaults included' : ': user-supplied') : '';
-	const model = selectPane(pane, getTextViewport(context));
-	return {
+	const model = selectPane(pane, getTextViewport(withoutFooter(state, context)));
+	const body: TextModel = {
 		kind: 'text',
 		title: `${title} of ${describeSelectedRevision(state)}${titleSuffix}`,
 		where: model.where,
@@ -94,6 +94,7 @@ const selectRecordPartTab = (
 		pane: {...model, isYaml: true},
 		tones: null,
 	};
+	return tab === 'values' ? selectValues(state, body) : body;
 };
 
 const selectRecordTab = (state: ReleaseState, context: ScreenContext): ReleaseModel['body'] => {
@@ -195,7 +196,7 @@ export const releaseScreen: Screen<
 		...createReleaseState(release, row, tab),
 		requestedRevision: revision,
 	}),
-	update: updateRelease,
+	update: updateWithAnnotations,
 	select: selectRelease,
 	bindings: getReleaseBindings,
 	helpTitle: ({tab}) => `${tabLabels[tab]} tab`,
@@ -205,5 +206,6 @@ export const releaseScreen: Screen<
 		loading: state.opened,
 	}),
 	tabs: selectTabs,
+	isIncomplete: ({opened}) => (opened.value?.triage.unknown.length ?? 0) > 0,
 	watches: ({release}) => release,
 };

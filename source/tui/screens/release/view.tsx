@@ -4,6 +4,7 @@ import {NoticeView, TextView} from '../../components/text-pane.tsx';
 import {HistoryView} from './history/view.tsx';
 import type {ReleaseModel} from './model.ts';
 import {TriageView} from './triage/view.tsx';
+import {ValuesView} from './values/view.tsx';
 
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
@@ -13,6 +14,10 @@ export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<Rel
 
 		case 'history': {
 			return <HistoryView model={body} columns={columns} height={height} />;
+		}
+
+		case 'values': {
+			return <ValuesView model={body} columns={columns} height={height} />;
 		}
 
 		case 'text': {
