@@ -135,11 +135,12 @@ export async function checkValues(
 	session: RenderSession,
 	subject: ValuesSubject,
 	signal: AbortSignal,
+	experiment: Experiment = createExperiment(session, subject.release, signal, subject.chart),
 ): Promise<ValuesCheck> {
 	const {release, chart} = subject;
 	const suspects = findSuspects(subject);
 	const {ignored, notChecked} = await confirmSuspects(
-		createExperiment(session, release, signal, chart),
+		experiment,
 		readStoredValues(release),
 		suspects.filter(({needsSubchart}) => !needsSubchart),
 	);

@@ -43,12 +43,13 @@ export const isChecksumField = ({path}: FieldChange): boolean =>
 export function mentionsValue(content: JsonValue, value: JsonValue): boolean {
 	const listTexts = (root: JsonValue): readonly string[] =>
 		listLeaves([root], true).flatMap(leaf =>
-			typeof leaf.value === 'object' || leaf.value === ''
-				? []
-				: [` ${String(leaf.value).replaceAll(/[^\w.\-]/gv, ' $& ')} `],
+			typeof leaf.value === 'object' || leaf.value === '' ? [] : [String(leaf.value)],
 		);
-	const text = listTexts(content).join('');
-	return listTexts(value).some(wanted => text.includes(wanted));
+	const text = listTexts(content).join('\n');
+	return listTexts(value).some(wanted => {
+		const parts = text.split(wanted);
+		return parts.slice(1).some((after, index) => !/[\w.\-]/v.test(parts[index]!.slice(-1) + after.charAt(0)));
+	});
 }
 
 export const formatField = ({kind, name, path}: Pick<FieldChange, 'kind' | 'name' | 'path'>): string =>

@@ -91,6 +91,16 @@ export function attachChanges(
 	};
 }
 
+/** Judges a value that unavailable code may read: it resembles a known key, and has left no trace in the manifest. */
+function looksIgnored(manifests: string, {path, value}: Assignment, intended: IntendedKey | null): boolean {
+	if (intended?.mistake === 'misspelled') {
+		return path.some((key, index) => key !== intended.path[index] && !mentionsValue(manifests, key));
+	}
+
+	const trace = typeof value === 'number' || typeof value === 'boolean' ? `${path.at(-1)}: ${value}` : value;
+	return intended !== null && !mentionsValue(manifests, trace);
+}
+
 function createValueCheck({
 	release,
 	previous,
@@ -129,22 +139,18 @@ function createValueCheck({
 		}
 
 		const intended = findIntendedKey({defaults, usage}, computed, subchartKeys, path);
-		const isRendered = isUncertain && manifests.includes(String(path.at(-1))) && mentionsValue(manifests, value);
 		if (isUncertain && intended?.mistake !== 'misspelled' && isUnderDisabledFeature(computed, path)) {
 			return null;
 		}
 
 		const isLost = intended !== null && !hasPath(release.config, intended.path) && wasRead(previous, intended.path);
-		const isPlausible =
-			intended !== null &&
-			(!isRendered || (path.some(key => !manifests.includes(String(key))) && intended.mistake !== 'wrong-level'));
 		return {
 			path,
 			value,
 			intended,
 			previousPath: worked ? path : isLost ? intended.path : null,
 			changes: [],
-			confidence: !isUncertain || isPlausible ? 'likely' : 'possible',
+			confidence: !isUncertain || looksIgnored(manifests, {path, value}, intended) ? 'likely' : 'possible',
 			needsSubchart,
 		};
 	};

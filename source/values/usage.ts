@@ -102,6 +102,9 @@ function selectPath(terms: Terms, [keys, ...rest]: readonly Terms[], analysis: A
 const serializeTerms = (terms: Terms): string =>
 	JSON.stringify(terms, (_key, term: Term) => (isDict(term) ? [...term] : isNode(term) ? term.path : term));
 
+const reaches = (terms: Terms, node: UsageNode): boolean =>
+	terms.some(term => term === node || (isDict(term) && reaches([...term.values()].flat(), node)));
+
 function include(name: Term, dot: Terms, analysis: Analysis): void {
 	const {values, definitions, calls, stack} = analysis;
 	if (typeof name !== 'string' || stack.includes(name)) {
@@ -111,7 +114,7 @@ function include(name: Term, dot: Terms, analysis: Analysis): void {
 
 	const call = `${name} ${serializeTerms([values, ...dot])}`;
 	if (!definitions.has(name) || calls.size > maxCalls) {
-		mark([values, ...dot], 'isOpaque', analysis);
+		mark(reaches(dot, values) ? [values, ...dot] : dot, 'isOpaque', analysis);
 	} else if (!calls.has(call)) {
 		calls.add(call);
 		visitTemplate(

@@ -70,7 +70,7 @@ export function checkSubchartValues(
 	// A switch that no template reads can only be a condition or a tag.
 	const isCondition = (path: ValuePath): boolean =>
 		path[0] === 'tags' ||
-		(lookupField(before, path) !== null && getUsage(inspectChart(stored), path).verdict !== 'read');
+		(lookupField(before, path) !== null && getUsage(inspectChart(stored), path).verdict === 'unread');
 	const findEnabled = (path: ValuePath): string | undefined => {
 		const named = disabled.find(
 			name => path.length === 2 && path[1] === 'enabled' && normalize(name) === normalize(path[0]!),

@@ -1,1 +1,13 @@
-export type ValuesSubjectFacts = {readonly values?: never};
+import type {ValuesCheck} from '../../../values/collect.ts';
+import type {Outcome} from '../../../values/experiment.ts';
+import type {FieldChange} from '../../../values/fields.ts';
+
+type RenderedValues = ValuesCheck & {
+	/** The fields that each value sets, for the values that the latest revision changed. */
+	readonly fieldsByKey: ReadonlyMap<string, readonly FieldChange[]>;
+	/** What the suggested upgrades would change, by their space-separated value flags. */
+	readonly trials: ReadonlyMap<string, Outcome>;
+};
+
+/** Absent until the chart has been rendered. The detectors then use the static check. */
+export type ValuesSubjectFacts = {readonly values?: RenderedValues};

@@ -1,140 +1,160 @@
-/** Helm accepts values that no template reads, so a misspelled or misplaced key silently has no effect. */
-import type {Release} from '../../../helm/types.ts';
-import {readChartFiles} from '../../../release/record/chart-files.ts';
-import {lookupField} from '../../../shared/field-path.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../../../shared/json.ts';
-import type {Detector, PodFailure} from '../types.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Facts, Option} from '../../types.ts';
+/** Helm accepts values that no template reads, so a misspelled, misplaced or renamed key silently has no effect. */
+import type {History} from '../../../release/history/types.ts';
+import {limitItems} from '../../../diff/condense.ts';
+import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
+import {isJsonEqual, isList} from '../../../shared/json.ts';
+import {describeFieldChange} from '../../../values/fields.ts';
 import {
-	formatSetFlag,
-	formatValueKey,
-	getLatestRelease,
-	isPrintable,
-	listLeaves,
-	maxValueFlags,
-	offerUpgrade,
-	type ValueLeaf,
-} from '../../recommend/upgrade-options.ts';
-import {buildChartFix, createCause, formatNames} from '../cause.ts';
+	describeIgnoredValue,
+	findSuspects,
+	isReportable,
+	type IgnoredValue,
+	type ValuesSubject,
+} from '../../../values/ignored.ts';
+import {formatValuePath} from '../../../values/paths.ts';
+import {createValuesSubject} from '../../../values/revisions.ts';
+import {findTrial, getLatestRelease, offerAssignments} from '../../recommend/upgrade-options.ts';
+import type {Facts, Option} from '../../types.ts';
+import {buildChartFix, createCause, formatNames, formatResource, suspect} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
+import type {Cause, PodFailure} from '../types.ts';
+import {touchesFailure} from './fields.ts';
 
-type IgnoredValue = ValueLeaf & {readonly intended: ValueLeaf['path']};
+const maxListedValues = 12;
 
-const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|s$/gv, '');
+const staticChecks = new WeakMap<History, ValuesSubject & {readonly suspects: readonly IgnoredValue[]}>();
 
-/** Spells each key as the chart's defaults do, for as long as they have one like it. */
-function correctSpelling(defaults: JsonValue, path: ValueLeaf['path']): ValueLeaf['path'] {
-	const [key, ...rest] = path;
-	if (typeof key !== 'string' || !isMapping(defaults)) {
-		return path;
-	}
-
-	const match = Object.hasOwn(defaults, key)
-		? key
-		: Object.keys(defaults).find(other => normalize(other) === normalize(key));
-	return match === undefined ? path : [match, ...correctSpelling(defaults[match]!, rest)];
-}
-
-const wouldTakeEffect = ({config, chartValues}: Release, {intended, value}: IgnoredValue): boolean =>
-	typeof value !== 'object' &&
-	lookupField(config, intended) === null &&
-	!isJsonEqual(lookupField(chartValues, intended)?.value ?? null, value);
-
-const getRenderedText = ({manifest, hooks}: Release): string =>
-	[manifest, ...hooks.map(hook => hook.manifest)].join('\n').replaceAll('"', '');
-
-function offerCorrection(facts: Facts, {config}: Release, values: readonly IgnoredValue[]): Option {
-	const format = (side: 'path' | 'intended'): string => formatNames(values.map(item => formatValueKey(item[side])));
-	const title = `Set ${format('intended')} instead of ${format('path')}`;
-	const redacted = facts.redactor.json(config, ['values']);
-	const flags = values.map(({path, intended, value}) =>
-		lookupField(redacted, path)?.value === value ? formatSetFlag(formatValueKey(intended), value) : null,
-	);
-	return flags.length <= maxValueFlags && flags.every(flag => isPrintable(facts, flag))
-		? offerUpgrade(facts, {title, flags, effect: 'The values take effect. Correct your values file too.'})
-		: buildChartFix(title);
-}
-
-/** Finds settings for a failing field that the user supplied at another level than the chart's defaults have them. */
-export function offerMisplacedValues(facts: Facts, {containerFields = []}: PodFailure): Option | null {
+/** Returns the latest revision with the result of the static check, or null if it is unreadable or uninstalled. */
+export function getValuesSubject(facts: Facts): (ValuesSubject & {readonly suspects: readonly IgnoredValue[]}) | null {
 	const release = getLatestRelease(facts);
-	if (release === null) {
-		return null;
+	if (release !== null && !release.status?.startsWith('uninstall') && !staticChecks.has(facts.history)) {
+		const subject = createValuesSubject(facts.history, release);
+		staticChecks.set(facts.history, {
+			...subject,
+			suspects: findSuspects(subject).filter(item => isReportable(item)),
+		});
 	}
 
-	const fields = new Set<unknown>(
-		containerFields.flatMap(field => /^(?:\w+Probe|resources|securityContext)/v.exec(field) ?? []),
-	);
-	const values = listLeaves(release.config, [])
-		.flatMap(({path, value}) => {
-			const index = path.findIndex(key => fields.has(key));
-			const parent = path.slice(0, index);
-			// Settings of a component that the chart knows, or of a subchart, are merely unused while it is disabled.
-			if (index < 2 || lookupField(release.chartValues, parent) !== null) {
-				return [];
-			}
-
-			const intended = parent
-				.map((_, end) => [...parent.slice(0, end + 1), ...path.slice(index)])
-				.findLast(candidate => lookupField(release.chartValues, candidate) !== null);
-			const setting = `${path.at(-1)}:${JSON.stringify(value).replaceAll('"', '')}`;
-			return intended === undefined || getRenderedText(release).replaceAll(' ', '').includes(setting)
-				? []
-				: [{path, value, intended}];
-		})
-		.filter(item => wouldTakeEffect(release, item));
-	return values.length === 0 ? null : offerCorrection(facts, release, values);
+	return staticChecks.get(facts.history) ?? null;
 }
 
-function listMisspelledValues(release: Release): readonly IgnoredValue[] {
-	const candidates = listLeaves(release.config, [])
-		.map(leaf => ({...leaf, intended: correctSpelling(release.chartValues, leaf.path)}))
-		.filter(item => wouldTakeEffect(release, item));
-	if (candidates.length === 0) {
-		return [];
+const listIgnoredValues = (facts: Facts): readonly IgnoredValue[] =>
+	facts.values?.ignored ?? getValuesSubject(facts)?.suspects ?? [];
+
+const formatKeys = (values: ReadonlyArray<Pick<IgnoredValue, 'path'>>): string =>
+	formatNames(values.map(({path}) => formatValuePath(path)));
+
+/** Offers to supply values under their intended keys. Returns null if that would change nothing. */
+function offerCorrection(facts: Facts, ignored: readonly IgnoredValue[]): Option | null {
+	const release = getLatestRelease(facts)!;
+	const moves = ignored.flatMap(({path: source, intended, value}) => {
+		if (intended === null || lookupField(release.config, intended.path) !== null) {
+			return [];
+		}
+
+		const current = lookupField(release.chartValues, intended.path)?.value ?? null;
+		const wanted = isList(value) && value.length === 1 && typeof current !== 'object' ? value[0]! : value;
+		return isJsonEqual(current, wanted) ? [] : [{source, path: intended.path, value: wanted}];
+	});
+	const title = `Set ${formatKeys(moves)} instead of ${formatKeys(moves.map(({source}) => ({path: source})))}`;
+	return moves.length === 0 ? null : offerAssignments(facts, title, moves);
+}
+
+/** Offers to correct the ignored settings that were meant for a failing container field. */
+export function offerMisplacedValues(
+	facts: Facts,
+	{containerFields = []}: Pick<PodFailure, 'containerFields'>,
+): Option | null {
+	const fields = new Set<unknown>(containerFields.flatMap(field => /^\w+/v.exec(field) ?? []));
+	const ignored = listIgnoredValues(facts).filter(({intended}) => intended?.path.some(key => fields.has(key)));
+	return ignored.length === 0 ? null : offerCorrection(facts, ignored);
+}
+
+const maxSeparateCorrections = 4;
+
+/** The corrections to render: those that the findings offer, and single ones, to see which explains a failure. */
+export const listCorrections = (facts: Facts, ignored: readonly IgnoredValue[]): readonly Option[] =>
+	[
+		...Map.groupBy(ignored, ({changes}) => changes.length > 0).values(),
+		...ignored
+			.filter(({intended}) => intended !== null)
+			.slice(0, maxSeparateCorrections)
+			.map(item => [item]),
+	].flatMap(group => offerCorrection(facts, group) ?? []);
+
+/** Whether correcting a value changes a field that can cause the failure. */
+function explainsFailure(facts: Facts, ignored: IgnoredValue, failure: Cause): boolean {
+	const flags = failure.impact.level === 'info' ? undefined : offerCorrection(facts, [ignored])?.request?.arguments;
+	if (flags === undefined) {
+		return false;
 	}
 
-	const rendered = getRenderedText(release);
-	const templates = readChartFiles(release, () => true)
-		.map(({text}) => text)
-		.join('\n');
-	const readKeys = new Set(
-		`${templates} ${JSON.stringify(release.config)
-			.match(/\.Values[\w.]+/gv)
-			?.join(' ')}`.match(/(?<=[."])[\w\-]+/gv),
-	);
-	return candidates.filter(({path, intended, value}) => {
-		const index = path.findIndex((key, position) => key !== intended[position]);
-		// A chart may accept both spellings, or copy a whole mapping. The templates of subcharts are not stored.
-		return (
-			readKeys.has(String(intended[index])) &&
-			!readKeys.has(String(path[index])) &&
-			!rendered.includes(`/charts/${path[0]}/`) &&
-			!(index > 0 && rendered.includes(`${path[index]}:`)) &&
-			!(typeof value === 'string' && rendered.includes(value))
-		);
+	const trial = findTrial(facts, flags);
+	return trial === undefined
+		? failure.fixes.some(({request}) => request?.arguments.includes(flags[0]!))
+		: touchesFailure(trial.fields, failure);
+}
+
+const createIgnoredCause = (facts: Facts, ignored: readonly IgnoredValue[], details: Partial<Cause>): Cause =>
+	createCause({
+		code: 'value-ignored',
+		rule: 'resource-misconfigured',
+		resource: {...facts.release, kind: 'Release'},
+		confidence: ignored.every(({confidence}) => confidence === 'certain') ? 'certain' : 'likely',
+		summary: `The chart does not read ${formatKeys(ignored)}`,
+		impact: {level: 'info', summary: "The chart's defaults apply instead."},
+		evidence: limitItems(
+			ignored.map(item => describeIgnoredValue(facts.redactor, item)),
+			maxListedValues,
+		).map(text => createEvidence(text, 'the stored chart')),
+		fixes: [offerCorrection(facts, ignored) ?? buildChartFix(`Correct or remove ${formatKeys(ignored)}`)],
+		...details,
+	});
+
+function reportLostEffects(facts: Facts, ignored: readonly IgnoredValue[], causes: readonly Cause[]): Cause {
+	const {release, previous} = getValuesSubject(facts)!;
+	const changes = ignored.flatMap(item => item.changes);
+	const isRenamed = ignored.every(({path, previousPath}) => isJsonEqual(path, previousPath));
+	return createIgnoredCause(facts, ignored, {
+		code: 'value-no-longer-read',
+		rule: 'values-ineffective',
+		summary: `Chart ${release.chart.version} ${isRenamed ? 'no longer reads' : 'does not read'} ${formatKeys(ignored)}: ${describeFieldChange(facts.redactor, changes[0]!)}`,
+		impact: {
+			level: 'blocked',
+			summary: `The chart's defaults replace settings that worked in revision ${previous!.version}.`,
+		},
+		suspects: changes.map(({kind, name, path, difference: {before}}) =>
+			suspect(
+				{kind, name, namespace: before?.namespace ?? release.namespace},
+				new RegExp(`^${formatFieldPath(path).replaceAll(/\W/gv, '.')}$`, 'v'),
+			),
+		),
+		explains: causes.filter(cause => touchesFailure(changes, cause)).map(({resource}) => resource),
+		prefersFix: true,
 	});
 }
 
-export const detectMisspelledValues: Detector = facts => {
-	const release = getLatestRelease(facts);
-	const values = release?.status === 'deployed' ? listMisspelledValues(release) : [];
-	if (release === null || values.length === 0) {
-		return [];
-	}
-
+/** A value that never had an effect is information, unless it explains one of the detected failures. */
+export function traceIgnoredValues(facts: Facts, causes: readonly Cause[]): readonly Cause[] {
+	const {lost, unused = []} = Object.groupBy(listIgnoredValues(facts), ({changes}) =>
+		changes.length > 0 ? 'lost' : 'unused',
+	);
+	const byFailure = Map.groupBy(unused, item => causes.find(cause => explainsFailure(facts, item, cause)));
 	return [
-		createCause({
-			code: 'value-ignored',
-			rule: 'resource-misconfigured',
-			resource: {...facts.release, kind: 'Release'},
-			confidence: 'likely',
-			summary: `The chart does not read ${formatNames(values.map(({path}) => formatValueKey(path)))}`,
-			impact: {level: 'risk', summary: "The chart's defaults apply instead."},
-			evidence: [
-				createEvidence(`the chart has ${formatNames(values.map(({intended}) => formatValueKey(intended)))}`),
-			],
-			fixes: [offerCorrection(facts, release, values)],
-		}),
+		...(lost === undefined ? [] : [reportLostEffects(facts, lost, causes)]),
+		...[...byFailure].map(([failure, ignored]) =>
+			createIgnoredCause(
+				facts,
+				ignored,
+				failure === undefined
+					? {}
+					: {
+							impact: {
+								level: 'risk',
+								summary: `Under the intended key, this would change the setting that ${formatResource(failure.resource)} fails on.`,
+							},
+						},
+			),
+		),
 	];
-};
+}

@@ -1,6 +1,23 @@
-import {fromRule} from '../from-rule.ts';
+import {findTrial, isFailedTrial} from '../../recommend/upgrade-options.ts';
 import type {Subject} from '../types.ts';
-import {detectMisspelledValues} from './ignored-values.ts';
-import {valuesLostRule} from './values-lost.ts';
+import {collectRenderedValues} from './collect.ts';
+import {getValuesSubject, traceIgnoredValues} from './ignored-values.ts';
+import {detectRejectedTypes, traceValueMistakes} from './mistakes.ts';
+import {detectStaleDefaults} from './stale-defaults.ts';
+import {detectValuesLost} from './values-lost.ts';
 
-export const values: Subject = {detectors: [fromRule(valuesLostRule), detectMisspelledValues]};
+export const values: Subject = {
+	refine: collectRenderedValues,
+	detectors: [detectValuesLost, detectStaleDefaults, detectRejectedTypes],
+	trace: (facts, causes) => [...traceIgnoredValues(facts, causes), ...traceValueMistakes(facts, causes)],
+	advise(facts, _cause, advice) {
+		const request = advice.options.find(({id}) => id === advice.recommended)?.request;
+		return isFailedTrial(findTrial(facts, request?.arguments ?? [])) ? {...advice, recommended: null} : advice;
+	},
+	listUnchecked(facts) {
+		const hasSuspects = (getValuesSubject(facts)?.suspects.length ?? 0) > 0;
+		const items =
+			facts.values?.notChecked ?? (hasSuspects ? ['ignored values were not confirmed by rendering'] : []);
+		return items.map(what => ({what, verb: null}));
+	},
+};

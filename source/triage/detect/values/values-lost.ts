@@ -7,7 +7,10 @@ import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import {isAbout} from '../operations/rolled-back.ts';
+import {findSuspects, isReportable} from '../../../values/ignored.ts';
+import {listLeaves, overlaps, type ValuePath} from '../../../values/paths.ts';
+import {buildRollbackOption} from '../../recommend/options.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {
 	findLastUpgrade,
 	getReleaseResources,
@@ -15,6 +18,8 @@ import {
 	type DecodedRevision,
 	type RevisionPair,
 } from '../../revisions.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {reportState} from '../cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
@@ -22,59 +27,30 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence.ts';
-import {buildRollbackOption} from '../../recommend/options.ts';
-import type {Evidence, Facts, Finding, Rule} from '../../types.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {isAbout} from '../operations/rolled-back.ts';
+import type {Detector} from '../types.ts';
 
 /** A user-supplied value that a later revision no longer sets. It may be secret. */
 type LostValue = {
-	readonly path: readonly string[];
+	readonly path: ValuePath;
 	/** The value that the user supplied. */
 	readonly before: JsonValue;
 	/** The chart default that now applies, or null if there is none. */
 	readonly after: {readonly value: JsonValue} | null;
 };
 
-/** Lists the paths of all leaf values. An empty map counts as a leaf. */
-const listLeafPaths = (value: JsonValue, path: readonly string[]): ReadonlyArray<readonly string[]> =>
-	isMapping(value) && Object.keys(value).length > 0
-		? Object.entries(value).flatMap(([key, inner]) => listLeafPaths(inner, [...path, key]))
-		: [path];
-
-/** A path as a linked list. Maps can be deeply nested and rarely lose keys, so the array is built only when needed. */
-type ValuePathNode = {readonly key: string; readonly above: ValuePathNode | null};
-
-const toValuePath = (leaf: ValuePathNode | null): readonly string[] => {
-	const path: string[] = [];
-	for (let node = leaf; node !== null; node = node.above) {
-		path.push(node.key);
-	}
-
-	return path.toReversed();
-};
-
-/** Collects the paths that `before` sets and `after` omits. Replacing a map with another type counts as intentional. */
-const collectOmittedPaths = (
-	before: JsonValue,
-	after: JsonValue,
-	parent: ValuePathNode | null,
-	paths: Array<readonly string[]>,
-): void => {
-	if (!isMapping(before) || !isMapping(after)) {
-		return;
-	}
-
-	for (const [key, value] of Object.entries(before)) {
-		if (!Object.hasOwn(after, key)) {
-			paths.push(...listLeafPaths(value, [...toValuePath(parent), key]));
-		} else if (isMapping(value)) {
-			collectOmittedPaths(value, after[key]!, {key, above: parent}, paths);
-		}
-	}
-};
+/** Lists the paths that `before` sets and `after` omits. Replacing a map with another type counts as intentional. */
+const listOmittedPaths = (before: JsonValue, after: JsonValue, parent: ValuePath = []): readonly ValuePath[] =>
+	isMapping(before) && isMapping(after)
+		? Object.entries(before).flatMap(([key, value]) =>
+				Object.hasOwn(after, key)
+					? listOmittedPaths(value, after[key]!, [...parent, key])
+					: listLeaves(value, false, [...parent, key]).map(({path}) => path),
+			)
+		: [];
 
 /** Whether the newer chart removed the key, or one of its parents, from its default values. */
-const isRemovedFromChart = (path: readonly string[], before: Release, after: Release): boolean =>
+const isRemovedFromChart = (path: ValuePath, before: Release, after: Release): boolean =>
 	path.some((_, index) => {
 		const head = path.slice(0, index + 1);
 		return lookupField(before.chartValues, head) !== null && lookupField(after.chartValues, head) === null;
@@ -83,21 +59,23 @@ const isRemovedFromChart = (path: readonly string[], before: Release, after: Rel
 /**
  * Finds the user-supplied values that the later revision omits, in their original order.
  *
- * A key is not reported if its computed value is unchanged or the newer chart no longer has it.
+ * A key is not reported if it had no effect, its computed value is unchanged or the newer chart no longer has it.
  */
 const findLostValues = (before: Release, after: Release): readonly LostValue[] => {
-	const paths: Array<readonly string[]> = [];
-	collectOmittedPaths(before.config, after.config, null, paths);
+	const paths = listOmittedPaths(before.config, after.config);
 	if (paths.length === 0) {
 		return []; // The common case. Computing all values of a large chart is slow.
 	}
 
 	const [computedBefore, computedAfter] = [computeReleaseValues(before), computeReleaseValues(after)];
+	const ignored = findSuspects({release: before, previous: null, defaults: before.chartValues}).filter(item =>
+		isReportable(item),
+	);
 	return paths.flatMap(path => {
 		const [oldValue, newValue] = [lookupField(computedBefore, path), lookupField(computedAfter, path)];
 		const same =
 			oldValue === null ? newValue === null : newValue !== null && isJsonEqual(oldValue.value, newValue.value);
-		return same || isRemovedFromChart(path, before, after)
+		return same || ignored.some(item => overlaps(item.path, path)) || isRemovedFromChart(path, before, after)
 			? []
 			: [{path, before: lookupField(before.config, path)?.value ?? null, after: newValue}];
 	});
@@ -132,7 +110,8 @@ const formatInlineValue = (value: JsonValue): string | null => {
 };
 
 /** Whether any key in the path looks sensitive. Such values are never printed, regardless of the redactor. */
-const isSensitivePath = (path: LostValue['path']): boolean => path.some(key => getKeySensitivity(key) !== 'none');
+const isSensitivePath = (path: LostValue['path']): boolean =>
+	path.some(key => getKeySensitivity(String(key)) !== 'none');
 
 /**
  * Example: `replicas: 3 in revision 4; not set in revision 5, so the chart default (1) applies`. Sensitive and long
@@ -203,7 +182,7 @@ const hadFailingPods = ({related}: Facts, {before, after}: RevisionPair): boolea
 const isQuickCorrection = ({before, after}: RevisionPair): boolean =>
 	(parseTimestamp(after.revision.created) ?? Infinity) - (parseTimestamp(before.revision.created) ?? 0) <=
 		maxCorrectionDelayMs &&
-	listLeafPaths(before.release.config, []).some(path =>
+	listLeaves(before.release.config, false).some(({path}) =>
 		isDeepStrictEqual(lookupField(before.release.config, path), lookupField(after.release.config, path)),
 	);
 
@@ -228,24 +207,23 @@ const findUnintendedLosses = (facts: Facts, upgrade: RevisionPair): readonly Los
 	return isDeliberate ? established : lost;
 };
 
-const evaluateValuesLost = (facts: Facts): Finding | null => {
+export const detectValuesLost: Detector = facts => {
 	const {history} = facts;
 	const upgrade = findLastUpgrade(history, (before, after) => !hasSameUserValues(before.release, after.release));
 	const lost = upgrade === null ? [] : findUnintendedLosses(facts, upgrade);
 	const lastGoodRevision = upgrade?.before.revision.revision ?? null;
 	if (upgrade === null || lastGoodRevision === null || lost.length === 0) {
-		return null;
+		return [];
 	}
 
 	const {revision} = upgrade.after;
 	const countLabel = `${lost.length} ${lost.length === 1 ? 'value' : 'values'}`;
-	return {
-		row: 'values-lost',
-		severity: 'warning',
+	return reportState(facts, {
+		rule: 'values-lost',
 		confidence: 'likely',
-		title:
+		summary:
 			`${countLabel} set in revision ${lastGoodRevision} ${lost.length === 1 ? 'is' : 'are'} missing from ` +
-			`revision ${revision.revision}.`,
+			`revision ${revision.revision}`,
 		meaning: `The release now uses the chart ${lost.length === 1 ? 'default' : 'defaults'} instead. Check whether that was intended.`,
 		evidence: [
 			...buildLostValueEvidence(lost, upgrade),
@@ -257,7 +235,7 @@ const evaluateValuesLost = (facts: Facts): Finding | null => {
 			...buildWriterEvidence(revision),
 			createUncheckedEvidence('whether the values were omitted on purpose', 'ask whoever ran the upgrade'),
 		],
-		options: [
+		fixes: [
 			offerUpgrade(facts, {
 				title: `Upgrade with the values of revision ${lastGoodRevision}`,
 				effect: `Restores the missing values and keeps those that revision ${revision.revision} sets.`,
@@ -265,7 +243,6 @@ const evaluateValuesLost = (facts: Facts): Finding | null => {
 			}),
 			buildRollbackOption(facts, {
 				to: lastGoodRevision,
-				risk: 'medium',
 				warning: `This also reverts the intended changes in revision ${revision.revision}.`,
 			}),
 		],
@@ -275,36 +252,5 @@ const evaluateValuesLost = (facts: Facts): Finding | null => {
 			'Do not use --reuse-values with a different chart version: it ignores the new defaults.',
 			'Do not pass only some values: once you pass any, Helm discards those of the previous revision.',
 		],
-	};
-};
-
-export const valuesLostRule: Rule = {
-	id: 'values-lost',
-	title: 'Values were lost',
-	severity: 'warning',
-	page: {
-		meaning:
-			'The latest revision omits values that the last successful one set, so the chart defaults apply. ' +
-			'If an upgrade receives any value or --reset-values, Helm discards all previous values.',
-		impact:
-			'The release runs with unintended settings, such as fewer replicas, a different image or a disabled ' +
-			'feature. Helm still reports success.',
-		evidence:
-			'Compare the user-supplied values and chart versions of the latest and the last successful ' +
-			'revision. Check whether the computed values fell back to chart defaults.',
-		safe:
-			'Run helm-triage upgrade NAME --values-from=REVISION, which restores the missing values and keeps the ' +
-			'intended change. Then correct the values in your pipeline.',
-		dangerous:
-			'Using --reuse-values across chart versions, which ignores new defaults and can break templates. ' +
-			'Using --reset-then-reuse-values, which reuses the incomplete values. ' +
-			'Passing only some values again.',
-		sources: [
-			'helm/helm issues 8085 and 6899',
-			'cilium/cilium issue 18115',
-			'pkg/action/upgrade.go of Helm 3 and 4',
-			'verified on Helm 3.22.0 and 4.3.1',
-		],
-	},
-	evaluate: evaluateValuesLost,
+	});
 };

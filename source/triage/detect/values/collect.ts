@@ -1,0 +1,118 @@
+import type {Release} from '../../../helm/types.ts';
+import {getRevisionByNumber} from '../../../release/history/revisions.ts';
+import type {CachedSession} from '../../../session/types.ts';
+import {lookupField} from '../../../shared/field-path.ts';
+import type {Mapping} from '../../../shared/json.ts';
+import {applyValueChanges} from '../../../values/changes.ts';
+import {checkValues} from '../../../values/collect.ts';
+import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '../../../values/experiment.ts';
+import type {FieldChange} from '../../../values/fields.ts';
+import type {ValuesSubject} from '../../../values/ignored.ts';
+import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../../values/paths.ts';
+import {addressesSubchart, readStoredChart} from '../../../values/subcharts.ts';
+import {listValueFlags} from '../../recommend/upgrade-options.ts';
+import type {Facts, Option, Triage} from '../../types.ts';
+import type {ValuesSubjectFacts} from './facts.ts';
+import {getValuesSubject, listCorrections} from './ignored-values.ts';
+
+const maxTracedValues = 24;
+
+/** Returns null if the flags are invalid, or if a missing subchart would make the render inconclusive. */
+function applyFlags({history}: Facts, release: Release, flags: readonly string[]): Mapping | null {
+	const list = (name: string): readonly string[] =>
+		flags.filter(flag => flag.startsWith(`--${name}=`)).map(flag => flag.slice(flag.indexOf('=') + 1));
+	const stored = readStoredValues(release);
+	const restored = readStoredValues(
+		getRevisionByNumber(history, Number(list('values-from')[0]))?.record.decoded?.release ?? null,
+	);
+	const values = applyValueChanges(stored, {
+		set: list('set'),
+		setString: list('set-string'),
+		unset: list('unset'),
+		restored,
+	});
+	const {subcharts} = readStoredChart(release);
+	return values.ok &&
+		!listChangedPaths(stored, values.value).some(path =>
+			subcharts.some(subchart => addressesSubchart(path, subchart)),
+		)
+		? values.value
+		: null;
+}
+
+async function tryFixes(
+	experiment: Experiment,
+	facts: Facts,
+	release: Release,
+	options: readonly Option[],
+): Promise<{readonly trials: ReadonlyMap<string, Outcome>; readonly notChecked: readonly string[]}> {
+	const fixes = options.flatMap(({request, candidates = []}) => [
+		request?.action === 'upgrade' && request.release === undefined ? listValueFlags(request.arguments) : [],
+		...candidates.map(flag => [flag]),
+	]);
+	const trials = new Map<string, Outcome>();
+	const reasons = new Set<string>();
+	await Promise.all(
+		[
+			...Map.groupBy(
+				fixes.filter(flags => flags.length > 0),
+				flags => flags.join(' '),
+			),
+		].map(async ([key, [flags]]) => {
+			const values = applyFlags(facts, release, flags!);
+			const outcome = values === null ? null : await experiment(values, {validates: true});
+			if (outcome?.ok === true) {
+				trials.set(key, outcome.value);
+			} else {
+				reasons.add(outcome?.problem.message ?? 'Helm does not store subcharts');
+			}
+		}),
+	);
+	return {trials, notChecked: [...reasons].map(reason => `a suggested upgrade was not rendered: ${reason}`)};
+}
+
+/** Sets each changed value back by itself, which also finds the fields that are computed from it. */
+async function traceChangedValues(
+	experiment: Experiment,
+	{release, previous}: ValuesSubject,
+): Promise<ReadonlyMap<string, readonly FieldChange[]>> {
+	const [before, after] = [readStoredValues(previous ?? release), readStoredValues(release)];
+	return new Map(
+		await Promise.all(
+			listChangedPaths(before, after)
+				.slice(0, maxTracedValues)
+				.map(async path => {
+					const outcome = await experiment(
+						replaceValue(after, path, lookupField(before, path)?.value) as Mapping,
+					);
+					return [formatValuePath(path), outcome.ok ? outcome.value.fields : []] as const;
+				}),
+		),
+	);
+}
+
+/** Renders to confirm suspect values, to try the suggested fixes, and to trace blamed fields whose value is unknown. */
+export async function collectRenderedValues(
+	session: CachedSession,
+	facts: Facts,
+	{findings}: Triage,
+	parentSignal: AbortSignal,
+): Promise<ValuesSubjectFacts> {
+	const subject = getValuesSubject(facts);
+	if (subject === null || session.helm?.template === undefined || !readStoredChart(subject.release).hasTemplates) {
+		return {};
+	}
+
+	const signal = limitRenderTime(parentSignal);
+	const experiment = createExperiment(session, subject.release, signal);
+	const check = await checkValues(session, subject, signal, experiment);
+	const hasComputedField = findings.some(
+		({changes: [change] = []}) => change?.valuePath === null && change.revision === subject.release.version,
+	);
+	const options = [...findings.flatMap(finding => finding.options), ...listCorrections(facts, check.ignored)];
+	const [{trials, notChecked}, fieldsByKey] = await Promise.all([
+		tryFixes(experiment, facts, subject.release, options),
+		hasComputedField ? traceChangedValues(experiment, subject) : new Map<string, never>(),
+	]);
+	return {values: {ignored: check.ignored, notChecked: [...check.notChecked, ...notChecked], trials, fieldsByKey}};
+}
