@@ -8,13 +8,14 @@ import {
 	type KindScope,
 	type ResolvableKind,
 } from '../../manifest/address.ts';
-import {getLabelStatus, getRevisionFromMetadata} from '../../release/history/identity.ts';
+import {findSeparateTargetNamespace, getLabelStatus, getRevisionFromMetadata} from '../../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {groupRecordsByRelease} from '../../release/history/summaries.ts';
 import type {History} from '../../release/history/types.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
 import {readStoredManifest, type ManifestScope} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
+import {lookupField} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
@@ -90,7 +91,15 @@ const readNamespaceInventories = async (
 	);
 	const releases: ReleaseInventory[] = [];
 	for (const {group, objects} of selections) {
-		const releaseNamespace = group.namespace ?? namespace ?? targetRelease.namespace;
+		const releaseNamespace =
+			findSeparateTargetNamespace(withCachedPayload(session, objects[0]!)) ??
+			group.namespace ??
+			namespace ??
+			targetRelease.namespace;
+		if (group.name === targetRelease.name && releaseNamespace === targetRelease.namespace) {
+			continue;
+		}
+
 		const addresses = new Set<string>();
 		let isComplete = true;
 		for (const object of objects) {
@@ -341,11 +350,16 @@ export const readAdoptionResources = async (
 		...candidates.flatMap(({name}) => name?.namespace ?? []),
 		...declaredOwners.values().flatMap(owner => (owner.kind === 'other-release' ? [owner.namespace] : [])),
 	]);
-	// A cluster-scoped resource can belong to a release in any namespace.
-	const isClusterScoped = candidates.some(({name, found: state}) => state === 'one' && name?.namespace === null);
+	// A cluster-scoped resource can belong to a release in any namespace, and Flux can keep the records anywhere.
+	const needsAllNamespaces = candidates.some(
+		({name, live, found: state}) =>
+			state === 'one' &&
+			(name?.namespace === null ||
+				lookupField(live, ['metadata', 'labels', 'helm.toolkit.fluxcd.io/name']) !== null),
+	);
 	const inventories = await readReleaseInventories(
 		session,
-		[...namespaces, ...(isClusterScoped ? [null] : [])],
+		[...namespaces, ...(needsAllNamespaces ? [null] : [])],
 		{ownRelease: targetRelease, served},
 		signal,
 	);
