@@ -4,7 +4,6 @@ import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
 import {textAt} from '../../kubernetes/fields.ts';
 import {createCachedSession} from '../../session/cache.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {capitalize} from '../../shared/format.ts';
@@ -14,13 +13,11 @@ import {fail, ok} from '../../shared/result.ts';
 import {isLockedByFlux, remediatesByUninstalling} from '../../triage/detect/gitops/attempt.ts';
 import {checkRedeployment, type SpecFacts} from '../../triage/detect/gitops/spec-changes.ts';
 import type {Action, PlanTarget} from '../action.ts';
-import {buildBasePlan, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
-import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
-import {createPatchWriteSource, readWriteTargets} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
+import {createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
+import type {Plan} from '../plan/types.ts';
+import {readWriteTargets} from '../writes/apply.ts';
+import {planWrites} from '../writes/collect.ts';
+import {createWriteExecutor} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
 import {buildWritePlan} from '../writes/plan.ts';
 import {createFluxStep, fluxOperations, type FluxOperation} from './steps.ts';
@@ -51,7 +48,7 @@ async function* planFluxOperation(
 	{operation, name, acknowledge, ...target}: FluxRequest & PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<Plan> {
-	const {backend, readOnly, config, redactor, location, driver} = session;
+	const {redactor, location, driver} = session;
 	const namespace = target.namespace ?? location.namespace;
 	const loaded = yield* loadHistoryOrEmpty(
 		session,
@@ -63,11 +60,6 @@ async function* planFluxOperation(
 	}
 
 	const history = loaded.value;
-	const cluster = await identifyCluster(session, history.release.namespace ?? namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
 	const {flux, notChecked} = await readGitOps(createCachedSession(session), history, signal);
 	if (flux === null) {
 		const [failure] = notChecked;
@@ -86,7 +78,6 @@ async function* planFluxOperation(
 		return fail('plan-stopped', message, `Run \`helm-triage triage ${namespace}/${name}\` for next steps.`);
 	}
 
-	const context = {history, cluster: cluster.value, protection: config.protection, backend, readOnly, acknowledge};
 	const steps = [
 		createHistoryBackupStep(history),
 		createFluxStep(helmRelease, operation),
@@ -98,16 +89,23 @@ async function* planFluxOperation(
 	const checksums = {'HelmRelease spec and values': hashJson([helmRelease.live['spec'] ?? null, valuesFrom])};
 	const warnings = listWarnings({history, redactor}, flux, operation);
 	const notes = notChecked.map(({what}) => `Not checked: ${what}`);
-	const build = (blockers: readonly Blocker[]): Plan => {
-		const plan = {
-			...buildWritePlan('flux', context, {from: history.believed.last, steps, blockers, notes}),
-			checksums,
-		};
-		// With `rollouts`, the records that Flux then writes do not count as a conflict.
-		return {...plan, ...buildBasePlan('flux', history.release, context, plan), warnings, rollouts: []};
-	};
-
-	return finishPlanning(await addPermissionBlockers(session, build([]), build, signal), signal);
+	return planWrites(
+		session,
+		{history, acknowledge},
+		context => ({
+			...buildWritePlan('flux', context, {
+				from: history.believed.last,
+				steps,
+				blockers: context.denied,
+				notes,
+				checksums,
+			}),
+			warnings,
+			// With `rollouts`, the records that Flux then writes do not count as a conflict.
+			rollouts: [],
+		}),
+		signal,
+	);
 }
 
 const defaultWaitSeconds = 330;
@@ -124,18 +122,8 @@ async function* executeFluxOperation(
 	{plan, ...request}: FluxRequest & {readonly plan: Plan},
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
-	const {clock, backend, watchFor, maxDecodedBytes} = session;
-	const {namespace, name} = plan.release;
-	const input = {...request, namespace, name, acknowledge: getAcknowledgedCodes(plan)};
-	const result = yield* executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal => planFluxOperation(session, input, replanSignal),
-			source: createPatchWriteSource(maxDecodedBytes),
-		},
-		signal,
-	);
+	const {clock, backend, watchFor} = session;
+	const result = yield* createWriteExecutor<FluxRequest>(planFluxOperation)(session, {...request, plan}, signal);
 	if (!result.ok || backend !== 'cluster') {
 		return result;
 	}
