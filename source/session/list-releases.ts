@@ -12,6 +12,8 @@ type ListReleasesInput = {
 	readonly namespace: string | null;
 	/** Also decodes the latest record of each release and verifies it against its labels. */
 	readonly check: boolean;
+	/** Checks without `check` too, if there are at most this many releases. */
+	readonly checkUpTo?: number;
 	/** False skips building partial lists. */
 	readonly partial?: boolean;
 };
@@ -46,7 +48,7 @@ const buildReleaseList = (
  */
 export async function* listReleases(
 	session: Session,
-	{namespace, check, partial = true}: ListReleasesInput,
+	{namespace, check, checkUpTo = 0, partial = true}: ListReleasesInput,
 	signal: AbortSignal,
 ): AsyncTask<ListedReleases> {
 	const buildFromCache = (listing: ReleaseRecordListing): ListedReleases =>
@@ -73,12 +75,13 @@ export async function* listReleases(
 			return result;
 		}
 
-		if (!check) {
-			return ok(buildFromCache(result.value));
+		const listed = buildFromCache(result.value);
+		if (!check && listed.rows.length > checkUpTo) {
+			return ok(listed);
 		}
 
 		if (partial) {
-			yield {kind: 'partial', value: buildFromCache(result.value)};
+			yield {kind: 'partial', value: listed};
 		}
 
 		return yield* verifyLatestRecords(session, result.value, signal);

@@ -1,18 +1,21 @@
-import {collectHealthFacts} from '../../health/releases/collect.ts';
+import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
+import type {HelmRelease} from '../../gitops/helm-release.ts';
+import {collectListFacts} from '../../health/releases/list-status.ts';
+import {buildHealthIndex, formatReadyPods, isUnhealthy} from '../../health/releases/evaluate.ts';
 import {
-	buildHealthIndex,
-	formatReadyPods,
-	getReleaseHealth,
-	isUnhealthy,
-	type HealthIndex,
+	createStatusLookup,
+	describeFluxStatus,
+	listFluxOnlyRows,
+	listFluxReadErrors,
+	maxReleasesToCheck,
 	type RowWithHealth,
-} from '../../health/releases/evaluate.ts';
+} from '../../health/releases/rows.ts';
 import {sortByUrgency} from '../../release/history/summaries.ts';
-import type {ReleaseRow} from '../../release/history/types.ts';
+import type {ReleaseSummary} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import {listReleases} from '../../session/list-releases.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import {fail, type AppError, type ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatShortDuration} from '../../shared/time.ts';
 import type {Command, CommandContext} from '../command.ts';
@@ -22,25 +25,48 @@ import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
-/**
- * The documented format of `list -o json`. `source` is `record` if the status comes from the decoded record, or `label`
- * if only its label was read.
- */
-const serializeReleaseList = (rows: readonly RowWithHealth[], output: Output): SafeJson => ({
-	releases: rows.map(({namespace, name, revision, status, updated, source, faults, health}) => ({
+const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): SafeJson => ({
+	namespace: name(helmRelease.namespace),
+	name: name(helmRelease.name),
+	releaseName: name(helmRelease.releaseName),
+	storageNamespace: name(helmRelease.storageNamespace),
+	targetNamespace: name(helmRelease.targetNamespace),
+	state: safeLiteral(helmRelease.state),
+	reason: helmRelease.failure && line(helmRelease.failure.reason),
+	message: helmRelease.failure && line(helmRelease.failure.message),
+});
+
+/** `source` is `record` if the status comes from the decoded record, or `label` if only its label was read. */
+const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
+	const {namespace, name, revision, status, updated, source, faults, health, helmRelease} = row;
+	const problem = health.problem ?? row.fluxProblem;
+	return {
 		namespace: namespace === null ? null : output.name(namespace),
 		name: output.name(name),
 		revision,
 		status: sanitizeReleaseStatus(status, output),
 		updated: toUtcTimestamp(updated),
-		source: safeLiteral(source),
+		source: row.newest === null ? null : safeLiteral(source),
 		faults: faults.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
 		health: safeLiteral(health.status),
+		verified: health.isVerified,
 		readyPods: health.ready,
 		desiredPods: health.desired,
-		problem: health.problem === null ? null : output.line(health.problem),
-	})),
-});
+		problem: problem === undefined ? null : output.line(problem),
+		...(helmRelease && {helmRelease: serializeHelmRelease(helmRelease, output)}),
+	};
+};
+
+/** The documented format of `list -o json`. */
+const serializeReleaseList = (rows: readonly RowWithHealth[], output: Output): SafeJson => {
+	const {releases = [], helmReleases} = Object.groupBy(rows, ({newest}) =>
+		newest === null ? 'helmReleases' : 'releases',
+	);
+	return {
+		releases: releases.map(row => serializeRow(row, output)),
+		...(helmReleases && {helmReleases: helmReleases.map(row => serializeRow(row, output))}),
+	};
+};
 
 /** The cluster's time in epoch milliseconds, or null if unknown. With `isLowerBound`, it is only a lower bound. */
 type ClusterTime = {readonly time: number | null; readonly isFloor: boolean};
@@ -65,7 +91,10 @@ const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: 
  * Summarizes a release for the list: its decode errors, lock age or last good revision.
  * It makes no claims that would require decoding more records or reading live resources.
  */
-const summarizeReleaseRow = ({status, faults, created, updated, lastGood}: ReleaseRow, now: ClusterTime): string => {
+const summarizeReleaseRow = (
+	{status, faults, created, updated, lastGood}: ReleaseSummary,
+	now: ClusterTime,
+): string => {
 	if (faults.length > 0) {
 		return faults.map(({message}) => message).join('; ');
 	}
@@ -169,7 +198,7 @@ const formatReleaseTable = async (
 	);
 
 const buildBaseCells = (
-	{namespace, name, revision, status, updated}: ReleaseRow,
+	{namespace, name, revision, status, updated, newest}: ReleaseSummary,
 	today: number,
 	output: Output,
 ): readonly Cell[] => {
@@ -179,18 +208,29 @@ const buildBaseCells = (
 		createTableCell(namespace === null ? unknownMarker : output.name(namespace)),
 		createTableCell(output.name(name), 'strong'),
 		createTableCell(revision === null ? unknownMarker : safeText`${revision}`),
-		createTableCell(sanitizeReleaseStatus(status, output) ?? unknownMarker, getStatusTone(status)),
+		createTableCell(
+			sanitizeReleaseStatus(status, output) ?? (newest === null ? safeLiteral('no record') : unknownMarker),
+			getStatusTone(status),
+		),
 		createTableCell(output.isTerminal ? age : (time ?? unknownMarker)),
 	];
 };
 
 const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output): Cell =>
 	createTableCell(
-		output.line([row.health.problem ?? '', summarizeReleaseRow(row, now)].filter(part => part !== '').join(', ')),
-		row.faults.length > 0 || isUnhealthy(row.health) ? 'bad' : 'plain',
+		output.line(
+			[
+				row.health.problem ?? '',
+				describeFluxStatus(row),
+				row.newest === null ? '' : summarizeReleaseRow(row, now),
+			]
+				.filter(part => part !== '')
+				.join(', '),
+		),
+		row.faults.length > 0 || row.fluxProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
 	);
 
-const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {line}: Output): readonly Cell[] => {
+const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseSummary, {line}: Output): readonly Cell[] => {
 	const parts = [name, chartVersion].filter(part => part !== null);
 	return [
 		createTableCell(parts.length === 0 ? unknownMarker : joinSafeText(parts.map(line), safeLiteral('-'))),
@@ -198,7 +238,7 @@ const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {l
 	];
 };
 
-const buildDescriptionCell = (row: ReleaseRow, {line}: Output): Cell =>
+const buildDescriptionCell = (row: ReleaseSummary, {line}: Output): Cell =>
 	createTableCell(row.description === null ? unknownMarker : line(row.description));
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
@@ -211,11 +251,11 @@ export const listCommand: Command = {
 	examples: ['list -A', 'list -n payments --failed --pending -q'],
 	notes: [
 		'Lists releases of every status. Status filters can be combined, and apply to the latest revision.',
-		'The status comes from the labels of the release records. --check and -o wide also decode the latest record of each release.',
+		`With more than ${maxReleasesToCheck} releases, only the labels of the records are read, unless you pass --check or -o wide.`,
 		'READY counts the pods of Deployments, StatefulSets and DaemonSets. Releases with failing pods come first.',
 	],
 	flags: [
-		defineBooleanFlag('no-health', 'Do not read workloads and pods'),
+		defineBooleanFlag('no-health', 'Do not read workloads, pods and Flux HelmReleases'),
 		defineBooleanFlag('check', 'Verify the latest record of each release against its labels'),
 		defineBooleanFlag('all', 'Show releases of every status (the default)', 'a'),
 		...statusFilters.map(status => defineBooleanFlag(status, `Show ${status} releases`)),
@@ -236,16 +276,17 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	}
 
 	const {location, clock, staleAfter} = session.value;
+	const skipsHealth = flags.isSet('no-health') || flags.isSet('short');
 	const scope = {
 		namespace: location.allNamespaces ? null : location.namespace,
 		check: flags.isSet('check') || format === 'wide',
+		checkUpTo: skipsHealth ? 0 : maxReleasesToCheck,
 		partial: false,
 	};
 	const healthRead = new AbortController();
-	const facts =
-		flags.isSet('no-health') || flags.isSet('short')
-			? null
-			: collectHealthFacts(session.value, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
+	const facts = skipsHealth
+		? null
+		: collectListFacts(session.value, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
 	const result = await output.drain(listReleases(session.value, scope, signal));
 
 	if (!result.ok) {
@@ -255,25 +296,30 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 
 	const {listing} = result.value;
 	const {serverTime: time, serverTimeIsFloor: isLowerBound, narrowedTo} = listing;
-	const health =
-		facts === null
-			? null
-			: buildHealthIndex(
-					await (narrowedTo === null ? facts : collectHealthFacts(session.value, narrowedTo, signal)),
-					time ?? clock.now(),
-				);
+	const live = await (facts === null || narrowedTo === null
+		? facts
+		: collectListFacts(session.value, narrowedTo, signal));
+	const health = live && {...live, index: buildHealthIndex(live.facts, time ?? clock.now())};
 	healthRead.abort();
 	if (signal.aborted) {
 		return output.problem(fail('interrupted', 'Listing releases was interrupted.').problem);
 	}
 
+	const getStatus = createStatusLookup(health, time ?? clock.now());
 	const allRows = sortByUrgency(
-		result.value.rows.map(row => ({...row, health: getReleaseHealth(health, row)})),
+		[...result.value.rows, ...listFluxOnlyRows(result.value.rows, health?.flux)].map(row => ({
+			...row,
+			...getStatus(row),
+		})),
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
 	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
 	const rows = allRows.filter(
-		({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''),
+		({status, fluxProblem}) =>
+			statuses.length === 0 ||
+			statuses.includes(
+				status?.replace(/^pending-.*/v, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
+			),
 	);
 	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
 
@@ -298,12 +344,29 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	}
 
 	printListWarnings(listing, allRows.length, scope.namespace, output);
-	printHealthWarnings(allRows.length === 0 ? null : health, output);
+	if (health !== null) {
+		const workloadErrors = allRows.length === 0 ? [] : health.index.readErrors;
+		printHealthWarnings([...workloadErrors, ...listFluxReadErrors(health.flux, allRows)], output);
+	}
+
+	if (health !== null && !scope.check && result.value.rows.length > maxReleasesToCheck) {
+		output.remark(
+			safeText`Not checked: deleted workloads and unreadable records. Pass --check to read each record.`,
+		);
+	}
+
+	if (health !== null && allRows.length === 0) {
+		const applications = await findArgoApplications(session.value, narrowedTo ?? scope.namespace, signal);
+		if (applications.length > 0) {
+			output.remark(output.line(describeArgoApplications(applications)));
+		}
+	}
+
 	return 0;
 };
 
-const printHealthWarnings = (health: HealthIndex | null, output: Output): void => {
-	const messages = new Set(health?.readErrors.map(({message}) => message));
+const printHealthWarnings = (readErrors: readonly AppError[], output: Output): void => {
+	const messages = new Set(readErrors.map(({message}) => message));
 	if (messages.size > 0) {
 		output.remark(output.text(['Health is incomplete. Pass --no-health to skip it.', ...messages].join('\n')));
 	}

@@ -11,7 +11,7 @@ import {
 } from './identity.ts';
 import {isPending, isReleaseStatus} from './status.ts';
 import {exceedsStaleThreshold, type LockClock} from './timeout.ts';
-import type {ReleaseRecord, ReleaseRow} from './types.ts';
+import type {ReleaseRecord, ReleaseRow, ReleaseSummary} from './types.ts';
 import {getLastFieldManager, getLastModifiedTime} from './writers.ts';
 
 /** The records of one release, identified by namespace, name and storage driver. */
@@ -112,7 +112,7 @@ const findReleaseRowErrors = (group: ReleaseRecordGroup, newest: ReleaseRecord):
 			]);
 
 /**
- * Based only on the latest record: `broken` needs attention, `running` may have an operation in progress, `fine` is
+ * Based on the latest record and on Flux: `broken` needs attention, `running` may have an operation in progress, `fine` is
  * deployed, and `gone` was uninstalled with `--keep-history`.
  */
 export type Urgency = 'broken' | 'running' | 'fine' | 'gone';
@@ -126,9 +126,13 @@ const informationalErrorCodes = new Set(['helm2']);
  * A pending or uninstalling release counts as running until the stale threshold has passed since its creation (for
  * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
  */
-export const getReleaseUrgency = (row: ReleaseRow, clock: LockClock): Urgency => {
-	if (row.faults.some(({code}) => !informationalErrorCodes.has(code))) {
+export const getReleaseUrgency = (row: ReleaseSummary, clock: LockClock): Urgency => {
+	if (row.fluxProblem !== undefined || row.faults.some(({code}) => !informationalErrorCodes.has(code))) {
 		return 'broken';
+	}
+
+	if (row.newest === null && row.status === null) {
+		return 'running';
 	}
 
 	if (isPending(row.status) || row.status === 'uninstalling') {
@@ -152,14 +156,14 @@ const statusSortWeights: Readonly<Record<string, number>> = {
 };
 
 /** Orders broken releases: pending, failed, unreadable, uninstalling, then deployed. */
-const getStatusSortWeight = (row: ReleaseRow): number =>
+const getStatusSortWeight = (row: ReleaseSummary): number =>
 	statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
 
 /** Outages come before broken releases, and rollouts rank with running operations. */
 const healthSortRanks: Readonly<Record<string, number>> = {down: -2, degraded: -1, progressing: 1};
 
 /** Breaks ties by status, namespace and name, so the order is deterministic. */
-export const sortByUrgency = <Row extends ReleaseRow & {readonly health?: {readonly status: string}}>(
+export const sortByUrgency = <Row extends ReleaseSummary & {readonly health?: {readonly status: string}}>(
 	rows: readonly Row[],
 	clock: LockClock,
 ): readonly Row[] =>

@@ -128,3 +128,10 @@ export type ReleaseRow = {
 	/** The metadata of all the release's records. */
 	readonly objects: readonly StoredObject[];
 };
+
+/** A list row that can also stand for a Flux HelmRelease without records. */
+export type ReleaseSummary = Omit<ReleaseRow, 'newest'> & {
+	readonly newest: ReleaseRecord | null;
+	/** Why its HelmRelease needs attention. */
+	readonly fluxProblem?: string | undefined;
+};

@@ -1,11 +1,25 @@
 import {setFlagsFromString} from 'node:v8';
-import {watchHealth} from '../../health/releases/collect.ts';
+import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
+import {watchListStatus} from '../../health/releases/list-status.ts';
 import {listReleases, type ListedReleases} from '../../session/list-releases.ts';
 import type {Session} from '../../session/types.ts';
 import {watchReleases} from '../../session/watch-releases.ts';
 import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
-import {fail} from '../../shared/result.ts';
+import {fail, ok} from '../../shared/result.ts';
 import type {EffectHandlers} from './runner.ts';
+
+async function explainEmptyList(
+	session: Session,
+	{rows, listing}: ListedReleases,
+	namespace: string | null,
+	signal: AbortSignal,
+): Promise<ListedReleases> {
+	const applications =
+		rows.length === 0 ? await findArgoApplications(session, listing.narrowedTo ?? namespace, signal) : [];
+	return applications.length === 0
+		? {rows, listing}
+		: {rows, listing: {...listing, notes: [...(listing.notes ?? []), describeArgoApplications(applications)]}};
+}
 
 /** Decoding a few screens of releases is enough to grow the heap. */
 const largeClusterReleases = 50;
@@ -23,7 +37,9 @@ async function* loadReleaseList(
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
-			return step.value;
+			return step.value.ok
+				? ok(await explainEmptyList(session, step.value.value, namespace, signal))
+				: step.value;
 		}
 
 		yield step.value;
@@ -48,7 +64,7 @@ export const createListEffects = (
 	},
 	'list-releases': ({namespace}, signal) => loadReleaseList(session, namespace, signal),
 	'watch-releases': (input, signal) => watchReleases(session, input, signal),
-	'watch-health': (input, signal) => watchHealth(session, input, signal),
+	'watch-health': (input, signal) => watchListStatus(session, input, signal),
 });
 
 /** Starts listing the session's releases now, and hands that list to the first request for it. */

@@ -1,4 +1,4 @@
-import type {RowWithHealth} from '../../../source/health/releases/evaluate.ts';
+import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import type {StoredObject} from '../../../source/kubernetes/object-metadata.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
 import type {LoadedReleaseList} from '../../../source/tui/state/effect.ts';
@@ -19,7 +19,7 @@ const createStoredObject = (name: string): StoredObject => ({
 });
 
 /** Creates the row of a deployed release whose single record has not been decoded. */
-export const createReleaseRow = (name: string): RowWithHealth => ({
+export const createReleaseRow = (name: string): RowWithHealth & ReleaseRow => ({
 	namespace: 'payments',
 	name,
 	driver: 'secret',
@@ -38,7 +38,7 @@ export const createReleaseRow = (name: string): RowWithHealth => ({
 	lastGood: null,
 	newest: {object: createStoredObject(name), decoded: null},
 	objects: [createStoredObject(name)],
-	health: {status: 'ready', ready: 1, desired: 1, problem: null, version: '1'},
+	health: {status: 'ready', ready: 1, desired: 1, problem: null, version: '1', workloads: [], isVerified: true},
 });
 
 export const createReleaseList = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import type {RowWithHealth} from '../../../source/health/releases/evaluate.ts';
+import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts';
 import {createReleaseRow} from '../root/rows.ts';
 

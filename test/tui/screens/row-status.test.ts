@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import type {RowWithHealth} from '../../../source/health/releases/evaluate.ts';
+import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
 import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts';
 import {categorizeRelease, evaluateReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';

@@ -1,15 +1,16 @@
-import type {RowWithHealth} from '../../../health/releases/evaluate.ts';
+import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 
 type Matcher = (row: RowWithHealth, value: string) => boolean;
 
-const matchNamespace: Matcher = ({namespace}, value) => (namespace ?? '').startsWith(value);
+const matchNamespace: Matcher = ({namespace, helmRelease}, value) =>
+	(namespace ?? '').startsWith(value) || helmRelease?.targetNamespace.startsWith(value) === true;
 
 /** Values match as prefixes, so that the list narrows while the user types. */
 const fields = new Map<string, Matcher>([
 	[
 		'status',
 		({status, newest}, value) =>
-			(status ?? '').startsWith(value) || (newest.decoded?.ok === false && 'unreadable'.startsWith(value)),
+			(status ?? '').startsWith(value) || (newest?.decoded?.ok === false && 'unreadable'.startsWith(value)),
 	],
 	['ns', matchNamespace],
 	['namespace', matchNamespace],
@@ -17,18 +18,34 @@ const fields = new Map<string, Matcher>([
 	['health', ({health}, value) => health.status.startsWith(value)],
 ]);
 
-const contains = (text: string | null, value: string): boolean => text?.toLowerCase().includes(value) === true;
+/** Every key press searches all rows. */
+const searchTexts = new WeakMap<RowWithHealth, string>();
 
-/** Kubernetes names are lowercase already. */
-const matchText: Matcher = (row, value) =>
-	row.name.includes(value) ||
-	(value.includes('/') ? `${row.namespace ?? ''}/${row.name}` : (row.namespace ?? '')).includes(value) ||
-	(row.status ?? '').includes(value) ||
-	contains(row.health.problem, value) ||
-	contains(row.chart, value) ||
-	contains(row.chartVersion, value) ||
-	contains(row.description, value) ||
-	row.faults.some(({message}) => contains(message, value));
+const buildSearchText = (row: RowWithHealth): string =>
+	[
+		`${row.namespace ?? ''}/${row.name}`,
+		row.status,
+		row.health.problem,
+		...row.health.workloads,
+		row.chart,
+		row.chartVersion,
+		row.description,
+		row.helmRelease?.name,
+		describeFluxStatus(row),
+		...row.faults.map(({message}) => message),
+	]
+		.join('\n')
+		.toLowerCase();
+
+const matchText: Matcher = (row, value) => {
+	let text = searchTexts.get(row);
+	if (text === undefined) {
+		text = buildSearchText(row);
+		searchTexts.set(row, text);
+	}
+
+	return text.includes(value);
+};
 
 /** A term with an unknown field, such as `nginx:1.27`, is plain text. An incomplete term matches everything. */
 const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {

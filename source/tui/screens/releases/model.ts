@@ -1,5 +1,6 @@
 import {listGroupActions} from '../../../actions/registry.ts';
-import {formatReadyPods, isUnhealthy, type RowWithHealth} from '../../../health/releases/evaluate.ts';
+import {formatReadyPods, isUnhealthy} from '../../../health/releases/evaluate.ts';
+import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {Revision} from '../../../release/history/types.ts';
@@ -75,6 +76,9 @@ export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
 	return status.kind === 'live' ? withTone('● live', 'fine') : withTone('○ polling', 'attention');
 };
 
+/** What was healthy before the connection was lost may not be any more. */
+const isListOffline = (state: ReleasesState): boolean => getWatchStatus(state).kind === 'offline';
+
 /** A short diagnosis of the selected release. */
 type PreviewModel = {
 	readonly glyph: Glyph | null;
@@ -115,8 +119,16 @@ const formatChartSummary = (newest: Revision | undefined): string | null => {
 	return parts.length === 0 ? null : parts.join(', ');
 };
 
-const selectPreview = (preview: ReleasesState['preview'], {health}: RowWithHealth): PreviewModel => {
-	const opened = preview?.opened ?? null;
+const selectPreview = (state: ReleasesState, row: RowWithHealth): PreviewModel => {
+	const {health, fluxProblem, newest} = row;
+	if (fluxProblem !== undefined || newest === null) {
+		return {
+			...createPreviewNotice(describeFluxStatus(row), fluxProblem === undefined ? 'plain' : 'attention'),
+			meaning: 'Press Enter for the diagnosis.',
+		};
+	}
+
+	const opened = state.preview?.opened ?? null;
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
 		const problem = opened?.problem ?? null;
@@ -139,7 +151,7 @@ const selectPreview = (preview: ReleasesState['preview'], {health}: RowWithHealt
 		};
 	}
 
-	if (finding === undefined && health.status !== 'ready') {
+	if (finding === undefined && (health.status !== 'ready' || isListOffline(state))) {
 		return {...createPreviewNotice('No problem in the release records.', 'plain'), about};
 	}
 
@@ -196,11 +208,10 @@ const toReleaseRowModel = (
 	row: RowWithHealth,
 	clock: ServerClock,
 	{now, staleAfter}: ScreenContext,
-	{current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>,
+	{current, marked, isOffline}: Pick<ReleaseRowModel, 'current' | 'marked'> & {readonly isOffline: boolean},
 ): ReleaseRowModel => {
 	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
-	// Labels do not reveal a corrupt record, so a release is shown as healthy only after its record is decoded.
-	const glyph = verdict.glyph === 'fine' && row.newest.decoded === null ? null : verdict.glyph;
+	const glyph = verdict.glyph === 'fine' && isOffline ? null : verdict.glyph;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
 		glyph,
@@ -255,15 +266,17 @@ const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseL
 	return counts;
 };
 
-const selectListSummary = ({rows}: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
+const selectListSummary = (state: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
 	const attentionCount = kinds.needs ?? 0;
-	return rows.length === 0
+	const {fine = 0, unchecked = 0} = kinds;
+	const healthyCount = isListOffline(state) ? 0 : fine;
+	return state.rows.length === 0
 		? []
 		: [
 				...formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
 				...formatSummaryCount(kinds.running ?? 0, 'in progress', 'progress'),
-				...formatSummaryCount(kinds.fine ?? 0, 'healthy', 'fine'),
-				...formatSummaryCount(kinds.unchecked ?? 0, 'with unknown health', 'plain'),
+				...formatSummaryCount(healthyCount, 'healthy', 'fine'),
+				...formatSummaryCount(unchecked + fine - healthyCount, 'not checked', 'plain'),
 				...formatSummaryCount(kinds.empty ?? 0, 'without workloads', 'plain'),
 				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
 				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
@@ -334,13 +347,13 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 			.map((row, index) =>
 				toReleaseRowModel(row, clock, context, {
 					current: top + index === cursor,
+					isOffline: isListOffline(state),
 					marked: state.marked.has(getReleaseRowKey(row)),
 				}),
 			),
 		widest: counts.widest,
 		empty: selectEmptyNotice(state, context),
-		preview:
-			canShowPreview(size) && state.rows.length > 0 ? selectPreview(state.preview, state.rows[cursor]!) : null,
+		preview: canShowPreview(size) && state.rows.length > 0 ? selectPreview(state, state.rows[cursor]!) : null,
 	};
 };
 

@@ -1,8 +1,9 @@
-import {isUnhealthy, type RowWithHealth} from '../../../health/releases/evaluate.ts';
+import {isUnhealthy} from '../../../health/releases/evaluate.ts';
+import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseUrgency, type Urgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
-import type {ReleaseRow} from '../../../release/history/types.ts';
+import type {ReleaseSummary} from '../../../release/history/types.ts';
 import {formatDuration, parseTimestamp} from '../../../shared/time.ts';
 import type {Glyph} from '../../state/model.ts';
 
@@ -33,25 +34,26 @@ const shortenDescription = (description: string | null): string =>
 		? ''
 		: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
-const formatTimeUntilStale = ({created}: ReleaseRow, {now, staleAfter}: LockClock): string => {
+const formatTimeUntilStale = ({created}: ReleaseSummary, {now, staleAfter}: LockClock): string => {
 	const since = parseTimestamp(created);
 	return since === null || now === null
 		? ''
 		: `, stale in ${formatDuration(getStaleThresholdSeconds(staleAfter) - (now - since) / 1000)}`;
 };
 
-const formatLastGoodRevision = ({lastGood}: ReleaseRow): string => (lastGood === null ? '' : `last OK rev ${lastGood}`);
+const formatLastGoodRevision = ({lastGood}: ReleaseSummary): string =>
+	lastGood === null ? '' : `last OK rev ${lastGood}`;
 
 const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
-const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
+const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
-	const decodeError = row.newest.decoded?.fault ?? null;
+	const decodeError = row.newest?.decoded?.fault ?? null;
 	if (decodeError !== null) {
 		return {
 			kind: 'needs',
 			glyph: 'unreadable',
-			status: row.newest.decoded?.ok === true ? status : 'unreadable',
+			status: row.newest?.decoded?.ok === true ? status : 'unreadable',
 			what: decodeError.message,
 		};
 	}
@@ -92,7 +94,7 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 	return {kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what};
 };
 
-const isHelm2 = ({faults}: ReleaseRow): boolean => faults.some(({code}) => code === 'helm2');
+const isHelm2 = ({faults}: ReleaseSummary): boolean => faults.some(({code}) => code === 'helm2');
 
 const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
 	broken: 'needs',
@@ -110,17 +112,21 @@ const healthStyles = {
 	none: {kind: 'empty', glyph: null},
 } as const;
 
+/** Ready pods do not rule out a deleted workload or a corrupt record. */
+const getHealthStyle = ({health: {status, isVerified}}: RowWithHealth): Pick<ReleaseRowStatus, 'kind' | 'glyph'> =>
+	healthStyles[(status === 'ready' || status === 'none') && !isVerified ? 'unknown' : status];
+
 /** Categorizes a release without formatting any text, because this runs for thousands of rows. */
 export const categorizeRelease = (row: RowWithHealth, clock: LockClock): ReleaseCategory => {
 	const category = isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
-	return category === 'fine' || isUnhealthy(row.health) ? healthStyles[row.health.status].kind : category;
+	return category === 'fine' || isUnhealthy(row.health) ? getHealthStyle(row).kind : category;
 };
 
 /**
  * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
  * check live resources.
  */
-const evaluateRecords = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
+const evaluateRecords = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
 		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.faults[0]!.message};
@@ -153,10 +159,13 @@ const evaluateRecords = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus =>
 
 /** A release is `fine` only if its records are in order and its workloads are ready. */
 export const evaluateReleaseRow = (row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
-	const records = evaluateRecords(row, clock);
+	const flux = describeFluxStatus(row);
+	const stored = evaluateRecords(row, clock);
+	const isFluxFirst = row.fluxProblem !== undefined || row.newest === null || (stored.kind === 'fine' && flux !== '');
+	const records = isFluxFirst ? {...stored, status: row.status ?? 'no record', what: flux} : stored;
 	const {status, problem} = row.health;
 	if (records.kind === 'fine') {
-		return {...records, ...healthStyles[status], what: problem ?? records.what};
+		return {...records, ...getHealthStyle(row), what: problem ?? records.what};
 	}
 
 	if (!isUnhealthy(row.health)) {

@@ -1,9 +1,16 @@
 /** Merges listings, decoded records and health into the sorted rows of the release list. */
-import {getReleaseHealth, type ReleaseHealth, type RowWithHealth} from '../../../health/releases/evaluate.ts';
+import type {ReleaseHealth} from '../../../health/releases/evaluate.ts';
+import {
+	createStatusLookup,
+	listFluxOnlyRows,
+	listFluxReadErrors,
+	maxReleasesToCheck,
+	type RowWithHealth,
+} from '../../../health/releases/rows.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
 import {buildReleaseRow, getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
-import type {ReleaseRecord, ReleaseRow} from '../../../release/history/types.ts';
+import type {ReleaseRecord, ReleaseRow, ReleaseSummary} from '../../../release/history/types.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {clampListPosition} from '../../state/scroll.ts';
@@ -24,10 +31,16 @@ export const getListingClock = ({releases}: ReleasesState, now: number): ServerC
 const getListingLockClock = (state: ReleasesState, {now, staleAfter}: ScreenContext): LockClock =>
 	toLockClock(getListingClock(state, now), now, staleAfter);
 
+const createLookup = (state: ReleasesState, context: ScreenContext): ReturnType<typeof createStatusLookup> =>
+	createStatusLookup(state.health.value, getListingLockClock(state, context).now ?? context.now);
+
 export const getSelectedRow = (state: ReleasesState): RowWithHealth | null => state.rows[state.position.cursor] ?? null;
 
-export const getVisibleRows = (state: ReleasesState, height: number): readonly RowWithHealth[] =>
-	state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
+/** The rows whose latest record is read: all of a short list, or else those on screen. */
+export const getRowsToCheck = (state: ReleasesState, height: number): readonly RowWithHealth[] =>
+	state.rows.length <= maxReleasesToCheck
+		? state.rows
+		: state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
 
 /**
  * Stores the sorted rows and applies the filter. The cursor follows the selected release. With `followsTop`, a cursor
@@ -72,31 +85,30 @@ export const sortAndSetRows = (
 	);
 
 /** Rebuilds a row with a decoded record, if the release still has that version of the record. */
-const withRecord = (row: RowWithHealth, record: ReleaseRecord): RowWithHealth => {
-	if (record.decoded === null) {
+const withRecord = (row: RowWithHealth, record: ReleaseRecord | null): RowWithHealth => {
+	if (!record?.decoded) {
 		return row;
 	}
 
 	const key = getRecordCacheKey(record.object);
 	const records = row.objects.map(object => (getRecordCacheKey(object) === key ? record : {object, decoded: null}));
-	return records.includes(record) ? {...buildReleaseRow({...row, records}), health: row.health} : row;
+	return records.includes(record) ? {...row, ...buildReleaseRow({...row, records})} : row;
 };
 
-/** Replaces visible rows built from labels with rows built from decoded records. */
+/** Replaces rows built from labels with rows built from decoded records. */
 export const mergeDecodedRows = (
 	state: ReleasesState,
 	loaded: readonly ReleaseRow[],
 	context: ScreenContext,
 ): ReleasesState => {
 	const byKey = new Map(loaded.map(row => [getReleaseRowKey(row), row]));
+	const getStatus = createLookup(state, context);
 	const replaced = new Map<RowWithHealth, RowWithHealth>();
-	for (const row of getVisibleRows(state, context.height)) {
+	for (const row of getRowsToCheck(state, context.height)) {
 		const match = byKey.get(getReleaseRowKey(row));
 		if (match !== undefined) {
-			replaced.set(
-				row,
-				hasSameRecords(row, match) ? {...match, health: row.health} : withRecord(row, match.newest),
-			);
+			const decoded = hasSameRecords(row, match) ? match : withRecord(row, match.newest);
+			replaced.set(row, {...decoded, ...getStatus(decoded)});
 		}
 	}
 
@@ -110,12 +122,17 @@ export const mergeDecodedRows = (
 		return copy;
 	};
 
-	return replaced.entries().some(([before, after]) => affectsSortOrder(before, after, state.sort, clock))
+	return replaced
+		.entries()
+		.some(
+			([before, after]) =>
+				before.health.status !== after.health.status || affectsSortOrder(before, after, state.sort, clock),
+		)
 		? sortAndSetRows(state, replaceRows(state.sorted), context)
-		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows)};
+		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows), order: {...state.order}};
 };
 
-const hasSameRecords = ({objects: a}: ReleaseRow, {objects: b}: ReleaseRow): boolean =>
+const hasSameRecords = ({objects: a}: ReleaseSummary, {objects: b}: ReleaseSummary): boolean =>
 	a === b ||
 	(a.length === b.length &&
 		a.every(
@@ -123,7 +140,11 @@ const hasSameRecords = ({objects: a}: ReleaseRow, {objects: b}: ReleaseRow): boo
 		));
 
 const isSameHealth = (a: ReleaseHealth, b: ReleaseHealth): boolean =>
-	a.version === b.version && a.status === b.status && a.problem === b.problem && a.ready === b.ready;
+	a.version === b.version &&
+	a.status === b.status &&
+	a.problem === b.problem &&
+	a.ready === b.ready &&
+	a.isVerified === b.isVerified;
 
 type MergedRows = {readonly state: ReleasesState; readonly changed: readonly ReleaseName[]};
 
@@ -136,20 +157,31 @@ export const mergeListedRows = (
 	listed: readonly ReleaseRow[],
 	context: ScreenContext,
 ): MergedRows => {
-	const index = state.health.value?.index ?? null;
-	const added = new Map(listed.map(row => [getReleaseRowKey(row), row]));
+	const flux = state.health.value?.flux;
+	const getStatus = createLookup(state, context);
+	const added = new Map([...listFluxOnlyRows(listed, flux), ...listed].map(row => [getReleaseRowKey(row), row]));
 	const rows: RowWithHealth[] = [];
-	const changed: ReleaseRow[] = [];
+	const changed: ReleaseSummary[] = [];
 	for (const before of state.sorted) {
 		const key = getReleaseRowKey(before);
 		const row = added.get(key);
-		const health = getReleaseHealth(index, before);
 		added.delete(key);
-		if (row !== undefined && hasSameRecords(before, row)) {
-			rows.push(isSameHealth(before.health, health) ? before : {...before, health});
-		} else if (row !== undefined) {
-			const isSameLatest = getLatestRecordKey(row) === getLatestRecordKey(before);
-			rows.push(isSameLatest ? withRecord({...row, health}, before.newest) : {...row, health});
+		if (row !== undefined) {
+			const isSame = hasSameRecords(before, row);
+			const current =
+				isSame && row.newest !== null
+					? before
+					: withRecord(
+							{...before, ...row},
+							getLatestRecordKey(row) === getLatestRecordKey(before) ? before.newest : null,
+						);
+			const status = getStatus(current);
+			const isUnchanged =
+				isSame &&
+				isSameHealth(before.health, status.health) &&
+				before.helmRelease?.version === status.helmRelease?.version &&
+				before.fluxProblem === status.fluxProblem;
+			rows.push(isUnchanged ? before : {...current, ...status});
 		}
 
 		if (rows.at(-1) !== before) {
@@ -158,9 +190,10 @@ export const mergeListedRows = (
 	}
 
 	for (const row of added.values()) {
-		rows.push({...row, health: getReleaseHealth(index, row)});
+		rows.push({...row, ...getStatus(row)});
 		changed.push(row);
 	}
 
-	return {state: sortAndSetRows(state, rows, context), changed};
+	const [fluxError] = listFluxReadErrors(flux, listed);
+	return {state: sortAndSetRows({...state, fluxError}, rows, context), changed};
 };

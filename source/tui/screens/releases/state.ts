@@ -1,11 +1,12 @@
-import type {HealthUpdate} from '../../../health/releases/collect.ts';
-import type {RowWithHealth} from '../../../health/releases/evaluate.ts';
+import type {ListStatusUpdate} from '../../../health/releases/list-status.ts';
+import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
 import {getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
-import type {ReleaseRow} from '../../../release/history/types.ts';
+import type {ReleaseSummary} from '../../../release/history/types.ts';
 import {getWorstStatus, type WatchStatus} from '../../../session/reflector.ts';
 import {compareText} from '../../../shared/format.ts';
+import type {AppError} from '../../../shared/result.ts';
 import type {LoadedRelease, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
 import type {TerminalSize} from '../../state/environment.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
@@ -20,7 +21,8 @@ export type ReleasesState = {
 	readonly kind: 'releases';
 	readonly releases: LoadState<LoadedReleaseList>;
 	readonly recordWatch: WatchStatus;
-	readonly health: LoadState<HealthUpdate>;
+	readonly health: LoadState<ListStatusUpdate>;
+	readonly fluxError?: AppError | undefined;
 	/** The keys of records that are loading, and of those that failed to load. Neither is requested again. */
 	readonly asked: ReadonlySet<string>;
 	readonly refused: ReadonlySet<string>;
@@ -69,7 +71,8 @@ export const getWatchStatus = ({recordWatch, health}: ReleasesState): WatchStatu
 	getWorstStatus([recordWatch, health.value?.status ?? {kind: 'connecting'}]);
 
 /** Returns a key that changes whenever the latest release record changes. */
-export const getLatestRecordKey = (row: ReleaseRow): string => getRecordCacheKey(row.newest.object);
+export const getLatestRecordKey = (row: ReleaseSummary): string =>
+	row.newest === null ? '' : getRecordCacheKey(row.newest.object);
 
 const minColumnsForPreview = 140;
 
@@ -79,7 +82,7 @@ export const canShowPreview = ({columns}: TerminalSize): boolean => columns >= m
 export const getListWarnings = (state: ReleasesState): readonly string[] => {
 	const {releases, health} = state;
 	const status = getWatchStatus(state);
-	const healthError = health.problem ?? health.value?.index.readErrors[0];
+	const healthError = health.problem ?? health.value?.index.readErrors[0] ?? state.fluxError;
 	const connectionWarning =
 		releases.problem === null
 			? status.kind === 'offline'
@@ -108,10 +111,10 @@ const getListHeaderHeight = (state: ReleasesState): number => 2 + getListWarning
 export const getReleaseListHeight = (state: ReleasesState, height: number): number =>
 	Math.max(height - getListHeaderHeight(state), 1);
 
-const compareRowsByName = (a: ReleaseRow, b: ReleaseRow): number =>
+const compareRowsByName = (a: ReleaseSummary, b: ReleaseSummary): number =>
 	compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
 
-const compareRowsByAge = (a: ReleaseRow, b: ReleaseRow): number => {
+const compareRowsByAge = (a: ReleaseSummary, b: ReleaseSummary): number => {
 	const difference = compareText(b.updated ?? b.created ?? '', a.updated ?? a.created ?? '');
 	return difference === 0 ? compareRowsByName(a, b) : difference;
 };
@@ -138,8 +141,8 @@ export const sortReleaseRows = (
 
 /** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
 export const affectsSortOrder = (
-	before: ReleaseRow,
-	after: ReleaseRow,
+	before: ReleaseSummary,
+	after: ReleaseSummary,
 	sort: ReleaseSortOrder,
 	clock: LockClock,
 ): boolean => {

@@ -1,8 +1,9 @@
 import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
+import {hasRecords} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
-import type {ReleaseRow} from '../../../release/history/types.ts';
+import type {ReleaseSummary} from '../../../release/history/types.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, EffectReport, EffectRequest, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
@@ -13,8 +14,8 @@ import {nextState, type ScreenEvent, type ScreenUpdate} from '../../state/screen
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
 import {
 	getListingClock,
+	getRowsToCheck,
 	getSelectedRow,
-	getVisibleRows,
 	mergeDecodedRows,
 	mergeListedRows,
 	setSortedRows,
@@ -33,7 +34,7 @@ const requestVisibleRecords = (
 	state: ReleasesState,
 	height: number,
 ): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
-	const visible = getVisibleRows(state, height);
+	const visible = getRowsToCheck(state, height).filter(row => hasRecords(row));
 	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
 	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
 		? {state, effects: []}
@@ -49,7 +50,7 @@ const requestPreview = (
 	context: ScreenContext,
 ): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
 	const row = getSelectedRow(state);
-	if (row === null || !canShowPreview(context.size) || state.releases.at === null) {
+	if (!row?.newest || !canShowPreview(context.size) || state.releases.at === null) {
 		return {state, effects: []};
 	}
 
@@ -103,10 +104,10 @@ const addEffects = (
 const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
 	releases.length === 0 ? [] : [{kind: 'updated', releases}];
 
-const openReleaseRow = (row: ReleaseRow, tab: 'decision' | 'record'): Intent => ({
+const openReleaseRow = (row: ReleaseSummary, tab: 'decision' | 'record'): Intent => ({
 	kind: 'open-release',
 	release: {namespace: row.namespace, name: row.name},
-	row,
+	row: hasRecords(row) ? row : null,
 	tab,
 });
 
@@ -365,7 +366,11 @@ const handleReleaseListEffect = (
 			}
 
 			const health = applyEffectReport(notLoaded, event.report, context.now);
-			const merged = mergeListedRows({...state, health}, state.sorted, context);
+			const merged = mergeListedRows(
+				{...state, health},
+				state.sorted.filter(row => hasRecords(row)),
+				context,
+			);
 			return loadVisibleData(
 				merged.state,
 				context,
