@@ -1,7 +1,11 @@
 import pLimit from 'p-limit';
 import type {RuleId} from '../explain/types.ts';
+import {findArgoApplications} from '../gitops/argo.ts';
+import {helmReleaseKind} from '../gitops/helm-release.ts';
+import {listFluxOnlyRows} from '../health/releases/rows.ts';
 import type {Redactor} from '../redact/types.ts';
 import type {ReleaseRow} from '../release/history/types.ts';
+import {listFlux, type FluxListing} from '../session/helm-releases.ts';
 import {listReleases} from '../session/list-releases.ts';
 import type {ReadFailure} from '../session/read-errors.ts';
 import type {Session} from '../session/types.ts';
@@ -18,7 +22,7 @@ import {findApiRemovals} from './api-removals.ts';
 import {formatReleaseName, visitReleases} from './shared-reads.ts';
 
 export type ScanFinding = Pick<ReleaseRow, 'namespace' | 'name' | 'revision'> &
-	Pick<Finding, 'severity' | 'confidence' | 'title'> & {
+	Pick<Finding, 'severity' | 'confidence' | 'title' | 'upstream'> & {
 		readonly context: string | null;
 		readonly rule: RuleId;
 		readonly impact: Impact['level'];
@@ -44,7 +48,9 @@ export type RuleGroup = {
 };
 
 /** `kubeMinor` is the minor version of a planned cluster upgrade. */
-type ScanOptions = {readonly kubeMinor: number | null};
+type ScanOptions = {readonly kubeMinor: number | null; readonly sampleLogs?: boolean};
+
+type ScanTarget = Pick<ReleaseRow, 'namespace' | 'name' | 'driver'>;
 
 const maxConcurrentClusters = 4;
 
@@ -76,11 +82,13 @@ function deferLearning(redactor: Redactor): Redactor {
 
 async function scanRelease(
 	session: Session,
-	{namespace, name, driver}: ReleaseRow,
-	{kubeMinor}: ScanOptions,
+	{namespace, name, driver}: ScanTarget,
+	{kubeMinor, sampleLogs = false}: ScanOptions,
 	signal: AbortSignal,
 ): Promise<Result<{findings: readonly ScanFinding[]; unknown: readonly ReadFailure[]}>> {
-	const read = await drainSteps(collectReleaseFacts({...session, driver}, {namespace, name, live: true}, signal));
+	const read = await drainSteps(
+		collectReleaseFacts({...session, driver}, {namespace, name, live: true, sampleLogs}, signal),
+	);
 	if (!read.ok) {
 		return read;
 	}
@@ -102,6 +110,7 @@ async function scanRelease(
 				impact: getImpact(finding).level,
 				cause: finding.cause?.code ?? null,
 				title: text(finding.title),
+				...(finding.upstream && {upstream: finding.upstream}),
 			})),
 			unknown: unknown.map(({what, verb}) => ({what: text(what), verb})),
 		}),
@@ -110,13 +119,29 @@ async function scanRelease(
 
 /** Reports a problem that many releases share only once. */
 const mergeReleases = <T>(
-	items: ReadonlyArray<readonly [ReleaseRow, T]>,
+	items: ReadonlyArray<readonly [ScanTarget, T]>,
 	getKey: (item: T) => string,
 ): Array<T & {releases: string[]}> =>
 	[...Map.groupBy(items, ([, item]) => getKey(item)).values()].map(group => ({
 		...group[0]![1],
 		releases: [...new Set(group.map(([release]) => formatReleaseName(release)))],
 	}));
+
+/** A cluster without Flux also denies the list, so discovery decides. */
+async function listFluxErrors(
+	{cluster}: Session,
+	{problem}: FluxListing,
+	signal: AbortSignal,
+): Promise<readonly AppError[]> {
+	if (problem === null || problem.code === 'not-found') {
+		return [];
+	}
+
+	const discovery = await cluster?.discover(signal);
+	return discovery?.ok === true && discovery.value.kinds.some(({kind}) => kind === helmReleaseKind.kind)
+		? [problem]
+		: [];
+}
 
 /** Triages every release that the session can list. Fails only if the list fails or the scan is interrupted. */
 export async function* scanCluster(
@@ -125,17 +150,26 @@ export async function* scanCluster(
 	signal: AbortSignal,
 ): AsyncTask<ClusterScan> {
 	const {context, namespace, allNamespaces} = session.location;
-	const listed = yield* forwardProgress(
-		listReleases(session, {namespace: allNamespaces ? null : namespace, check: false}, signal),
-	);
+	const scope = allNamespaces ? null : namespace;
+	const fluxListing = listFlux(session, scope, signal);
+	const listed = yield* forwardProgress(listReleases(session, {namespace: scope, check: false}, signal));
 	if (!listed.ok) {
 		return listed;
 	}
 
 	const {rows, listing} = listed.value;
+	const wide = await fluxListing;
+	const {narrowedTo} = listing;
+	const flux = narrowedTo === null ? wide : await listFlux(session, narrowedTo, signal);
+	const known = [...rows, ...listFluxOnlyRows(rows, flux)];
+	const applications = known.length === 0 ? await findArgoApplications(session, narrowedTo ?? scope, signal) : [];
+	const releases: readonly ScanTarget[] = [
+		...known,
+		...applications.map(item => ({namespace: item.namespace, name: item.name, driver: session.driver ?? 'secret'})),
+	];
 	const results = yield* visitReleases(
 		session,
-		{releases: rows, listing, label: `scanning ${context ?? 'releases'}`},
+		{releases, listing, label: `scanning ${context ?? 'releases'}`},
 		async (shared, row) => scanRelease({...shared, redactor: deferLearning(shared.redactor)}, row, options, signal),
 		signal,
 	);
@@ -150,7 +184,11 @@ export async function* scanCluster(
 		releases: scanned.length,
 		findings: scanned.flatMap(({findings}) => findings),
 		notChecked: [
-			...listing.readErrors.map(({message}) => ({what: text(message), verb: null, releases: []})),
+			...[...listing.readErrors, ...(await listFluxErrors(session, flux, signal))].map(({message}) => ({
+				what: text(message),
+				verb: null,
+				releases: [],
+			})),
 			...mergeReleases(
 				scanned.flatMap(({row, unknown}) => unknown.map(item => [row, item] as const)),
 				({what, verb}) => verb ?? what,

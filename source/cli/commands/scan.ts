@@ -1,8 +1,9 @@
 import {loadKubeconfig, resolveKubeconfigSource} from '../../kubernetes/kubeconfig/load.ts';
 import {latestKnownMinor, parseKubeVersion} from '../../scan/api-removals.ts';
-import {groupByRule, scanCluster, scanContexts, type ClusterScan, type ScanFinding} from '../../scan/scan.ts';
+import {groupByRule, scanCluster, scanContexts, type ClusterScan, type RuleGroup} from '../../scan/scan.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
-import {defineChoiceFlag, defineValueFlag} from '../../shared/flags.ts';
+import {groupVictims, type Incident} from '../../scan/victims.ts';
+import {defineBooleanFlag, defineChoiceFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createGlob, matchesGlob} from '../../shared/glob.ts';
 import {createMarkdownWriter} from '../../shared/markdown.ts';
@@ -81,7 +82,7 @@ async function runScan({
 		);
 	}
 
-	const scanOptions = {kubeMinor: minor.value};
+	const scanOptions = {kubeMinor: minor.value, sampleLogs: flags.isSet('logs')};
 	if (flags.given('contexts')) {
 		const contexts = matchContexts(flags.list('contexts'), options);
 		return contexts.ok
@@ -105,11 +106,35 @@ function formatTotals(scans: readonly ClusterScan[]): string {
 	);
 	const reached = scans.filter(scan => scan.releases > 0 || scan.errors.length === 0).length;
 	const location = scans.length === 1 ? (scans[0]!.context ?? 'the input') : `${reached} of ${scans.length} contexts`;
-	return `Scanned ${releases} in ${location}. ${findings.length === 0 ? 'No findings' : `Findings: ${counts.join(', ')}`}.`;
+	const none = listGaps(scans).length === 0 ? 'No findings' : 'No findings in what could be checked';
+	return `Scanned ${releases} in ${location}. ${findings.length === 0 ? none : `Findings: ${counts.join(', ')}`}.`;
 }
 
-const formatSubject = (finding: ScanFinding, scans: readonly ClusterScan[]): string =>
+const formatSubject = (finding: Incident['release'], scans: readonly ClusterScan[]): string =>
 	`${scans.length > 1 ? `[${finding.context}] ` : ''}${formatReleaseName(finding)}`;
+
+type FindingGroup = Pick<RuleGroup, 'title' | 'severity' | 'findings'> & {
+	readonly heading: string;
+	readonly rule?: string;
+};
+
+/** A release that breaks others is grouped with them. The remaining findings are grouped by rule. */
+function groupFindings(scans: readonly ClusterScan[]): readonly FindingGroup[] {
+	const incidents = groupVictims(groupByRule(scans).flatMap(({findings}) => findings)).map(
+		({release, findings, victims}) => {
+			const count = formatCount(new Set(victims.map(victim => formatReleaseName(victim))).size, 'other release');
+			const title = `${formatSubject(release, scans)} affects ${count}`;
+			return {title, heading: title, severity: victims[0]!.severity, findings: [...findings, ...victims]};
+		},
+	);
+	const grouped = new Set(incidents.flatMap(({findings}) => findings));
+	const rules = groupByRule(
+		scans.map(scan => ({...scan, findings: scan.findings.filter(item => !grouped.has(item))})),
+	);
+	return [...incidents, ...rules.map(group => ({...group, heading: `${group.title} (${group.rule})`}))].toSorted(
+		(a, b) => severitiesDescending.indexOf(a.severity) - severitiesDescending.indexOf(b.severity),
+	);
+}
 
 function listGaps(scans: readonly ClusterScan[]): ReadonlyArray<{title: string; items: readonly string[]}> {
 	const describe = (context: string | null, message: string, releases: readonly string[]): string => {
@@ -149,12 +174,12 @@ function formatText(scans: readonly ClusterScan[], output: Output): SafeText {
 		return indentLines([first, ...indentLines(rest)]);
 	};
 
-	const groups = groupByRule(scans);
+	const groups = groupFindings(scans);
 	const notes = groups
 		.filter(({severity}) => severity === 'info')
 		.flatMap(({rule, title, findings}) =>
-			// Triage cannot show the details of a removal that --kube-version found.
-			rule === 'removed-api'
+			// The titles of these rules would hide what was found, such as a removal that only --kube-version finds.
+			rule === 'removed-api' || rule === 'gitops-managed'
 				? findings.map(item => `${formatSubject(item, scans)}: ${item.title}`)
 				: [`${title}: ${[...new Set(findings.map(item => formatSubject(item, scans)))].join(', ')}`],
 		);
@@ -162,8 +187,8 @@ function formatText(scans: readonly ClusterScan[], output: Output): SafeText {
 	const blocks = [
 		...groups
 			.filter(({severity}) => severity !== 'info')
-			.map(({rule, title, severity, findings}) => [
-				colorize(output.line(`${title} (${rule})`), output.color ? severityTones[severity] : 'plain'),
+			.map(({heading, severity, findings}) => [
+				colorize(output.line(heading), output.color ? severityTones[severity] : 'plain'),
 				...findings.flatMap(item => wrap(`${formatSubject(item, scans)} (${item.severity}): ${item.title}`)),
 			]),
 		...sections.map(({title, items}) => [output.line(title), ...items.flatMap(item => wrap(item))]),
@@ -184,8 +209,8 @@ function formatMarkdown(scans: readonly ClusterScan[], output: Output): SafeText
 	const page = createMarkdownWriter(output.text);
 	page.heading(1, 'Helm release scan');
 	page.paragraph(formatTotals(scans));
-	for (const {rule, title, findings} of groupByRule(scans)) {
-		page.heading(2, `${title} (${rule})`);
+	for (const {heading, findings} of groupFindings(scans)) {
+		page.heading(2, heading);
 		page.table(
 			['Release', 'Revision', 'Severity', 'Finding'],
 			findings.map(item => [formatSubject(item, scans), item.revision, item.severity, item.title]),
@@ -218,6 +243,7 @@ export const scanCommand: Command = {
 			),
 			value: 'SEVERITY',
 		},
+		defineBooleanFlag('logs', 'Also look for errors in the logs of ready pods (slower)'),
 		defineValueFlag('kube-version VERSION', 'text', 'Also find stored APIs that this Kubernetes version removes'),
 		defineValueFlag('contexts GLOB', 'list', 'Scan every kubeconfig context that matches; can be repeated'),
 	],
