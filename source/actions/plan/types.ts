@@ -163,6 +163,8 @@ export type RollbackPlan = Plan & {
 	readonly to: number;
 	readonly policy: Policy;
 	readonly keepPods?: boolean;
+	/** Notes about resources that had no server-side dry run. */
+	readonly skippedDryRuns?: readonly string[];
 	readonly suspend?: boolean;
 	/** What the user still has to do. */
 	readonly followUp?: readonly string[];

@@ -322,7 +322,12 @@ export async function* planRollback(
 	}
 
 	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace: input.namespace, name: input.name, live: true}, signal, cachedSession),
+		collectReleaseFacts(
+			session,
+			{namespace: input.namespace, name: input.name, live: true, sampleLogs: false},
+			signal,
+			cachedSession,
+		),
 	);
 	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;
 }

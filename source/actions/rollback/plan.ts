@@ -357,10 +357,16 @@ export function assembleRollbackPlan(
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);
 	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps);
 	const consequences = predictApplyConsequences(facts, changes, objects);
+	const seenFailing = findStoredRevision(history, to)?.seenFailing;
 	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects, consequences});
 	return {
 		...basePlan,
-		warnings: [...pods.warnings, ...toConsequenceWarnings(consequences)],
+		skippedDryRuns: describeSkippedDryRuns(facts),
+		warnings: [
+			...(seenFailing === undefined ? [] : [`Revision ${to} may not work: ${seenFailing.replace(/\.$/v, '')}.`]),
+			...pods.warnings,
+			...toConsequenceWarnings(consequences),
+		],
 		rollouts: pods.rollouts,
 		keepPods: facts.keepPods ?? false,
 		chart: {from: formatChart(facts, history.believed.last), to: formatChart(facts, to)},

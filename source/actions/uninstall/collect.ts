@@ -74,7 +74,7 @@ async function* readUninstallFacts(
 	const {namespace, name, keepHistory, groupMembers: groupReleases = [], acknowledge, flags} = input;
 	const cachedSession = createCachedSession(session);
 	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+		collectReleaseFacts(session, {namespace, name, live: true, sampleLogs: false}, signal, cachedSession),
 	);
 	if (!read.ok) {
 		return read;
