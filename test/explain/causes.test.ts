@@ -59,6 +59,7 @@ it.each([
 	['uninstall-incomplete', 'Error: uninstallation completed with 1 error(s): etcdserver: request timed out'],
 	['uninstall-stuck', 'Error: uninstallation completed with 1 error(s): uninstall: Failed to purge the release'],
 	['flux-nothing-to-uninstall', 'Helm uninstall failed: uninstall: Release not loaded: db: release: not found'],
+	['wait-ended-early', `${failed} resource StatefulSet/a/db not ready. status: Failed, message: 1 pods have failed`],
 	['name-in-use', 'Error: a release named db already exists.'],
 	['forbidden', 'Error: configmaps is forbidden: User "ci" cannot list configmaps in the namespace "db"'],
 	['resource-not-in-manifest', 'Error: no Secret with the name "db" found'],

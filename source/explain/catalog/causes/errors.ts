@@ -233,6 +233,14 @@ export const errorCauses: CauseEntries = {
 		rules: ['mixed-writers'],
 		pattern: /error looking up service account/iv,
 	},
+	'wait-ended-early': {
+		title: 'Helm stopped waiting because a resource had failed',
+		meaning:
+			"This is not a timeout. Helm 4's watcher gives up on a failed resource, even if the failing pods are old ones.",
+		fix: 'Run triage to see why the pods fail; to replace pods that were already failing, use --wait=legacy',
+		rules: ['wait-timed-out'],
+		pattern: /^(?!.*context deadline exceeded).*not ready\. status: Failed/iv,
+	},
 	'not-recognized': {
 		title: 'The cause of the failure is not recognized',
 		meaning: 'Helm tried to undo a failed operation, but the original error is not a known one.',
