@@ -125,6 +125,9 @@ const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEn
 /** Introduces an upgrade's value changes in `details`. Reports look for it in the journal. */
 export const commitReminder = 'Commit this to your repository, or the next pipeline run will revert it:';
 
+/** Introduces the command that shows what a concurrent deploy lost. Reports look for it too. */
+export const overwriteReminder = 'Review the lost changes with';
+
 /** The backup ID is the last segment of a POSIX or Windows path. */
 const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 

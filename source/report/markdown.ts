@@ -59,7 +59,9 @@ function listReasons({action, about, seen, clientDead}: ReportedAction): readonl
 function writeAction(page: MarkdownWriter, entry: ReportedAction): void {
 	const {action, about, person, commands, steps, why, recheck, backupId} = entry;
 	const details = listOutcomeDetails(entry);
-	const scope = about === null ? '' : ` ${about.replaceAll(/\b(from|to) (?=\d)/gv, '$1 revision ')}`;
+	// After a concurrent deploy, an upgrade gets another number than the planned one.
+	const chosen = action === 'upgrade' ? about?.replace(/ to \d+/v, '') : about;
+	const scope = typeof chosen === 'string' ? ` ${chosen.replaceAll(/\b(from|to) (?=\d)/gv, '$1 revision ')}` : '';
 	page.heading(3, `${capitalize(action)}: ${formatAuditResult(entry)}`);
 	page.list([`Chosen by ${person ?? 'an unknown user'}: ${action}${scope}.`, ...listReasons(entry)]);
 	page.commands(commands);

@@ -1,5 +1,5 @@
 import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
-import {commitReminder, formatAuditResult} from '../audit/entries.ts';
+import {commitReminder, formatAuditResult, overwriteReminder} from '../audit/entries.ts';
 import {describeRevisionChanges} from '../diff/revision-changes.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isPending} from '../release/history/status.ts';
@@ -241,6 +241,7 @@ export const listPreventionTasks = (
 			.slice(lastRevert + 1)
 			.flatMap(entry => listOutcomeDetails(entry))
 			.filter(line => line.startsWith(commitReminder)),
+		...recent.flatMap(entry => listOutcomeDetails(entry).findLast(line => line.includes(overwriteReminder)) ?? []),
 	].map(what => ({what, command: null}));
 };
 

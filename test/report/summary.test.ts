@@ -44,7 +44,7 @@ describe('incident summary', () => {
 			left: [{what: expect.stringContaining('Correct the change at its source') as string}],
 		});
 		expect(after.timeline.map(({event}) => event).join('\n')).toMatch(
-			/^Revision 1 .*\nRevision 2 .*image.*\n.*started rollback\nRevision 3 .*\nResult of rollback: succeeded\nThe problem is gone/v,
+			/^Revision 1 .*\nRevision 2 .*image.*\n.*started rollback\nRevision 3 .*\nResult of rollback: succeeded\nRecovered\. The problem is gone/v,
 		);
 		const markdown = formatReportMarkdown(after, session.redactor);
 		expect(markdown).toContain('Why revision 1: ');

@@ -1,7 +1,8 @@
+import {overwriteReminder} from '../../audit/entries.ts';
 import {isRollbackTo} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {capitalizeSentence} from '../../shared/format.ts';
+import {capitalize} from '../../shared/format.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
 
 /** A change to the release records made by another client. */
@@ -9,6 +10,8 @@ export type ConcurrentWrite = {
 	/** Null if the record has no revision number. */
 	readonly revision: number | null;
 	readonly what: string;
+	/** The action replaced this revision without having previewed it. */
+	readonly isOverwritten?: true;
 };
 
 /** The metadata of a release record, read without its body. */
@@ -27,83 +30,102 @@ const findAddedRecords = <T extends {readonly name: string}>(
 
 /** Excludes the records that the plan expects Helm to prune under the history limit. */
 const findUnexpectedDeletions = (
-	{records, prunes}: Plan,
+	{action, records, prunes}: Plan,
 	current: ReadonlyArray<{readonly name: string}>,
 ): readonly PinnedRecord[] => {
 	const existing = new Set(current.map(({name}) => name));
 	const pruned = new Set(prunes.map(({name}) => name));
-	return records.filter(({name}) => !existing.has(name) && !pruned.has(name));
+	return records.filter(({name}) => action !== 'uninstall' && !existing.has(name) && !pruned.has(name));
 };
 
 export const formatOptionalRevision = (revision: number | null): string =>
 	revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
+/** The statuses that Helm gives to existing revisions during an action. */
+const isOwnStatus = (action: string, status: string | null): boolean =>
+	status === 'superseded' || (action === 'uninstall' && (status === 'uninstalling' || status === 'uninstalled'));
+
 /**
  * Detects concurrent writes from record labels, right after Helm's first write. Helm increments the last revision it
  * reads, so an extra revision means that another client wrote between our last check and Helm's read.
  */
-export const findWritesBeforeRollback = (
-	plan: Plan,
-	current: readonly ObservedRecord[],
-): readonly ConcurrentWrite[] => {
-	const addedRecords = findAddedRecords(plan.records, current);
-	const rollbackRevision =
-		addedRecords
-			.filter(({status}) => status === `pending-${plan.action}`)
-			.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0] ??
-		addedRecords.find(({revision}) => revision === (plan.from ?? 0) + 1);
+export const findWritesBeforeHelm = (plan: Plan, current: readonly ObservedRecord[]): readonly ConcurrentWrite[] => {
+	const {action, records, from} = plan;
+	const added = findAddedRecords(records, current).toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0));
+	const own =
+		added.findLast(({status}) => status === `pending-${action}`) ??
+		added.find(({revision}) => revision === (from ?? 0) + 1);
+	// An uninstall deletes the records, so an update cannot be detected afterward.
+	const updated = current.filter(
+		({name, resourceVersion, status}) =>
+			!isOwnStatus(action, status) &&
+			records.some(old => old.name === name && old.resourceVersion !== resourceVersion),
+	);
+	const others = action === 'uninstall' ? [...updated, ...added] : added.filter(record => record !== own);
 	return [
-		...addedRecords
-			.filter(record => record !== rollbackRevision)
-			.map(({revision, status}): ConcurrentWrite => ({
-				revision,
-				what:
-					`Another client created ${formatOptionalRevision(revision)} (${status ?? 'no status'}) between ` +
-					`the preview and Helm's first write.`,
-			})),
-		...findUnexpectedDeletions(plan, current).map(({revision}): ConcurrentWrite => ({
+		...others.map(record => ({
+			revision: record.revision,
+			what:
+				`Another client ${added.includes(record) ? 'created' : 'updated'} ${formatOptionalRevision(record.revision)} ` +
+				`(${record.status ?? 'no status'}) between the preview and Helm's first write.`,
+		})),
+		...findUnexpectedDeletions(plan, current).map(({revision}) => ({
 			revision,
 			what: `The record of ${formatOptionalRevision(revision)} was deleted after the preview.`,
 		})),
 	];
 };
 
+/** The revisions created since planning, newest first. */
+export const listNewRevisions = ({records}: Plan, {revisions}: History): readonly Revision[] =>
+	revisions.filter(({record}) => records.every(({name}) => name !== record.object.name));
+
 /** Finds the first new revision that matches the planned rollback. */
 export const findRollbackRevision = (plan: Plan, after: History): Revision | null =>
-	findAddedRecords(
-		plan.records,
-		after.revisions.map(revision => ({name: revision.record.object.name, revision})),
-	)
-		.map(({revision}) => revision)
-		.filter(revision => isRollbackTo(plan.to, revision))
-		.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0))[0] ?? null;
+	listNewRevisions(plan, after).findLast(revision => isRollbackTo(plan.to, revision)) ?? null;
 
-/** After Helm exits, uses the decoded records to find revisions that another client created or deleted. */
-export const findWritesDuringRollback = (
-	plan: Plan,
-	after: History,
-	ownRevision: Revision | null = findRollbackRevision(plan, after),
-): readonly ConcurrentWrite[] => {
-	const names = after.revisions.map(revision => ({name: revision.record.object.name, revision}));
-	return [
-		...findAddedRecords(plan.records, names)
-			.filter(({revision}) => revision !== ownRevision)
-			.map(({revision: {revision, status, description}}): ConcurrentWrite => ({
+const describeOtherRevision = (
+	{action, cluster, release}: Plan,
+	other: Revision,
+	own: Revision | null,
+): ConcurrentWrite => {
+	const {revision, status, description} = other;
+	const what =
+		`Another client created ${formatOptionalRevision(revision)} during the ${action} ` +
+		`(${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`;
+	if (own?.completed !== true || other.completed !== true) {
+		return {revision, what};
+	}
+
+	const diff = `\`helm-triage diff ${cluster.namespace}/${release.name} ${revision} ${own.revision}\``;
+	return (revision ?? 0) < (own.revision ?? 0)
+		? {
 				revision,
-				what:
-					`Another client created ${formatOptionalRevision(revision)} during the ${plan.action} ` +
-					`(${status ?? 'no status'}` +
-					`${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
-			})),
-		...findUnexpectedDeletions(plan, names).map(({revision}): ConcurrentWrite => ({
-			revision,
-			what: `The record of ${formatOptionalRevision(revision)} was deleted during the ${plan.action}.`,
-		})),
-	];
+				isOverwritten: true,
+				what: `${what} This ${action} created revision ${own.revision} and overwrote revision ${revision}. ${overwriteReminder} ${diff}.`,
+			}
+		: {
+				revision,
+				what: `${what} It overwrote revision ${own.revision}, which this ${action} created. ${overwriteReminder} ${diff}.`,
+			};
 };
 
+/** After Helm exits, uses the decoded records to find revisions that another client created or deleted. */
+export const findWritesDuringHelm = (plan: Plan, after: History, own: Revision | null): readonly ConcurrentWrite[] => [
+	...listNewRevisions(plan, after)
+		.filter(revision => revision !== own)
+		.map(revision => describeOtherRevision(plan, revision, own)),
+	...findUnexpectedDeletions(
+		plan,
+		after.revisions.map(({record}) => record.object),
+	).map(({revision}) => ({
+		revision,
+		what: `The record of ${formatOptionalRevision(revision)} was deleted during the ${plan.action}.`,
+	})),
+];
+
 /**
- * A rollback only ever changes older revisions to `superseded`, so any other status change came from another client.
+ * Finds status changes that the action cannot have made.
  * For example, a client presumed dead marks its revision `deployed` once the rollback makes its resources ready,
  * leaving two deployed revisions (verified on 4.3.1).
  */
@@ -116,7 +138,9 @@ export const findConcurrentStatusChanges = (
 	return after.revisions
 		.filter(
 			({record, status}) =>
-				old.has(record.object.name) && old.get(record.object.name) !== status && status !== 'superseded',
+				old.has(record.object.name) &&
+				old.get(record.object.name) !== status &&
+				!isOwnStatus(operation, status),
 		)
 		.map(({revision, record, status}): ConcurrentWrite => ({
 			revision,
@@ -136,7 +160,7 @@ export const findConcurrentlyCompletedOperations = (
 	before: History,
 	after: History,
 ): readonly ConcurrentWrite[] => {
-	if (findRollbackRevision(plan, after)?.status !== 'deployed') {
+	if (plan.action !== 'rollback' || findRollbackRevision(plan, after)?.status !== 'deployed') {
 		return [];
 	}
 
@@ -160,29 +184,13 @@ export const findLateWrites = (
 ): readonly ConcurrentWrite[] => {
 	const before = new Map(baseline.map(record => [record.name, record]));
 	return [
-		...current.flatMap((record): ConcurrentWrite[] => {
-			const old = before.get(record.name);
-			if (old === undefined) {
-				return [
-					{
-						revision: record.revision,
-						what: capitalizeSentence(
-							`${formatOptionalRevision(record.revision)} was created (${record.status ?? 'no status'}).`,
-						),
-					},
-				];
-			}
-
-			return old.resourceVersion === record.resourceVersion && old.uid === record.uid
-				? []
-				: [
-						{
-							revision: record.revision,
-							what:
-								`The record of ${formatOptionalRevision(record.revision)} was updated from ` +
-								`${old.status ?? 'no status'} to ${record.status ?? 'no status'}.`,
-						},
-					];
+		...current.flatMap(({name, revision, status, uid, resourceVersion}) => {
+			const old = before.get(name);
+			const what =
+				old === undefined
+					? `${capitalize(formatOptionalRevision(revision))} was created (${status ?? 'no status'}).`
+					: `The record of ${formatOptionalRevision(revision)} was updated from ${old.status ?? 'no status'} to ${status ?? 'no status'}.`;
+			return old?.resourceVersion === resourceVersion && old.uid === uid ? [] : [{revision, what}];
 		}),
 		...baseline
 			.filter(({name}) => current.every(record => record.name !== name))

@@ -1,8 +1,10 @@
 import {extractHelmError} from '../../audit/entries.ts';
-import type {History} from '../../release/history/types.ts';
+import {describeExpiredTimeout} from '../../config/describe-policy.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from '../recovery/types.ts';
-import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
+import type {ConcurrentWrite} from './concurrent-writes.ts';
 
 /** In order. An action either runs Helm or writes to the API itself. `watch` runs only if the release was locked. */
 export type ActionPhase = 'verify' | 'backup' | 'run' | 'write' | 'check' | 'watch' | 'observe' | 'done';
@@ -64,35 +66,38 @@ export type HelmOutcome<P extends Plan = Plan> = BaseOutcome<P> & {
 export type RollbackOutcome = HelmOutcome<RollbackPlan>;
 
 /** Describes the exit status and error of a failed Helm process. Callers append the result to a sentence. */
-export const describeHelmExit = ({
-	exitCode,
-	signal,
-	output,
-}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
+const describeHelmExit = ({exitCode, signal, output}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
 	const error = extractHelmError(output.lines.join('\n'));
 	const exitStatus = signal === null ? `exited with code ${exitCode ?? 'unknown'}` : `was terminated by ${signal}`;
 	return `Helm ${exitStatus}${error === null ? ' and printed nothing.' : `:\n${error}`}`;
 };
 
-/** Separates the revision that the action wrote from concurrent writes by other clients. */
-type WriteAttribution = {readonly revision: number | null; readonly strangers: readonly ConcurrentWrite[]};
+/** Says why Helm failed, or returns `unconfirmed` if it exited with 0. */
+export const describeHelmFailure = (outcome: HelmOutcome, subject: string, unconfirmed: string): readonly string[] => {
+	const {exitCode, plan, output} = outcome;
+	const timeout = plan.policy && describeExpiredTimeout(plan.policy, output.lines.join('\n'));
+	return exitCode === 0
+		? [unconfirmed]
+		: [`${subject} failed: ${describeHelmExit(outcome)}`, ...(timeout === null ? [] : [timeout])];
+};
+
+/** Describes the release after an action, including the writes of other clients. */
+export const describeFinalState = ({after, strangers}: BaseOutcome): readonly string[] => [
+	...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
+	...strangers.map(({what}) => what),
+];
 
 /**
  * The action-specific part of running Helm: evaluating and describing the result. Backup, stale-plan checks,
  * journaling, interruption and watching are shared by all actions.
  */
 export type HelmResultEvaluator<P extends Plan> = {
-	/** Detects concurrent writes from record metadata after Helm's first write. */
-	readonly atFirstWrite: (plan: P, now: readonly ObservedRecord[]) => readonly ConcurrentWrite[];
-	/** Attributes the decoded records to this action or to other clients after Helm exits. */
-	readonly afterwards: (plan: P, before: History, after: History) => WriteAttribution;
+	/** Finds the revision that the action created. */
+	readonly findRevision?: (outcome: HelmOutcome<P>, after: History) => Revision | null;
+	/** Whether overwriting a revision that was created after planning fails the action. */
+	readonly failsOnOverwrite?: true;
 	/** Whether the release records and resources confirm success. */
 	readonly hasSucceeded: (outcome: HelmOutcome<P>) => boolean;
-	/**
-	 * Returns writes showing that another client was active during a successful action. If there are any, the final
-	 * watch is unnecessary.
-	 */
-	readonly alive: (outcome: HelmOutcome<P>) => readonly ConcurrentWrite[];
 	/** Describes the state after success, one sentence per item. */
 	readonly describeSuccess: (outcome: HelmOutcome<P>) => readonly string[];
 	/** Describes the failure and the resulting state on separate lines. */
@@ -100,5 +105,5 @@ export type HelmResultEvaluator<P extends Plan> = {
 	/** Suggests the next step after a failure. */
 	readonly failureHint: (outcome: HelmOutcome<P>) => string;
 	/** Returns an opening clause stating that the action completed. */
-	readonly wasDone: (plan: P) => string;
+	readonly wasDone: (outcome: HelmOutcome<P>) => string;
 };

@@ -9,6 +9,12 @@ import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
 import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
+import {
+	findConcurrentlyCompletedOperations,
+	findConcurrentStatusChanges,
+	findWritesBeforeHelm,
+	findWritesDuringHelm,
+} from './concurrent-writes.ts';
 import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
 import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
 import {hasControllers} from './recheck.ts';
@@ -58,16 +64,20 @@ async function* readStateAfterHelm<P extends Plan>(
 	}
 
 	const after = loaded.value;
-	const {revision, strangers: concurrentWrites} = evaluator.afterwards(plan, before, after);
-	const concurrentRevisions = new Set(concurrentWrites.map(write => write.revision));
+	const own = evaluator.findRevision?.(outcome, after) ?? null;
+	const revision = own?.revision ?? null;
+	const concurrentWrites = [
+		...findWritesDuringHelm(plan, after, own),
+		...findConcurrentStatusChanges(before, after, plan.action),
+		...findConcurrentlyCompletedOperations(plan, before, after),
+	];
+	// The decoded records override what was inferred from labels while Helm ran.
+	const attributed = new Set([own?.revision, ...concurrentWrites.map(write => write.revision)]);
 	const checked: HelmOutcome<P> = {
 		...outcome,
 		after,
 		revision,
-		strangers: [
-			...outcome.strangers.filter(write => !concurrentRevisions.has(write.revision)),
-			...concurrentWrites,
-		],
+		strangers: [...outcome.strangers.filter(write => !attributed.has(write.revision)), ...concurrentWrites],
 	};
 	return postCheck === undefined ? checked : yield* postCheck(session, checked, waitSignal);
 }
@@ -139,7 +149,7 @@ type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal; r
  */
 async function* runAndMonitorHelm<P extends Plan>(
 	session: Session,
-	{evaluator, pollIntervalMs = 1000, inputs}: HelmExecution<P>,
+	{pollIntervalMs = 1000, inputs}: HelmExecution<P>,
 	start: HelmOutcome<P>,
 	{helm, arguments_, signal, podSteps}: AbortableHelmInvocation,
 ): HelmRunSteps<P, Result<HelmOutcome<P>>> {
@@ -200,7 +210,7 @@ async function* runAndMonitorHelm<P extends Plan>(
 			}
 
 			firstWriteSeen = true;
-			outcome = {...outcome, strangers: evaluator.atFirstWrite(outcome.plan, currentRecords.value)};
+			outcome = {...outcome, strangers: findWritesBeforeHelm(outcome.plan, currentRecords.value)};
 			yield {kind: 'partial', value: outcome};
 		}
 	} finally {
@@ -280,7 +290,7 @@ export async function* executeHelm<P extends Plan>(
 	});
 	if (!hasSucceeded) {
 		const failure = hasHelmSucceeded
-			? `${evaluator.wasDone(plan)}, but some pods were not replaced.`
+			? `${evaluator.wasDone(checked)}, but some pods were not replaced.`
 			: evaluator.describeFailure(checked);
 		const facts = [...failure.split('\n'), ...podSteps.describe()];
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
@@ -301,12 +311,15 @@ export async function* executeHelm<P extends Plan>(
 	}
 
 	yield {kind: 'partial', value: checked};
-	const activeClientWrites = evaluator.alive(checked);
+	const activeClientWrites = [
+		...findConcurrentStatusChanges(checked.before, checked.after!, plan.action),
+		...checked.strangers.filter(({isOverwritten}) => isOverwritten && evaluator.failsOnOverwrite),
+	];
 	const {outcome: watched, late: lateWrites} =
 		activeClientWrites.length > 0
 			? {outcome: checked, late: activeClientWrites}
 			: yield* watchForLateWrites(session, checked, signal);
 	const facts = [...evaluator.describeSuccess(watched), ...podSteps.describe()];
-	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(plan), lateWrites);
+	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(checked), lateWrites);
 	return yield* finishRun(session, {...watched, facts}, error);
 }

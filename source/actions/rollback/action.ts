@@ -1,4 +1,3 @@
-import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
@@ -6,14 +5,13 @@ import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/fl
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, Toggle} from '../action.ts';
+import {findRollbackRevision} from '../execute/concurrent-writes.ts';
 import {
-	findConcurrentlyCompletedOperations,
-	findConcurrentStatusChanges,
-	findRollbackRevision,
-	findWritesBeforeRollback,
-	findWritesDuringRollback,
-} from '../execute/concurrent-writes.ts';
-import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
+	describeFinalState,
+	describeHelmFailure,
+	type HelmResultEvaluator,
+	type RollbackOutcome,
+} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
 import {suspendFlag} from '../flux/rollback.ts';
@@ -43,17 +41,14 @@ export const describeRollbackSuccess = ({
 ];
 
 export const describeRollbackFailure = (outcome: RollbackOutcome): string => {
-	const {exitCode, after, strangers: concurrentWrites, plan, output} = outcome;
-	const summary =
-		exitCode === 0
-			? `Helm reported rolling back ${plan.release.name}, but the release records do not confirm it.`
-			: `The rollback of ${plan.release.name} to revision ${plan.to} failed: ${describeHelmExit(outcome)}`;
-	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
+	const {plan} = outcome;
 	return [
-		summary,
-		...(cause === null ? [] : [cause]),
-		...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
-		...concurrentWrites.map(({what: message}) => message),
+		...describeHelmFailure(
+			outcome,
+			`The rollback of ${plan.release.name} to revision ${plan.to}`,
+			`Helm reported rolling back ${plan.release.name}, but the release records do not confirm it.`,
+		),
+		...describeFinalState(outcome),
 		...(plan.followUp ?? []).slice(0, 1),
 	].join('\n');
 };
@@ -72,21 +67,12 @@ export const formatRollbackFailureHint = ({plan, backup, after}: RollbackOutcome
 
 /** Evaluates a rollback by the revision that it created. */
 const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
-	atFirstWrite: findWritesBeforeRollback,
-	afterwards: (plan, before, after) => ({
-		revision: findRollbackRevision(plan, after)?.revision ?? null,
-		strangers: [
-			...findWritesDuringRollback(plan, after),
-			...findConcurrentStatusChanges(before, after),
-			...findConcurrentlyCompletedOperations(plan, before, after),
-		],
-	}),
+	findRevision: ({plan}, after) => findRollbackRevision(plan, after),
 	hasSucceeded: didRollbackSucceed,
-	alive: ({before, after}) => (after === null ? [] : findConcurrentStatusChanges(before, after)),
 	describeSuccess: describeRollbackSuccess,
 	describeFailure: describeRollbackFailure,
 	failureHint: formatRollbackFailureHint,
-	wasDone: ({to}) => `The rollback to revision ${to} completed`,
+	wasDone: ({plan: {to}}) => `The rollback to revision ${to} completed`,
 };
 
 type RollbackExecution = {readonly plan: RollbackPlan};

@@ -1,73 +1,9 @@
-import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import type {History} from '../../release/history/types.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {capitalizeSentence, formatCount, joinWithAnd} from '../../shared/format.ts';
-import {formatOptionalRevision, type ConcurrentWrite} from '../execute/concurrent-writes.ts';
-import {describeHelmExit, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
+import {formatOptionalRevision, listNewRevisions} from '../execute/concurrent-writes.ts';
+import {describeHelmFailure, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
-
-/** Any other status must have been written by another client. */
-const statusesWrittenByUninstall = new Set<string | null>(['uninstalling', 'uninstalled', 'superseded']);
-
-const findWritesBeforeUninstall: HelmResultEvaluator<UninstallPlan>['atFirstWrite'] = ({records}, current) => {
-	const before = new Map(records.map(record => [record.name, record]));
-	return current.flatMap(({name, resourceVersion, revision, status}): ConcurrentWrite[] => {
-		const old = before.get(name);
-		if (old === undefined) {
-			return [
-				{
-					revision,
-					what:
-						`Another client created ${formatOptionalRevision(revision)} (${status ?? 'no status'}) ` +
-						`between the preview and Helm's first write.`,
-				},
-			];
-		}
-
-		return old.resourceVersion === resourceVersion || statusesWrittenByUninstall.has(status)
-			? []
-			: [
-					{
-						revision,
-						what:
-							`Another client updated ${formatOptionalRevision(revision)} ` +
-							`(${status ?? 'no status'}) between the preview and Helm's first write.`,
-					},
-				];
-	});
-};
-
-/** An uninstall never creates a revision, so a new one came from another client. */
-const findRevisionsAddedDuringUninstall = ({records}: UninstallPlan, after: History): readonly ConcurrentWrite[] => {
-	const known = new Set(records.map(({name}) => name));
-	return after.revisions
-		.filter(({record}) => !known.has(record.object.name))
-		.map(({revision, status, description}): ConcurrentWrite => ({
-			revision,
-			what:
-				`Another client created ${formatOptionalRevision(revision)} during the uninstall ` +
-				`(${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
-		}));
-};
-
-/** Finds status changes that an uninstall cannot cause, such as a client presumed dead completing its operation. */
-const findStatusChangesDuringUninstall = (before: History, after: History): readonly ConcurrentWrite[] => {
-	const old = new Map(before.revisions.map(({record, status}) => [record.object.name, status]));
-	return after.revisions
-		.filter(
-			({record, status}) =>
-				old.has(record.object.name) &&
-				old.get(record.object.name) !== status &&
-				!statusesWrittenByUninstall.has(status),
-		)
-		.map(({revision, record, status}): ConcurrentWrite => ({
-			revision,
-			what:
-				`Another client changed ${formatOptionalRevision(revision)} from ` +
-				`${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`,
-		}));
-};
 
 /** Helm deletes only the records that it can decode. */
 const getDeletableRecordNames = ({before}: UninstallOutcome): ReadonlySet<string> =>
@@ -75,7 +11,7 @@ const getDeletableRecordNames = ({before}: UninstallOutcome): ReadonlySet<string
 
 const recordsConfirmUninstall = (outcome: UninstallOutcome): boolean => {
 	const {plan, after} = outcome;
-	if (after === null || findRevisionsAddedDuringUninstall(plan, after).length > 0) {
+	if (after === null || listNewRevisions(plan, after).length > 0) {
 		return false;
 	}
 
@@ -185,21 +121,15 @@ const describeRecordsAfterUninstall = ({after, plan}: UninstallOutcome): readonl
 		: describeCurrentReleaseState(after);
 };
 
-const summarizeUninstallFailure = (outcome: UninstallOutcome): string => {
-	const {
-		plan: {release},
-		exitCode,
-		after,
-	} = outcome;
-	if (exitCode === 0) {
-		return after !== null && recordsConfirmUninstall(outcome)
-			? `Helm reported uninstalling ${release.name}, but ` +
-					`${formatCount(findUnexpectedLeftovers(outcome).length, 'resource')} still ` +
-					`${findUnexpectedLeftovers(outcome).length === 1 ? 'exists' : 'exist'}.`
-			: `Helm reported uninstalling ${release.name}, but the release records do not confirm it.`;
+const describeDiscrepancy = (outcome: UninstallOutcome, unreadableCount: number): string => {
+	if (unreadableCount > 0) {
+		return `${formatCount(unreadableCount, 'resource')} could not be checked`;
 	}
 
-	return `The uninstall of ${release.name} failed: ${describeHelmExit(outcome)}`;
+	const {length} = findUnexpectedLeftovers(outcome);
+	return recordsConfirmUninstall(outcome)
+		? `${formatCount(length, 'resource')} still ${length === 1 ? 'exists' : 'exist'}`
+		: 'the release records do not confirm it';
 };
 
 /**
@@ -210,15 +140,15 @@ const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: Unin
 	exitCode === 0 && !plan.keepHistory && (remaining ?? []).some(({deletedAt}) => deletedAt === null);
 
 const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFailure'] = outcome => {
-	const {left: remaining, strangers: concurrentWrites, plan, exitCode, output} = outcome;
+	const {left: remaining, strangers: concurrentWrites, plan} = outcome;
 	const unreadable = (remaining ?? []).filter(({isUnreadable}) => isUnreadable);
-	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	return [
-		exitCode === 0 && unreadable.length > 0
-			? `Helm reported uninstalling ${plan.release.name}, but ${formatCount(unreadable.length, 'resource')} could not be checked.`
-			: summarizeUninstallFailure(outcome),
-		...(cause === null ? [] : [cause]),
+		...describeHelmFailure(
+			outcome,
+			`The uninstall of ${plan.release.name}`,
+			`Helm reported uninstalling ${plan.release.name}, but ${describeDiscrepancy(outcome, unreadable.length)}.`,
+		),
 		...describeRecordsAfterUninstall(outcome),
 		...(remaining === null || plannedCount === 0 || unreadable.length > 0
 			? []
@@ -272,20 +202,11 @@ const formatUninstallFailureHint: HelmResultEvaluator<UninstallPlan>['failureHin
 
 /** An uninstall succeeded if its records and resources were removed and no other client wrote to the release. */
 export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
-	atFirstWrite: findWritesBeforeUninstall,
-	afterwards: (plan, before, after) => ({
-		revision: null,
-		strangers: [
-			...findRevisionsAddedDuringUninstall(plan, after),
-			...findStatusChangesDuringUninstall(before, after),
-		],
-	}),
 	hasSucceeded: outcome => recordsConfirmUninstall(outcome) && findUnexpectedLeftovers(outcome).length === 0,
-	alive: ({before, after}) => (after === null ? [] : findStatusChangesDuringUninstall(before, after)),
 	describeSuccess: describeUninstallSuccess,
 	describeFailure: describeUninstallFailure,
 	failureHint: formatUninstallFailureHint,
-	wasDone: ({release}) => `${release.name} was uninstalled`,
+	wasDone: ({plan: {release}}) => `${release.name} was uninstalled`,
 };
 
 /** Skips terminating resources for which the user acknowledged that a finalizer may block deletion. */

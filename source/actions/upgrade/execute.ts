@@ -1,23 +1,22 @@
 import {commitReminder} from '../../audit/entries.ts';
-import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {getPolicyFlags} from '../../config/policy.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
 import {inspectHealth} from '../../health/collect.ts';
 import type {Health} from '../../health/types.ts';
 import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
-import {getRevisionByNumber, getRollbackTarget} from '../../release/history/revisions.ts';
+import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
 import {isJsonSuperset} from '../../shared/json.ts';
 import {forwardProgress, mapPartials, type AsyncTask} from '../../shared/progress.ts';
 import {fail} from '../../shared/result.ts';
+import {listNewRevisions} from '../execute/concurrent-writes.ts';
 import {
-	findConcurrentStatusChanges,
-	findWritesBeforeRollback,
-	findWritesDuringRollback,
-} from '../execute/concurrent-writes.ts';
-import {describeHelmExit, type HelmOutcome, type HelmResultEvaluator} from '../execute/helm-outcome.ts';
+	describeFinalState,
+	describeHelmFailure,
+	type HelmOutcome,
+	type HelmResultEvaluator,
+} from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import {formatBlockerWithResource, type Replan} from '../execute/verify.ts';
 import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
@@ -36,22 +35,32 @@ type UpgradeOutcome = HelmOutcome<UpgradePlan>;
 
 const maxEvidenceItems = 5;
 
-const findUpgradeRevision = ({to, inputs}: UpgradePlan, after: History | null): Revision | null => {
-	const revision = after === null ? null : getRevisionByNumber(after, to);
-	const values = revision?.record.decoded?.release?.config ?? null;
+/**
+ * The planned number is only a prediction, because another client can deploy just before Helm starts. Helm prints the
+ * actual number if it succeeds.
+ */
+const findUpgradeRevision = ({plan, output}: UpgradeOutcome, after: History): Revision | null => {
+	const added = listNewRevisions(plan, after);
+	const printed = /^STATUS: deployed\nREVISION: (\d+)$/mv.exec(output.lines.join('\n'))?.[1];
+	if (printed !== undefined) {
+		return added.find(({revision}) => revision === Number(printed)) ?? null;
+	}
+
 	// Helm can add empty maps and drop nulls while it merges subchart values.
-	return revision !== null && getRollbackTarget(revision) === null && isJsonSuperset(values, inputs.values)
-		? revision
-		: null;
+	const candidates = added.filter(
+		revision =>
+			getRollbackTarget(revision) === null &&
+			isJsonSuperset(revision.record.decoded?.release?.config ?? null, plan.inputs.values),
+	);
+	return (
+		candidates.findLast(({record}) => record.decoded?.release?.manifest === plan.expectedManifest) ??
+		candidates.at(-1) ??
+		null
+	);
 };
 
-const hasEndedAs = (status: string, {plan, after}: UpgradeOutcome): boolean =>
-	findUpgradeRevision(plan, after)?.status === status && after?.believed.last === plan.to;
-
-const describeState = ({after, strangers}: UpgradeOutcome): readonly string[] => [
-	...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
-	...strangers.map(({what}) => what),
-];
+const hasEndedAs = (status: string, {revision, after}: UpgradeOutcome): boolean =>
+	after !== null && after.believed.last === revision && getLastRevision(after)?.status === status;
 
 const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[] => {
 	const lines = [
@@ -66,11 +75,11 @@ const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[
 };
 
 const describeSuccess = (outcome: UpgradeOutcome): readonly string[] => {
-	const {plan, after, backup} = outcome;
+	const {plan, after, backup, revision} = outcome;
 	const isAsPreviewed =
-		plan.expectedManifest === null || plan.expectedManifest === findStoredRelease(after!, plan.to)?.manifest;
+		plan.expectedManifest === null || plan.expectedManifest === findStoredRelease(after!, revision)?.manifest;
 	return [
-		...describeState(outcome),
+		...describeFinalState(outcome),
 		...(isAsPreviewed
 			? []
 			: ['Warning: the deployed manifest differs from the preview. Review it with `helm-triage diff`.']),
@@ -83,37 +92,25 @@ const willRecover = (outcome: UpgradeOutcome): boolean =>
 	outcome.plan.recovery !== null && outcome.strangers.length === 0 && hasEndedAs('failed', outcome);
 
 const upgradeEvaluator: HelmResultEvaluator<UpgradePlan> = {
-	atFirstWrite: findWritesBeforeRollback,
-	afterwards(plan, before, after) {
-		const own = findUpgradeRevision(plan, after);
-		return {
-			revision: own?.revision ?? null,
-			strangers: [
-				...findWritesDuringRollback(plan, after, own),
-				...findConcurrentStatusChanges(before, after, plan.action),
-			],
-		};
-	},
+	findRevision: findUpgradeRevision,
+	failsOnOverwrite: true,
 	hasSucceeded: outcome => hasEndedAs('deployed', outcome),
-	alive: ({plan, before, after}) => (after === null ? [] : findConcurrentStatusChanges(before, after, plan.action)),
 	describeSuccess,
 	describeFailure(outcome) {
-		const {plan, exitCode, output, facts} = outcome;
+		const subject = `The ${outcome.plan.action} of ${outcome.plan.release.name}`;
 		return [
-			`The ${plan.action} of ${plan.release.name} failed: ` +
-				(exitCode === 0
-					? 'Helm reported success, but the release records do not confirm it.'
-					: describeHelmExit(outcome)),
-			describeExpiredTimeout(plan.policy, output.lines.join('\n')) ?? [],
-			facts,
-			willRecover(outcome) ? [] : describeState(outcome),
-		]
-			.flat()
-			.join('\n');
+			...describeHelmFailure(
+				outcome,
+				subject,
+				`${subject} failed: Helm reported success, but the release records do not confirm it.`,
+			),
+			...outcome.facts,
+			...(willRecover(outcome) ? [] : describeFinalState(outcome)),
+		].join('\n');
 	},
 	failureHint: ({plan: {cluster, release}}) =>
 		`Run \`helm-triage triage ${cluster.namespace}/${release.name}\` for next steps.`,
-	wasDone: ({action, to}) => `The ${action} to revision ${to} completed`,
+	wasDone: ({plan, revision}) => `The ${plan.action} to revision ${revision} completed`,
 };
 
 const describeHealth = (address: string, {status, reason, pods, events, log, logOf}: Health): readonly string[] => [
@@ -132,7 +129,7 @@ const describeHealth = (address: string, {status, reason, pods, events, log, log
 /** Adds the pod status, events and logs of a failed revision to the error, and so to the journal. */
 async function* captureFailure(session: Session, outcome: UpgradeOutcome): HelmRunSteps<UpgradePlan, UpgradeOutcome> {
 	const {plan, after, exitCode} = outcome;
-	const release = findUpgradeRevision(plan, after)?.record.decoded?.release ?? null;
+	const release = after && findStoredRelease(after, outcome.revision);
 	if (exitCode === 0 || release === null || session.cluster === null) {
 		return outcome;
 	}

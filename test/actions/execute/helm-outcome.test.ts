@@ -4,12 +4,13 @@ import {
 	findConcurrentStatusChanges,
 	findLateWrites,
 	findRollbackRevision,
-	findWritesBeforeRollback,
-	findWritesDuringRollback,
+	findWritesBeforeHelm,
+	findWritesDuringHelm,
 	type ObservedRecord,
 } from '../../../source/actions/execute/concurrent-writes.ts';
 import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../../../source/actions/plan/staleness.ts';
+import type {Plan} from '../../../source/actions/plan/types.ts';
 import {
 	describeRollbackFailure,
 	describeRollbackSuccess,
@@ -50,6 +51,9 @@ const buildOutcome = (changes: Partial<RollbackOutcome>): RollbackOutcome => ({
 	facts: [],
 	...changes,
 });
+
+const findWritesDuringRollback = (rollback: Plan, after: History) =>
+	findWritesDuringHelm(rollback, after, findRollbackRevision(rollback, after));
 
 describe('stale plan detection', () => {
 	const pinned = {name: 'a', uid: 'u', resourceVersion: '1', revision: 1};
@@ -203,12 +207,12 @@ describe('concurrent writes during a rollback', () => {
 				status,
 			})),
 		];
-		expect(findWritesBeforeRollback(plan, observeRecords([3, 'pending-rollback']))).toEqual([]);
-		expect(findWritesBeforeRollback(plan, observeRecords([3, 'deployed']))).toEqual([]);
-		expect(findWritesBeforeRollback(plan, observeRecords([3, 'failed'], [4, 'pending-rollback']))).toMatchObject([
+		expect(findWritesBeforeHelm(plan, observeRecords([3, 'pending-rollback']))).toEqual([]);
+		expect(findWritesBeforeHelm(plan, observeRecords([3, 'deployed']))).toEqual([]);
+		expect(findWritesBeforeHelm(plan, observeRecords([3, 'failed'], [4, 'pending-rollback']))).toMatchObject([
 			{revision: 3},
 		]);
-		expect(findWritesBeforeRollback(plan, observeRecords([3, 'pending-rollback']).slice(1))).toHaveLength(1);
+		expect(findWritesBeforeHelm(plan, observeRecords([3, 'pending-rollback']).slice(1))).toHaveLength(1);
 	});
 });
 

@@ -1,4 +1,9 @@
 import {describe, expect, it} from 'vitest';
+import {
+	findConcurrentStatusChanges,
+	findWritesBeforeHelm,
+	findWritesDuringHelm,
+} from '../../../source/actions/execute/concurrent-writes.ts';
 import {shouldWaitForDeletion, uninstallEvaluator} from '../../../source/actions/uninstall/outcome.ts';
 import {buildTestHistory, configMaps, liveEntry, ownershipAnnotations} from '../plan/release.ts';
 import {buildRemainingResource, buildTestUninstallPlan, buildUninstallOutcome} from './facts.ts';
@@ -13,22 +18,21 @@ const hanging = new Map([
 	liveEntry('ConfigMap/shop/web', ownershipAnnotations, {metadata: {finalizers: ['example.test/guard']}}),
 ]);
 const accepted = buildTestUninstallPlan(before, {live: hanging, acknowledge: ['finalizer-may-hang']});
-const {failureHint, afterwards, alive, atFirstWrite, describeFailure, describeSuccess, hasSucceeded} =
-	uninstallEvaluator;
+const {failureHint, describeFailure, describeSuccess, hasSucceeded} = uninstallEvaluator;
 const observedRecords = plan.records.map(record => ({...record, status: 'superseded'}));
 const terminatingResource = buildRemainingResource('ConfigMap/shop/web', ['example.test/guard']);
 
 describe('first record change during an uninstall', () => {
 	it('attributes an uninstalling or deleted record to Helm', () => {
 		expect(
-			atFirstWrite(
+			findWritesBeforeHelm(
 				plan,
 				observedRecords.map(record =>
 					record.revision === 2 ? {...record, resourceVersion: 'x', status: 'uninstalling'} : record,
 				),
 			),
 		).toEqual([]);
-		expect(atFirstWrite(plan, [])).toEqual([]);
+		expect(findWritesBeforeHelm(plan, [])).toEqual([]);
 	});
 
 	it('attributes a new revision or an unexpected status to another client', () => {
@@ -39,9 +43,9 @@ describe('first record change during an uninstall', () => {
 			revision: 3,
 			status: 'pending-upgrade',
 		};
-		expect(atFirstWrite(plan, [...observedRecords, fresh]).map(({revision}) => revision)).toEqual([3]);
+		expect(findWritesBeforeHelm(plan, [...observedRecords, fresh]).map(({revision}) => revision)).toEqual([3]);
 		expect(
-			atFirstWrite(
+			findWritesBeforeHelm(
 				plan,
 				observedRecords.map(record => ({...record, resourceVersion: 'x', status: 'deployed'})),
 			),
@@ -169,7 +173,7 @@ describe('failed uninstall', () => {
 describe('concurrent writes', () => {
 	it('fails and reports a revision created by another client', () => {
 		const after = buildTestHistory({revision: 3, status: 'deployed'});
-		expect(afterwards(plan, before, after).strangers).toEqual([
+		expect(findWritesDuringHelm(plan, after, null)).toEqual([
 			{revision: 3, what: 'Another client created revision 3 during the uninstall (deployed: Upgrade complete).'},
 		]);
 		expect(hasSucceeded(buildUninstallOutcome(plan, before, {after}))).toBe(false);
@@ -178,11 +182,9 @@ describe('concurrent writes', () => {
 	it('detects a pending operation that completed during the uninstall', () => {
 		const locked = buildTestHistory({revision: 1, status: 'pending-upgrade'});
 		const after = buildTestHistory({revision: 1, status: 'deployed'});
+		expect(findConcurrentStatusChanges(locked, after, 'uninstall').map(({revision}) => revision)).toEqual([1]);
 		expect(
-			alive(buildUninstallOutcome(buildTestUninstallPlan(locked, {live}), locked, {after})).map(
-				({revision}) => revision,
-			),
-		).toEqual([1]);
-		expect(alive(buildUninstallOutcome(plan, before, {after: null}))).toEqual([]);
+			findConcurrentStatusChanges(locked, buildTestHistory({revision: 1, status: 'uninstalled'}), 'uninstall'),
+		).toEqual([]);
 	});
 });
