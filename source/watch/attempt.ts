@@ -1,0 +1,89 @@
+/** Selects what to report from each diagnosis of a running deploy, and what to keep for after a rollback. */
+import {getRollbackTarget, isRollbackTo} from '../release/history/revisions.ts';
+import {isPending} from '../release/history/status.ts';
+import type {Revision} from '../release/history/types.ts';
+import {getWorkloads, isBatch, isSameResource} from '../triage/detect/pods/workloads.ts';
+import {triage} from '../triage/evaluate.ts';
+import {summarizeChanges} from '../triage/revisions.ts';
+import type {Facts, Finding, Triage} from '../triage/types.ts';
+
+/** Why a revision failed, as it was diagnosed while its pods existed. */
+export type CapturedFailure = {
+	readonly revision: number | null;
+	readonly finding: Finding & Required<Pick<Finding, 'cause'>>;
+};
+
+export const isRunning = ({status}: Pick<Revision, 'status'>): boolean =>
+	isPending(status) || status === 'uninstalling';
+
+/** Whether Helm is undoing a failed revision, or has done so. `added` are the new revisions, newest first. */
+export const isUndone = ([latest, previous]: readonly Revision[]): boolean =>
+	latest === undefined ||
+	latest.status === 'uninstalling' ||
+	latest.status === 'uninstalled' ||
+	(previous !== undefined && isRollbackTo(getRollbackTarget(latest) ?? 0, latest));
+
+export function findFailure(facts: Facts, {findings}: Triage): CapturedFailure | null {
+	// While Helm runs, triage omits notes such as a first crash, after which the container is up again.
+	const finding =
+		findings.find(
+			({cause, impact}) => cause !== undefined && impact?.level !== 'info' && impact?.level !== 'risk',
+		) ?? triage({...facts, lock: null}).findings.find(({cause}) => cause?.code === 'recent-restart');
+	return finding?.cause === undefined
+		? null
+		: {revision: facts.history.believed.last, finding: {...finding, cause: finding.cause}};
+}
+
+/** A diagnosis loses its log when the pod is deleted. */
+export const rateEvidence = (failure: CapturedFailure | null): number =>
+	failure === null ? 0 : failure.finding.evidence.some(({kind}) => kind === 'log') ? 2 : 1;
+
+export const identifyFailure = (failure: CapturedFailure): string =>
+	[failure.revision, failure.finding.cause.code, failure.finding.cause.resource.name, rateEvidence(failure)].join(
+		' ',
+	);
+
+/** Keeps the earlier failure if the new diagnosis knows less, unless its workload has become ready. */
+export function selectFailure(
+	kept: CapturedFailure | null,
+	found: CapturedFailure | null,
+	facts: Facts,
+): CapturedFailure | null {
+	if (kept?.revision !== facts.history.believed.last || rateEvidence(found) >= rateEvidence(kept)) {
+		return found;
+	}
+
+	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, kept.finding.cause.resource));
+	return workload?.health.status === 'ready' ? found : kept;
+}
+
+const maxEvidenceItems = 8;
+
+export const listFindingDetails = (finding: Finding): readonly string[] => [
+	...summarizeChanges(finding).map(change => `Changed: ${change}`),
+	// Evidence about a record only says that Helm is running.
+	...finding.evidence
+		.filter(({seen, revision}) => seen && revision === null)
+		.slice(0, maxEvidenceItems)
+		.map(({what}) => what),
+];
+
+export const describeFailure = ({finding}: CapturedFailure): readonly string[] => [
+	`${finding.cause.summary}.`,
+	...listFindingDetails(finding),
+];
+
+export const formatRevisionState = ({revision, status, description}: Revision): string =>
+	`revision ${revision}: ${status}${description === null ? '' : ` (${description.split('\n', 1)[0]!})`}`;
+
+/** The state of each workload and hook, by its name. */
+export const listProgress = (facts: Facts): ReadonlyArray<readonly [string, string]> =>
+	getWorkloads(facts).map(({kind, name, isHook, health, pods}) => [
+		`${isHook ? 'Hook ' : ''}${kind}/${name}`,
+		`${health.reason ?? health.status}${pods === null ? ' (pods could not be read)' : ''}`,
+	]);
+
+export const isRollingOut = (facts: Facts): boolean =>
+	getWorkloads(facts).some(
+		workload => !workload.isHook && !isBatch(workload) && workload.health.status === 'progressing',
+	);
