@@ -197,6 +197,7 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 function isBetweenCrashes(
 	{status, spec, restarts, startedAt}: ContainerContext,
 	run: ContainerRun,
+	{code}: PodProblem,
 	now: number | null,
 ): boolean {
 	const isReady = status['ready'] === true;
@@ -207,7 +208,8 @@ function isBetweenCrashes(
 	const isRepeated =
 		run.durationMs <= stableRunMs ? restarts >= 2 : restarts >= 3 && run.durationMs <= recentCrashWindowMs;
 	// Many programs exit at once until their database is up. Passing a readiness probe shows that they got further.
-	const marginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
+	const exitMarginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
+	const marginMs = code === 'crash-loop' ? exitMarginMs : 30_000;
 	return isRepeated && now - startedAt <= 2 * run.durationMs + marginMs;
 }
 
@@ -256,7 +258,7 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 	const count = restarts === 1 ? 'once' : `${restarts} times`;
 	const reason = joinReasons(state, `it restarted ${count}, and the previous run ${describeRun(container, lastRun)}`);
 	const crash = classifyLastRun(container);
-	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun, now)) {
+	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun, crash, now)) {
 		return {...createPodDiagnosis('failed', reason, crash), previous: true};
 	}
 

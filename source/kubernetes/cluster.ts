@@ -20,6 +20,7 @@ import {getObjectList, getStringList} from './object-fields.ts';
 import {parseLiveObjectMetadata, type LiveObjectMetadata} from './object-metadata.ts';
 import {readObjects} from './read-objects.ts';
 import {buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import {kubeletLogErrorPattern} from './log-lines.ts';
 import type {Cluster, LogQuery, PermissionQuery} from './types.ts';
 
 type AuthorizationReviewResource = 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews';
@@ -160,10 +161,6 @@ const fetchPermissions = async (
 
 /** The API's `limitBytes` drops the newest lines, so it is set high and only guards against extremely long lines. */
 const maxLogResponseBytes = 4 * 1024 * 1024;
-
-/** The kubelet sends status 200 before it opens the log, so its own errors arrive as the body. */
-const kubeletLogErrorPattern =
-	/^(?:unable to retrieve container logs for |failed to (?:try resolving symlinks in path|open log file) "\/var\/log\/pods)/v;
 
 /** A trailing newline does not produce an empty last line. */
 const splitLogLines = (text: string): readonly string[] =>

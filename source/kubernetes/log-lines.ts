@@ -5,6 +5,10 @@ import type {LogQuery} from './types.ts';
 /** The kubelet always prints nine decimals, which sets its timestamps apart from those of most applications. */
 const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+\-]\d\d:\d\d)(?: |$)/v;
 
+/** The kubelet sends status 200 before it opens the log, so its own errors arrive as the body. */
+export const kubeletLogErrorPattern =
+	/^(?:unable to retrieve container logs for |failed to (?:try resolving symlinks in path|open log file) "\/var\/log\/pods)/v;
+
 /** `time` is in milliseconds since the epoch, or null if the log was saved without timestamps. */
 export type LogLine = {readonly time: number | null; readonly text: string};
 
@@ -18,6 +22,10 @@ export function selectLogLines(
 	log: readonly string[],
 	{lines, bytes, timestamps, fromStart}: LogQuery,
 ): readonly string[] {
+	if (log.length === 1 && kubeletLogErrorPattern.test(log[0]!)) {
+		return [];
+	}
+
 	const selected = fromStart === true ? log.slice(0, lines) : log.slice(-lines);
 	return takeLastLinesByBytes(timestamps === true ? selected : selected.map(line => parseLogLine(line).text), bytes);
 }

@@ -136,7 +136,9 @@ function parseHeader(line: string): EntryHeader {
 	const {path, status} = accessLogPatterns.map(pattern => pattern.exec(line)?.groups).find(Boolean) ?? {};
 	return {
 		level: findLevel(line, message),
-		message: message.replace(/^(\[\w+\]) +(?:\d+#\d+:(?: \*\d+)?|\(\d+\) :)/v, '$1'),
+		message: message
+			.replaceAll(/, client: .*?(?=, upstream: )|, host: "[^"]*"$/gv, '')
+			.replace(/^(\[\w+\]) +(?:\d+#\d+:(?: \*\d+)?|\(\d+\) :)/v, '$1'),
 		context: [],
 		request: path === undefined ? null : {path, status: Number(status)},
 	};

@@ -67,9 +67,20 @@ const haveSameSubject = (a: LogEntry, b: LogEntry): boolean =>
 	);
 
 /**
- * Returns the errors with which a log ends. An application that went on working after an error has outlived it, unless
- * a later error is about the same thing.
+ * Whether an entry is part of the same failure as the next error, or as the exit if there is none. An application that
+ * went on working has outlived an error, unless the next one is about the same thing.
  */
+function leadsTo(entry: LogEntry, next: LogEntry | undefined, isAdjacent: boolean): boolean {
+	if (next === undefined) {
+		return isError(entry) || (isAdjacent && entry.level === null && complaintPattern.test(entry.message));
+	}
+
+	return isError(entry)
+		? isAdjacent || haveSameSubject(entry, next)
+		: isAdjacent && mentionsError(entry) && haveSameSubject(entry, next);
+}
+
+/** Returns the errors with which a log ends. */
 function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
 	const errors: LogEntry[] = [];
 	let progress = 0;
@@ -85,10 +96,7 @@ function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
 			break;
 		}
 
-		const isComplaint =
-			entry.level === null && progress === 0 && next === undefined && complaintPattern.test(entry.message);
-		const isOutlived = isTolerated(entry) || (next !== undefined && progress > 0 && !haveSameSubject(entry, next));
-		if ((isError(entry) || isComplaint) && !isOutlived) {
+		if (!isTolerated(entry) && leadsTo(entry, next, progress === 0)) {
 			errors.unshift(entry);
 			progress = 0;
 		} else if (entry.level !== 'warning' && isSpecific(entry)) {
@@ -158,7 +166,7 @@ export function explainExit(log: readonly LogEntry[]): ExitExplanation | null {
 
 const maxConsequenceDelayMs = 1000;
 
-/** A fatal error outranks earlier ones, unless it follows one at once and adds no stack trace that the other lacks. */
+/** A fatal error outranks earlier ones, unless it follows one at once and is not an unrelated stack trace. */
 function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
 	const final = errors.filter(({message}) => !retryPattern.test(message));
 	const fatal = final.find(({level}) => level === 'fatal');
@@ -166,9 +174,9 @@ function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
 		return final[0] ?? errors[0];
 	}
 
-	const isImmediateCause = ({time, level}: LogEntry): boolean =>
-		level === 'error' && time !== null && fatal.time! - time <= maxConsequenceDelayMs;
-	return final.find(
-		error => error === fatal || ((fatal.lines.length === 1 || error.lines.length > 1) && isImmediateCause(error)),
-	);
+	const isCause = (error: LogEntry): boolean =>
+		error.level !== null &&
+		(fatal.time ?? Infinity) - (error.time ?? 0) <= maxConsequenceDelayMs &&
+		(fatal.lines.length === 1 || error.lines.length > 1 || haveSameSubject(error, fatal));
+	return final.find(error => error === fatal || isCause(error));
 }

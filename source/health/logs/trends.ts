@@ -11,6 +11,9 @@ const minDurationMs = 10_000;
 const maxMeanIntervalMs = 90_000;
 const burstRelevanceMs = 60_000;
 
+/** Log times come from the node's clock, and the current time from the API server's. */
+const clockToleranceMs = 10_000;
+
 /** Servers log the mistakes of their clients, including probes and port scanners, as errors. */
 const clientErrorPattern =
 	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:closed|disconnected)|^FATAL: (?:role|database) "|^ERROR: duplicate key/iv;
@@ -101,7 +104,8 @@ function areErrorsSustained(
 		.map((time, index) => time - times[index]!)
 		.slice(-maxRecentErrors);
 	const isFrequent = times.at(-1)! - times.at(-minErrors)! <= (minErrors - 1) * maxMeanIntervalMs;
-	return isFrequent && silenceMs <= (hasPaused ? 1.5 : 3) * Math.max(...intervals) + 2000;
+	const longestMs = Math.max(...intervals);
+	return isFrequent && silenceMs <= (hasPaused ? 2 * longestMs : 3 * longestMs + clockToleranceMs);
 }
 
 /** Prefers the most frequent error, unless it says little and another one came just before it. */
