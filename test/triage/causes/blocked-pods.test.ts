@@ -68,6 +68,10 @@ describe('a rolling update that waits for its own old pod', () => {
 			'Multi-Attach',
 			[pod('new', {phase: 'Pending'}), warning('Pod', 'new', 'FailedAttachVolume', 'Multi-Attach error')],
 		],
+		[
+			'Multi-Attach',
+			[pod('new', {phase: 'Pending'}), warning('Pod', 'new', 'FailedAttachVolume', 'Waiting for detach')],
+		],
 	])('recommends maxUnavailable for a %s conflict', async (conflict, related) => {
 		const finding = await diagnose(workload(), oldPod, ...related);
 		expect(finding).toMatchObject({cause: {code: 'rollout-deadlock'}, recommended: 'fix'});

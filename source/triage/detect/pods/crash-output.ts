@@ -4,9 +4,10 @@ import {explainExit} from '../../../health/logs/errors.ts';
 import {findErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {parseLogLine, redactLogLines} from '../../../kubernetes/log-lines.ts';
+import {connectionErrorPattern, nameResolutionErrorPattern} from '../../blame/failure-kinds.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {createEvidence} from '../evidence.ts';
-import type {PodFailure} from './types.ts';
+import type {PodFailure} from '../types.ts';
 
 const maxErrorLength = 180;
 const maxQuotedEntries = 3;
@@ -14,8 +15,6 @@ const maxQuotedEntries = 3;
 const kubeletPrefixPattern =
 	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/v;
 const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/v;
-
-const connectionErrorPattern = /connection refused|ECONNREFUSED|(?:not|n't|to) connect|no route to host|i\/o timeout/iv;
 
 /** Errors that read alike in most applications. The first match gives the fix. */
 const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
@@ -39,10 +38,7 @@ const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
 		'Set the credentials that the server expects; a database keeps those from its first start',
 	],
 	[/x509:|certificate verify failed|PKIX path/iv, "Trust the server's CA, or reissue its certificate"],
-	[
-		/no such host|ENOTFOUND|UnknownHost|not (?:resolve|translate) host|service not known|host not found|bad address/iv,
-		'Correct the host name in the values, or create its Service',
-	],
+	[nameResolutionErrorPattern, 'Correct the host name in the values, or create its Service'],
 	[/no matches for kind/iv, 'Install the CRD, or use a version of the application that supports this cluster'],
 	[/files are incompatible/iv, 'Run the version that wrote the data, and migrate the data before upgrading'],
 	[
@@ -64,7 +60,10 @@ export const isConnectionError = (message: string): boolean => connectionErrorPa
 
 /** Keeps both ends, because wrapped errors end with their cause. Redact first: a cut secret is not recognized. */
 export function shortenError(text: string, maxLength = maxErrorLength): string {
-	const error = text.replaceAll(/\s+/gv, ' ').trim().replace(/\.$/v, '');
+	const error = text
+		.replaceAll(/\s+/gv, ' ')
+		.trim()
+		.replace(/ ?[!.?]+$/v, '');
 	return error.length > maxLength
 		? `${error.slice(0, maxLength / 2)}…${error.slice(-maxLength / 2)}`.toWellFormed()
 		: error;

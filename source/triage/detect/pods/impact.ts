@@ -3,9 +3,8 @@ import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getLabels, isPodReady, mapAt} from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {isApiObject} from '../../../shared/json.ts';
-import type {Facts, Impact} from '../../types.ts';
+import type {Facts, Impact, Workload} from '../../types.ts';
 import {formatResource} from '../cause.ts';
-import type {Workload} from './types.ts';
 import {getWorkloads, listLiveResources} from './workloads.ts';
 
 const maxListedServices = 2;

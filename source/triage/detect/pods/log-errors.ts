@@ -8,12 +8,11 @@ import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
 import {isRollback} from '../../revisions.ts';
-import type {Facts} from '../../types.ts';
+import type {Facts, Workload} from '../../types.ts';
 import {buildInspection, createCause, formatResource} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
 import type {Cause} from '../types.ts';
 import {findCommonFix, getLogEntries, joinEntries, quoteEntries, shortenError} from './crash-output.ts';
-import type {Workload} from './types.ts';
 
 const longStandingMs = 24 * 60 * 60_000;
 
@@ -67,7 +66,7 @@ function describeSample({trend: {errors, isSustained, total}, isLongStanding: is
 	if (!isSustained) {
 		return {
 			symptom: `logged ${formatCount(errors.length, request === null ? 'error' : 'failed request')}`,
-			impact: {level: 'info', summary: 'The errors are occasional or have stopped.'},
+			impact: {level: 'info', summary: 'The errors have stopped, or are too few to be a trend.'},
 		};
 	}
 
@@ -77,10 +76,7 @@ function describeSample({trend: {errors, isSustained, total}, isLongStanding: is
 				symptom: `${symptom}, as it did before`,
 				impact: {level: 'info', summary: `${rate}. They predate the latest revision or the last 24 hours.`},
 			}
-		: {
-				symptom: `is ready but ${symptom}`,
-				impact: {level: 'degraded', summary: `The pod passes as ready, but ${rate}.`},
-			};
+		: {symptom: `is ready but ${symptom}`, impact: {level: 'degraded', summary: `The pod is ready, but ${rate}.`}};
 }
 
 export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | null {

@@ -4,7 +4,7 @@ import {getContainers, listAt, mapAt, textAt} from '../../../kubernetes/fields.t
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatLabels} from '../cause.ts';
-import type {PodFailure} from './types.ts';
+import type {PodFailure} from '../types.ts';
 
 export const capture = (pattern: RegExp, text: string): string | null => pattern.exec(text)?.[1] ?? null;
 

@@ -6,7 +6,7 @@ import {getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
 import {describeProbeFailure} from './probe-failures.ts';
-import type {PodFailure} from './types.ts';
+import type {PodFailure} from '../types.ts';
 
 /** A description may refine the code of its problem. */
 type Description = Omit<PodFailure, 'code' | 'reason'> & {readonly code?: string};
@@ -60,7 +60,7 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 		fix: secret === null ? fix : `Create the image pull Secret ${secret}`,
 		containerFields: ['image'],
 		...((why === undefined || why === 'not found') && {
-			valueEdit: {key: /tag$/iv, from: image.split(':').at(-1)!, to: null},
+			valueEdit: {key: /tag$/iv, field: 'image', from: image.split(':').at(-1)!, to: null},
 		}),
 		podFields: label === 'not found' ? [] : ['imagePullSecrets', 'serviceAccount'],
 		...(secret !== null && {dependency: {kind: 'Secret', name: secret}}),
@@ -136,7 +136,12 @@ function describeOomKill({container: {memoryLimit: limit}}: FailureContext): Des
 		...common,
 		message: `is OOMKilled at its ${limit} memory limit`,
 		fix: `Raise the memory limit above ${limit}`,
-		valueEdit: {key: /^(?!.*request).*memory(?:Limit)?$/iv, from: limit, to: doubled},
+		valueEdit: {
+			key: /^(?!.*request).*memory(?:Limit)?$/iv,
+			field: 'resources.limits.memory',
+			from: limit,
+			to: doubled,
+		},
 	};
 }
 

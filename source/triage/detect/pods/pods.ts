@@ -16,17 +16,16 @@ import {chainComparisons, formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
-import type {Evidence, Facts, Option} from '../../types.ts';
+import type {Evidence, Facts, Option, Workload} from '../../types.ts';
 import {buildInspection, createCause, formatResource} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
-import type {Cause, Suspect} from '../types.ts';
+import type {Cause, Suspect, PodFailure} from '../types.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
 import {explainFailure, getLogEntries, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
 import {describeImpact} from './impact.ts';
 import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {describePodFailure} from './pod-failures.ts';
-import type {PodFailure, Workload} from './types.ts';
 import {evaluateWorkloadPods, getWorkloads, listLiveResources} from './workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */
@@ -198,7 +197,10 @@ function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observ
 	const log = workload.logs?.find(
 		({purpose, source}) => purpose === 'failure' && source.pod === pod.name && source.container === pod.container,
 	);
-	const output = log === undefined ? [] : getLogEntries(facts, log);
+	const logged = log === undefined ? [] : getLogEntries(facts, log);
+	// If the node has removed the failed run, the log is that of a later one, which may not have failed yet.
+	const isLaterRun = pod.previous && log?.source.previous === false && findContainer(pod)?.startedAt !== null;
+	const output = isLaterRun && !logged.some(entry => isError(entry)) ? [] : logged;
 	const {failure, entries} = explainFailure(
 		facts,
 		describePodFailure(pod, pod.problem!, output),
@@ -279,7 +281,7 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 			!/retry|waiting|starting|loading|warming/iv.test(entry.message) &&
 			facts.now! - (entry.time ?? 0) < minUnreadyMs,
 	);
-	if (elapsedMs >= minUnreadyMs && (hasLastingError || failure.valueEdit !== undefined)) {
+	if (elapsedMs >= minUnreadyMs && (hasLastingError || typeof failure.valueEdit?.to === 'number')) {
 		return {...reportFailure(facts, workload, observation, [pod]), confidence: 'likely'};
 	}
 

@@ -5,7 +5,7 @@ import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {capture} from './placement-failures.ts';
-import type {PodFailure} from './types.ts';
+import type {PodFailure} from '../types.ts';
 
 const listeningPattern =
 	/\b(?:listen\w*|serving|(?:running|started) (?:on|at))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iv;
@@ -37,7 +37,12 @@ function suggestPort(
 	const source = logged.length > 0 ? 'application listens on' : 'container declares';
 	return {
 		fix: `Correct the ${type}Probe: it checks port ${probed.port}, but the ${source} ${actual}`,
-		valueEdit: {key: /probe.*port$/iv, from: probed.port, to: Number(actual)},
+		valueEdit: {
+			key: /probe.*port$/iv,
+			field: `${type}Probe.${probed.handler}.port`,
+			from: probed.port,
+			to: Number(actual),
+		},
 	};
 }
 
@@ -65,6 +70,7 @@ export function describeProbeFailure(
 ): PodFailure {
 	const type = code.replace('-probe', '') as ProbeType;
 	const result = capture(/(statuscode: \d+|connection refused|deadline exceeded|timed out)/v, detail);
+	const field = `${type}Probe.httpGet.path`;
 	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`;
 	return {
 		code,
@@ -73,6 +79,9 @@ export function describeProbeFailure(
 		...(result === null && {detail}),
 		fix: suggestFix(`${type}Probe`, detail),
 		...(/refused|strconv|port .*not found/v.test(detail) && suggestPort(container, type, log)),
+		...(result === 'statuscode: 404' && {
+			valueEdit: {key: /probe.*path$/iv, field, from: textAt(container, field) ?? '/', to: null},
+		}),
 		containerFields: [`${type}Probe`, 'startupProbe', 'ports'],
 		isApplicationError: true,
 	};

@@ -5,7 +5,7 @@ import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {CachedSession} from '../../../session/types.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import {drainSteps} from '../../../shared/progress.ts';
-import type {Workload} from './types.ts';
+import type {Workload} from '../../types.ts';
 
 type WorkloadQuery = {
 	readonly resources: readonly ObjectDrift[];
@@ -13,13 +13,6 @@ type WorkloadQuery = {
 	/** Also reads the logs of ready pods. */
 	readonly sampleLogs: boolean;
 };
-
-export const readWorkloads = async (
-	session: CachedSession,
-	resources: readonly ObjectDrift[],
-	hooks: readonly HealthTarget[],
-	signal: AbortSignal,
-): Promise<readonly Workload[]> => collectWorkloads(session, {resources, hooks, sampleLogs: false}, signal);
 
 /** Joins resources and hooks with their pods, events and logs. The drift check has already cached the lists. */
 export async function collectWorkloads(

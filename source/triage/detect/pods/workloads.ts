@@ -4,8 +4,7 @@ import {evaluatePods} from '../../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {getStringField} from '../../../shared/json.ts';
-import type {Facts, ResourceReference} from '../../types.ts';
-import type {Workload} from './types.ts';
+import type {Facts, ResourceReference, Workload} from '../../types.ts';
 
 export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
 	health.known ? (health.value.workloads ?? []) : [];
