@@ -12,9 +12,10 @@ import {
 } from '../triage/collect/facts.ts';
 import {triage} from '../triage/evaluate.ts';
 import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/recommend/assess.ts';
-import type {Option, Triage} from '../triage/types.ts';
+import type {Facts, Option, Triage} from '../triage/types.ts';
 import type {PlanBlocker, RollbackPlan} from './plan/types.ts';
 import type {BlockerCode} from './preflight/blocker.ts';
+import {rememberDiagnosis} from './recovery/remember.ts';
 
 const permissionCodes: ReadonlySet<string> = new Set<BlockerCode>(['may-not-write', 'may-not-read', 'may-not-delete']);
 
@@ -31,12 +32,17 @@ const inconclusiveCodes: ReadonlySet<string> = new Set<BlockerCode>([
 const formatBlocker = ({code, object, message}: PlanBlocker): string =>
 	`${code}${object === null ? '' : ` (${object})`}: ${message}`;
 
-function toRollbackCheck({backend}: Session, revision: number, plan: Result<RollbackPlan>): RollbackCheck {
+function toRollbackCheck(
+	{backend}: Session,
+	facts: Facts,
+	revision: number,
+	plan: Result<RollbackPlan>,
+): RollbackCheck {
 	if (!plan.ok) {
 		return {revision, blockers: [], unchecked: plan.problem.message, lacksPermissions: false, replacesPods: false};
 	}
 
-	const {reasons, notes, steps} = plan.value;
+	const {reasons, notes, steps, policy} = plan.value;
 	const gaps = reasons.filter(({code}) => permissionCodes.has(code) || inconclusiveCodes.has(code));
 	const skippedDryRuns =
 		backend === 'cluster' ? notes.find(note => note.includes('without a server-side dry run')) : undefined;
@@ -47,7 +53,7 @@ function toRollbackCheck({backend}: Session, revision: number, plan: Result<Roll
 			.map(reason => formatBlocker(reason)),
 		unchecked: backend === 'folder' ? 'dry runs need a cluster' : (gaps[0]?.message ?? skippedDryRuns ?? null),
 		lacksPermissions: gaps.some(({code}) => permissionCodes.has(code)),
-		replacesPods: steps.some(({id}) => id === 'write'),
+		replacesPods: steps.some(({id}) => id === 'write') || policy.wait.value !== facts.policies.rollback.wait.value,
 	};
 }
 
@@ -75,7 +81,30 @@ async function checkRollback(
 	const plan = await drainSteps(
 		planRollbackFromFacts(session, read, {namespace, name, to, acknowledge, flags}, signal),
 	);
-	return toRollbackCheck(session, to, plan);
+	return toRollbackCheck(session, read.facts, to, plan);
+}
+
+/** Plans the upgrade that must follow a deletion. The rejections that the deletion resolves do not count. */
+async function checkFollowingUpgrade(
+	session: Session,
+	{release, findings}: Triage,
+	signal: AbortSignal,
+): Promise<Pick<Facts, 'upgradeBlockers'>> {
+	const addresses = findings.flatMap(({options}) => options).flatMap(option => option.unblocksUpgrade ?? []);
+	if (addresses.length === 0 || session.backend === 'folder') {
+		return {};
+	}
+
+	const {planUpgrade} = await import('./upgrade/collect.ts');
+	const {namespace, name} = release;
+	const plan = await drainSteps(planUpgrade(session, {kind: 'upgrade', namespace, name, acknowledge: []}, signal));
+	const isResolved = ({code, object}: PlanBlocker): boolean =>
+		(code === 'refused' || code === 'may-be-refused') && addresses.includes(object ?? '');
+	return {
+		upgradeBlockers: plan.ok
+			? plan.value.reasons.filter(reason => !isResolved(reason)).map(reason => formatBlocker(reason))
+			: [plan.problem.message],
+	};
 }
 
 /**
@@ -91,7 +120,10 @@ export async function* diagnoseFacts(
 	const check = await checkRollback(session, read, initial, signal);
 	let diagnosis = check === undefined ? initial : triage(read.facts, check);
 	yield {kind: 'partial', value: diagnosis};
-	const refined = await refineFacts(session, read.facts, diagnosis, signal);
+	const refined = {
+		...(await refineFacts(session, read.facts, diagnosis, signal)),
+		...(await checkFollowingUpgrade(session, diagnosis, signal)),
+	};
 	if (Object.values(refined).some(Boolean)) {
 		const facts = {...read.facts, ...refined};
 		const next = triage(facts);
@@ -99,9 +131,11 @@ export async function* diagnoseFacts(
 		diagnosis = triage(facts, isChecked ? check : await checkRollback(session, {...read, facts}, next, signal));
 	}
 
-	return signal.aborted
-		? fail('interrupted', `Triage of ${read.history.release.name} was interrupted.`)
-		: ok(diagnosis);
+	if (signal.aborted) {
+		return fail('interrupted', `Triage of ${read.history.release.name} was interrupted.`);
+	}
+
+	return ok(diagnosis);
 }
 
 /** Like `triageRelease`, with preflight for a recommended rollback. */
@@ -121,11 +155,15 @@ export async function* diagnoseRelease(
 		return read;
 	}
 
-	const {facts: _facts, ...loaded} = read.value;
+	const {facts, ...loaded} = read.value;
 	const steps = diagnoseFacts(cachedSession, read.value, signal);
 	for (;;) {
 		const {done, value} = await steps.next();
 		if (done) {
+			if (value.ok) {
+				await rememberDiagnosis(session, facts, value.value);
+			}
+
 			return value.ok ? ok({...loaded, triage: value.value}) : value;
 		}
 

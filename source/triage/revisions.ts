@@ -24,8 +24,15 @@ export const toDecodedRevision = (revision: Revision | null | undefined): Decode
 };
 
 /** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
-export const isRollback = (revision: Revision): boolean =>
-	getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
+export function isRollback(revision: Revision): boolean {
+	const {kind} = parseDescription(revision.description);
+	const release = revision.record.decoded?.release;
+	// A failed install and a rollback that failed while waiting share a description. An install resets first_deployed.
+	const isInstall = revision.revision === 1 || release?.firstDeployed === release?.lastDeployed;
+	return (
+		getRollbackTarget(revision) !== null || kind === 'rollback-failed' || (kind === 'release-failed' && !isInstall)
+	);
+}
 
 /** Examples: `Install`, `Upgrade to revision 4`, `Rollback to revision 2`. */
 export function formatOperation(revision: Revision): string {
@@ -34,7 +41,9 @@ export function formatOperation(revision: Revision): string {
 		return to === null ? `Rollback (revision ${revision.revision})` : `Rollback to revision ${to}`;
 	}
 
-	return revision.revision === 1 || revision.status === 'pending-install'
+	return revision.revision === 1 ||
+		revision.status === 'pending-install' ||
+		parseDescription(revision.description).kind === 'release-failed'
 		? 'Install'
 		: `Upgrade to revision ${revision.revision}`;
 }

@@ -166,8 +166,8 @@ describe('suggested upgrade flags', () => {
 	): string | null =>
 		assessOption(
 			buildFacts(buildHistory({revision: 1}), {policies: resolveAllPolicies(web, parsePolicies(text)), helm}),
-			'drift',
 			{...buildUpgradeOption('It runs.'), needs, request: {action: 'upgrade', arguments: flags}},
+			{rule: 'drift'},
 		).option.needs;
 
 	it('adds policy flags and their sources to the upgrade option', () => {

@@ -219,7 +219,7 @@ describe('release managed by another tool', () => {
 			revision: null,
 		});
 		expect(found.findings[0]?.options[0]?.needs).toBe(
-			'Flux paused first: suspend its HelmRelease (flux suspend helmrelease)',
+			'Flux paused first: suspend its HelmRelease (helm-triage flux NAME suspend)',
 		);
 		expect(found.findings[0]?.avoid[0]).toContain('Do not act until Flux is paused');
 	});
@@ -241,7 +241,7 @@ describe('interrupted install', () => {
 			triageRecords([{revision: 1, status: 'pending-install', manifest}]).findings[0]!.options.map(({id}) => id);
 		expect(ids('kind: ConfigMap\n')).toContain('uninstall');
 		expect(ids(pvcManifest)).not.toContain('uninstall');
-		expect(ids('  "kind" : "Namespace"')).not.toContain('uninstall');
+		expect(ids('apiVersion: v1\n"kind" : "Namespace"\nmetadata: {name: data}')).not.toContain('uninstall');
 		expect(
 			triageRecords([{revision: 1, status: 'pending-install', manifest: pvcManifest}]).findings[0]?.avoid[0],
 		).toContain('PersistentVolumeClaim');

@@ -188,7 +188,7 @@ describe('rollback of an interrupted upgrade', () => {
 			'a PVC that only the pending revision has',
 			[{revision: 1}, {...pending, manifest: createManifest('PersistentVolumeClaim', 'data')}],
 			{},
-			'The rollback deletes PersistentVolumeClaim/data',
+			'PersistentVolumeClaim/data is deleted',
 		],
 		[
 			'a removed API in the pending revision',

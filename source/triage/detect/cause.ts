@@ -84,7 +84,8 @@ const riskRuleIds: ReadonlySet<RuleId> = new Set([
 	'unattended-action',
 ]);
 
-export type ReleaseCauseInput = Pick<Cause, 'rule' | 'summary'> & CauseDetails & {readonly meaning: string};
+export type ReleaseCauseInput = Pick<Cause, 'rule' | 'summary'> &
+	Omit<CauseDetails, 'evidence'> & {readonly meaning: string; readonly evidence: Sparse<Evidence>};
 
 /** Reports a state of the whole release. It has the usual severity of its rule and recommends nothing by default. */
 export function createReleaseCause({release: {namespace, name}}: Facts, {meaning, ...input}: ReleaseCauseInput): Cause {

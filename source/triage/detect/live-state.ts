@@ -36,7 +36,7 @@ export const compareImages = (scores: readonly MatchScore[]): readonly ImageComp
 };
 
 /** Shortens `Deployment.apps/shop/web` to `Deployment/web`. */
-const shortenAddress = (address: string): string => {
+export const shortenAddress = (address: string): string => {
 	const parts = address.split('/');
 	return `${parts[0]!.split('.')[0]!}/${parts.at(-1)!}`;
 };

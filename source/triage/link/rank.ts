@@ -69,9 +69,11 @@ function getPriority(facts: Facts, problem: Problem): number {
 		: rankSeverity(problem);
 }
 
-/** A cause that a rollback undoes says more than a state that only names the revision to roll back to. */
+/** A specific cause says more than a release state, and most if it is known how to undo it. */
 const rankSpecificity = ({root, advice}: Diagnosis): number =>
-	Number(!root.isReleaseState && advice.recommended === 'rollback');
+	root.isReleaseState
+		? Number(root.isRejection === true || root.logError !== undefined)
+		: 1 + Number(advice.recommended === 'rollback');
 
 export const rankDiagnoses = (facts: Facts, diagnoses: readonly Diagnosis[]): readonly Diagnosis[] =>
 	diagnoses.toSorted((a, b) =>

@@ -1,8 +1,11 @@
 import {buildUpgradePolicyFlags} from '../../config/describe-policy.ts';
 import type {RuleId} from '../../explain/types.ts';
+import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import type {Facts, Option, OptionId, Risk} from '../types.ts';
+import {predictDamage} from './consequences.ts';
 import {buildTriageCommand, type OptionCommand} from './options.ts';
+import {canUpgradeFromRecord} from './upgrade-options.ts';
 
 /** The result of the rollback action's preflight for one target revision. */
 export type RollbackCheck = {
@@ -12,7 +15,7 @@ export type RollbackCheck = {
 	/** Why the preflight is incomplete, or null if it is complete. */
 	readonly unchecked: string | null;
 	readonly lacksPermissions: boolean;
-	/** Whether the plan deletes or restarts pods, which `helm rollback` alone would not. */
+	/** Whether the plan replaces pods or changes the wait strategy, which `helm rollback` alone would not. */
 	readonly replacesPods: boolean;
 };
 
@@ -34,12 +37,15 @@ type Objection = {
 	readonly isUnsafe?: boolean;
 };
 
+const buildGuidedRollback = (facts: Facts, {request}: Option): OptionCommand =>
+	buildTriageCommand(facts, 'rollback', request!.arguments);
+
 function checkPreflight(facts: Facts, option: Option, check?: RollbackCheck): Objection {
 	if (check === undefined || !runsRollback(option) || option.revision !== check.revision) {
 		return {};
 	}
 
-	const command = buildTriageCommand(facts, 'rollback', option.request!.arguments);
+	const command = buildGuidedRollback(facts, option);
 	const [blocker, ...others] = check.blockers;
 	if (blocker !== undefined) {
 		const more = others.length === 0 ? '' : ` The plan lists ${others.length} more.`;
@@ -47,7 +53,7 @@ function checkPreflight(facts: Facts, option: Option, check?: RollbackCheck): Ob
 	}
 
 	return {
-		...(check.replacesPods && !forcesConflicts(option) && {command}),
+		...(check.replacesPods && {command}),
 		...(check.lacksPermissions && {needs: 'an account with the RBAC permissions to roll back'}),
 	};
 }
@@ -94,17 +100,79 @@ function checkPolicy({policies, helm}: Facts, {id, command, needs, request}: Opt
 	return {needs: [...added, ...policy.notes].join('; ')};
 }
 
+const maxListedConsequences = 2;
+
+function checkDamage(facts: Facts, option: Option): Objection {
+	const damage = predictDamage(facts, option);
+	if (damage.length === 0) {
+		return {};
+	}
+
+	const losesData = damage[0]!.impact === 'data-loss';
+	const messages = damage.slice(0, maxListedConsequences).map(({message}) => message);
+	const more = damage.length > messages.length ? ` The plan lists ${damage.length - messages.length} more.` : '';
+	return {
+		risk: losesData ? 'high' : 'medium',
+		isUnsafe: losesData,
+		warning: messages.join(' ') + more,
+		// Unlike Helm, the rollback action asks before it loses data.
+		...(losesData && runsRollback(option) && {command: buildGuidedRollback(facts, option)}),
+	};
+}
+
+/** Applying the latest revision again is no return to an earlier state. */
+function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: string | null): Objection {
+	if (!runsRollback(option) || option.revision === history.believed.last) {
+		return {};
+	}
+
+	const failure = getRevisionByNumber(history, option.revision!)?.seenFailing;
+	const warning =
+		failure === undefined
+			? survivesRollback
+			: `Revision ${option.revision} may not work: ${failure.replace(/\.$/v, '')}.`;
+	return warning === null ? {} : {risk: 'high', isUnsafe: true, warning};
+}
+
+/** A deleted resource stays deleted if the upgrade that should recreate it cannot run. */
+function checkFollowingUpgrade(facts: Facts, {unblocksUpgrade, command, needs}: Option): Objection {
+	const [blocker] = facts.upgradeBlockers ?? [];
+	if (unblocksUpgrade === undefined || facts.upgradeBlockers?.length === 0) {
+		return {};
+	}
+
+	const dryRun = `helm-triage upgrade --dry-run${canUpgradeFromRecord(facts) ? '' : ' --chart=CHART'}`;
+	return {
+		isUnsafe: true,
+		command: {
+			command: null,
+			needs: `${dryRun} to show no other blocker; ${command === null ? needs : `then run: ${command}`}`,
+		},
+		...(blocker !== undefined && {warning: `The upgrade cannot run yet: ${blocker}`}),
+	};
+}
+
+type AssessmentContext = {
+	readonly rule: RuleId;
+	readonly survivesRollback?: string | null;
+	readonly check?: RollbackCheck | undefined;
+};
+
 /** Checks a proposed option against everything that is known about the release, whichever cause it came from. */
 export function assessOption(
 	facts: Facts,
-	rule: RuleId,
 	proposed: Option,
-	check?: RollbackCheck,
+	{rule, survivesRollback = null, check}: AssessmentContext,
 ): {readonly option: Option; readonly isSafe: boolean} {
+	const preflight = checkPreflight(facts, proposed, check);
 	const objections = proposed.request?.release
 		? []
 		: [
-				checkPreflight(facts, proposed, check),
+				preflight,
+				// A blocked plan has named the loss more precisely.
+				preflight.isUnsafe ? {} : checkDamage(facts, proposed),
+				checkRollbackHelps(facts, proposed, survivesRollback),
+				checkFollowingUpgrade(facts, proposed),
 				rule === 'stolen-object' ? {} : checkOwnership(facts, proposed),
 				checkPolicy(facts, proposed),
 			];

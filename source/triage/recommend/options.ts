@@ -15,6 +15,7 @@ import {
 	getRevisionByNumber,
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
+import {getStaleThresholdSeconds} from '../../release/history/timeout.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
@@ -181,7 +182,7 @@ export const buildWaitOption = (needs: string, effect: string): Option => ({
 });
 
 /** Without these flags, the next command would take the lock for an active one. */
-const listLockFlags = ({clientDead, lock, history}: Facts): readonly string[] => {
+const listLockFlags = ({clientDead, staleAfter, lock, history}: Facts): readonly string[] => {
 	if (lock === null && getLastRevision(history)?.status !== 'uninstalling') {
 		return [];
 	}
@@ -190,7 +191,7 @@ const listLockFlags = ({clientDead, lock, history}: Facts): readonly string[] =>
 		return [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gv, ' ')}`];
 	}
 
-	return [];
+	return staleAfter < getStaleThresholdSeconds(0) ? [`--stale-after=${staleAfter}s`] : [];
 };
 
 /** Builds a helm-triage command for the diagnosed release, or for `other`. */

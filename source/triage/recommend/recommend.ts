@@ -65,6 +65,12 @@ function proposeOptions(facts: Facts, {root, impact, states: [state]}: Problem, 
 	return {...own, options: [...own.options, ...inherited], avoid: [...own.avoid, ...(state.avoid ?? [])]};
 }
 
+/** Says what a rollback of this release would leave in place. */
+const findLastingState = ({survivesRollback, upstream}: Cause, blame: Blame | null): string | null =>
+	survivesRollback ??
+	blame?.survivesRollback ??
+	(upstream ? `The cause is in release ${upstream.namespace}/${upstream.name}.` : null);
+
 const helmOptionIds: ReadonlySet<OptionId> = new Set(['rollback', 'upgrade', 'uninstall']);
 
 /** The other options need evidence that only their detector can weigh. */
@@ -73,11 +79,12 @@ const fallbackOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'upgrad
 /** Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. */
 export function recommend(facts: Facts, problem: Problem, blame: Blame | null, check?: RollbackCheck): Advice {
 	const {root, rule, severity, impact, symptomOf} = problem;
+	const survivesRollback = findLastingState(root, blame);
 	const proposal = proposeOptions(facts, problem, blame);
 	const assessed = proposal.options
 		// With a moved record, Helm would report success in the wrong namespace (verified on Helm 3 and 4).
 		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
-		.map(option => assessOption(facts, rule, option, check));
+		.map(option => assessOption(facts, option, {rule, survivesRollback, check}));
 	const preferred = assessed.find(({option}) => option.id === proposal.recommended && symptomOf === undefined);
 	const chosen =
 		preferred?.isSafe === false
@@ -88,9 +95,14 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 			: preferred;
 	const cause = {...root, rule, severity, impact, changes: root.changes ?? blame?.changes ?? []};
 	let advice: Advice = {
-		options: assessed.map(({option}) => option),
+		options: (chosen && chosen !== preferred ? [...new Set([chosen, ...assessed])] : assessed).map(
+			({option}) => option,
+		),
 		recommended: chosen?.option.id ?? null,
-		avoid: proposal.avoid,
+		avoid: [
+			...(survivesRollback === null || root.avoid ? [] : [`Do not count on a rollback. ${survivesRollback}`]),
+			...proposal.avoid,
+		],
 	};
 	for (const {advise} of subjects) {
 		advice = advise?.(facts, cause, advice) ?? advice;

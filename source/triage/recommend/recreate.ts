@@ -1,13 +1,13 @@
 /** Gets an upgrade past an immutable field by deleting the resource, where that loses no data. */
 import {isDeepStrictEqual} from 'node:util';
-import type {Revision} from '../../release/history/types.ts';
-import {buildFix, formatKubectlTarget, formatNames, formatResource} from '../detect/cause.ts';
-import {isRollback} from '../revisions.ts';
-import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {buildKubectlCommand} from './options.ts';
 import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import type {Revision} from '../../release/history/types.ts';
+import {buildFix, formatKubectlTarget, formatNames, formatResource, toReference} from '../detect/cause.ts';
+import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {listManifestResources, listReleaseResources, type ReleaseResource} from '../resources/lookup.ts';
+import {isRollback} from '../revisions.ts';
 import type {Facts, Option, ResourceReference} from '../types.ts';
+import {buildKubectlCommand} from './options.ts';
 import {offerUpgrade} from './upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
@@ -96,5 +96,7 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 			'A rollback recreates the earlier version.',
 		),
 		risk: plan.risk,
+		disrupts: targets.map(item => ({...toReference(item), how: plan.shouldOrphan ? 'orphan' : 'delete'})),
+		unblocksUpgrade: remaining.map(({address}) => address),
 	};
 }

@@ -3,7 +3,7 @@ import {validateImmutableFields} from '../../drift/predict/rejections.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
 import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
-import {dataLossKinds, hasKeepPolicy} from '../../manifest/objects.ts';
+import {dataLossKinds} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
@@ -12,13 +12,13 @@ import type {Blame, ManualEdit} from '../blame/blame.ts';
 import {findStoredDocument} from '../blame/field-changes.ts';
 import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import {formatKindAndName} from '../detect/live-state.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
 import type {Cause} from '../detect/types.ts';
-import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
+import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
-import {buildKubectlCommand, buildRollbackOption, buildTriageCommand} from './options.ts';
+import {predictDamage} from './consequences.ts';
+import {buildKubectlCommand, buildRollbackOption, buildTriageCommand, warnAboutHooks} from './options.ts';
 import {offerValueRestore} from './upgrade-options.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
@@ -59,13 +59,6 @@ function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: Dec
 		return `The cluster no longer serves ${removedApi.apiVersion} ${removedApi.kind}.`;
 	}
 
-	const deleted = compareReleaseManifests(latest.release, target.release).dropped.find(
-		({kind, document}) => dataLossKinds.has(kind) && !hasKeepPolicy(document.annotations),
-	);
-	if (deleted !== undefined) {
-		return `It deletes ${formatKindAndName(deleted)} and its data.`;
-	}
-
 	const rejected = listLiveResources(facts).find(resource => {
 		const desired = findStoredDocument(target.release, resource)?.value ?? null;
 		return (
@@ -100,14 +93,15 @@ type Reversal = {
 	readonly workload: Workload | undefined;
 	/** Why undoing the change would not fix the failure. */
 	readonly doubt: string | null;
+	readonly losesData: boolean;
 };
 
-function findReversal(facts: Facts, cause: Cause, {baselines, changes}: Blame): Reversal | null {
+function findReversal(facts: Facts, cause: Cause, {baselines, changes, causedByRollback}: Blame): Reversal | null {
 	const latest = toDecodedRevision(getLastRevision(facts.history));
 	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, cause.resource));
 	// Without --wait, Helm also records broken revisions as successful. Ready pods are better evidence.
 	const serving = baselines.find(baseline => hasReadyPods(workload, baseline));
-	const target = serving ?? baselines[0];
+	const target = causedByRollback ? baselines[0] : (serving ?? baselines[0]);
 	if (latest === null || target === undefined || cause.impact.level === 'info') {
 		return null;
 	}
@@ -119,30 +113,26 @@ function findReversal(facts: Facts, cause: Cause, {baselines, changes}: Blame): 
 		(changes.every(change => addsServiceAccount(change))
 			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'
 			: null) ??
-		(isRollback(latest.revision) && serving === undefined
+		(isRollback(latest.revision) && serving === undefined && !causedByRollback
 			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
 			: null);
-	return {latest, target, workload, doubt};
+	const losesData = predictDamage(facts, buildRollbackOption(facts, {to: to!}))[0]?.impact === 'data-loss';
+	return {latest, target, workload, doubt, losesData};
 }
-
-/** The old version may be unable to read data that a hook has migrated. */
-const mayHaveMigrated = ({history}: Facts, {revision}: DecodedRevision): boolean =>
-	findStartedHooks(history, revision, ['pre-upgrade', 'post-upgrade']).some(({name}) =>
-		/migrat|schema|flyway|liquibase/v.test(name),
-	);
 
 /** Undoes only the blamed values, which often works where a rollback does not. */
 function offerFixForward(
 	facts: Facts,
 	cause: Cause,
 	{changes, values}: Blame,
-	{latest, target, workload, doubt}: Reversal,
+	{latest, target, workload, doubt, losesData}: Reversal,
 ): Option | null {
-	const isUnsafeDowngrade =
-		changes.some(({path}) => path.endsWith('.image')) &&
-		(workload?.isHook === true || mayHaveMigrated(facts, latest));
+	const isUnsafeDowngrade = changes.some(({path}) => path.endsWith('.image')) && workload?.isHook === true;
 	const touchesData = changes.some(
-		({resource, path}) => dataLossKinds.has(resource.kind) || path.includes('volumeClaimTemplates'),
+		({resource, path}) =>
+			dataLossKinds.has(resource.kind) ||
+			path.includes('volumeClaimTemplates') ||
+			(['', 'spec.replicas'].includes(path) && losesData),
 	);
 	const isUnrelated = cause.prefersFix === true && changes.some(({valuePath}) => valuePath === null);
 	// A client-side patch starts from the deployed revision, so it cannot remove what only a failed one added.
@@ -163,8 +153,8 @@ function offerFixForward(
 
 function offerRollback(
 	facts: Facts,
-	{changes}: Blame,
-	{latest, target, workload, doubt}: Reversal,
+	{changes, survivesRollback, causedByRollback}: Blame,
+	{latest, target, workload, doubt, losesData}: Reversal,
 ): {readonly option: Option; readonly isSafe: boolean} | null {
 	const to = target.revision.revision;
 	if (to === null || workload?.isHook === true || target.release.manifest === latest.release.manifest) {
@@ -172,21 +162,19 @@ function offerRollback(
 	}
 
 	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
-	const hooks = findStartedHooks(facts.history, latest.revision, ['pre-upgrade', 'post-upgrade']);
-	const hookWarning =
-		hooks.length === 0
-			? null
-			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
+	const hookWarning = survivesRollback === null ? warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']) : null;
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
 	const warning = obstacle ?? hookWarning;
-	const isSafe = obstacle === null && !mayHaveMigrated(facts, latest);
+	const isSafe = obstacle === null && survivesRollback === null && !losesData;
+	const isPlain = warning === null && later === '' && !causedByRollback;
+	const effect = causedByRollback
+		? `Undoes the rollback, which does not fit the data that revision ${to} left. ` +
+			'Whatever prompted the rollback returns.'
+		: `Reverts the change made by revision ${changes[0]?.revision}${later}.`;
 	const option = {
-		...buildRollbackOption(facts, {
-			to,
-			risk: isSafe ? (warning === null && later === '' ? 'low' : 'medium') : 'high',
-			warning,
-		}),
-		effect: `Reverts the change made by revision ${changes[0]?.revision}${later}. ${warning ?? ''}`.trim(),
+		...buildRollbackOption(facts, {to, risk: isSafe ? (isPlain ? 'low' : 'medium') : 'high'}),
+		...(causedByRollback && {title: `Return to revision ${to}`}),
+		effect: `${effect} ${warning ?? ''}`.trim(),
 	};
 	return {
 		isSafe,
@@ -300,7 +288,7 @@ export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Fin
 /** Replaces the target chosen from the records alone if the main finding recommends another revision. */
 export function refineRollbackTarget(target: Recommendation, finding: Finding | undefined): Recommendation {
 	const revision =
-		finding?.cause !== undefined && finding.recommended === 'rollback'
+		finding?.cause !== undefined && finding.upstream === undefined && finding.recommended === 'rollback'
 			? (finding.options.find(({id}) => id === 'rollback')?.revision ?? null)
 			: null;
 	if (revision === null || revision === target.revision) {

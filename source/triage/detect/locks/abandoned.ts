@@ -1,4 +1,3 @@
-import {dataLossKinds} from '../../../manifest/objects.ts';
 import type {EvaluatedLock} from '../../../release/history/lock.ts';
 import {
 	findRevisionSupersededByPending,
@@ -7,6 +6,7 @@ import {
 } from '../../../release/history/revisions.ts';
 import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import type {Revision} from '../../../release/history/types.ts';
+import {predictDamage} from '../../recommend/consequences.ts';
 import {
 	buildMarkDeployedOption,
 	buildMarkFailedOption,
@@ -17,9 +17,11 @@ import {
 } from '../../recommend/options.ts';
 import {formatOperation, toDecodedRevision} from '../../revisions.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
-import {reportState, type ReleaseCauseInput} from '../cause.ts';
+import {formatNames, formatResource, reportState, type ReleaseCauseInput} from '../cause.ts';
 import {createEvidence, createRecordEvidence, formatRevisionAge} from '../evidence.ts';
 import {filterUnfinishedHooks, findStartedHooks, formatHookNames, getPendingOperation} from '../hooks/hook-runs.ts';
+import {shortenAddress} from '../live-state.ts';
+import {listLiveResources} from '../pods/workloads.ts';
 import type {Detector} from '../types.ts';
 import {buildLockEvidence, getLockConfidence} from './evidence.ts';
 import {assessRollbackRisk, offerMarkDeployed} from './pending-revision.ts';
@@ -78,54 +80,21 @@ function adviseOnFinishedUpgrade(facts: Facts, pending: Revision): LockAdvice {
 	};
 }
 
-type DataLossResource = {readonly kind: string; readonly name: string; readonly there: boolean | null};
-
-/**
- * Finds the resources whose deletion by an uninstall would lose data. `there` is whether each exists, or null if
- * unknown.
- *
- * Without live data this searches the manifest text, which errs toward reporting too many.
- */
-const findDataLossResources = ({drift}: Facts, {record}: Revision): readonly DataLossResource[] =>
-	drift.known
-		? drift.value.report.objects
-				.filter(({kind, state}) => dataLossKinds.has(kind) && state !== 'unlisted')
-				.map(({kind, name, state}) => ({
-					kind,
-					name,
-					there: state === 'unknown' ? null : state !== 'missing' && state !== 'waiting',
-				}))
-		: new Set(
-				(record.decoded?.release?.manifest ?? '')
-					.matchAll(manifestKindPattern)
-					.map(match => match.groups!['kind']!)
-					.filter(kind => dataLossKinds.has(kind)),
-			)
-				.values()
-				.map(kind => ({kind, name: '', there: null}))
-				.toArray();
-
-/** Matches `kind:` at any indentation. */
-const manifestKindPattern = /^[\t ]*["']?kind["']?[\t ]*:[\t ]*["']?(?<kind>[A-Za-z]+)\b/gmv;
-
-const formatDataLossResource = ({kind, name}: DataLossResource): string => (name === '' ? kind : `${kind}/${name}`);
-
 function adviseOnInstall(facts: Facts, pending: Revision): LockAdvice {
-	const atRisk = findDataLossResources(facts, pending).filter(({there}) => there !== false);
 	const uninstall = buildUninstallOption(facts, {
 		title: 'Uninstall, then install',
 		noHooks: false,
 		effect: "Deletes the release's resources and record. The next install starts from scratch.",
 	});
+	const losses = predictDamage(facts, uninstall).filter(({impact}) => impact === 'data-loss');
+	const atRisk = losses.map(({object}) => shortenAddress(object));
 	return {
 		rule: 'first-install-stuck',
 		meaning: `Helm cannot install or upgrade ${facts.release.name} until this lock is cleared.`,
-		evidence: atRisk
-			.filter(({there}) => there)
-			.map(object =>
-				createEvidence(
-					`${formatDataLossResource(object)} exists: an uninstall would delete it and its contents`,
-				),
+		evidence: listLiveResources(facts)
+			.filter(resource => resource.state !== 'unknown' && atRisk.includes(formatResource(resource)))
+			.map(resource =>
+				createEvidence(`${formatResource(resource)} exists: an uninstall would delete it and its contents`),
 			),
 		fixes: [
 			...offerStatusChanges(facts, pending),
@@ -140,9 +109,7 @@ function adviseOnInstall(facts: Facts, pending: Revision): LockAdvice {
 		avoid: [
 			atRisk.length === 0
 				? null
-				: 'Do not uninstall: it would delete ' +
-					`${atRisk.map(object => formatDataLossResource(object)).join(', ')}, including all ` +
-					'contents.',
+				: `Do not uninstall: it would delete ${formatNames(atRisk)}, including all contents.`,
 			'Do not delete the namespace: that also deletes other releases and PVCs in it.',
 			'Do not delete only the release record: the resources already created would be orphaned.',
 		],

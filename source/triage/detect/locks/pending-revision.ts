@@ -1,11 +1,9 @@
-import {dataLossKinds, hasKeepPolicy} from '../../../manifest/objects.ts';
-import {getLastRevision, getRevisionByNumber} from '../../../release/history/revisions.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
 import {getRemovedApisForRevision} from '../../../release/history/rollback-target.ts';
 import type {Revision} from '../../../release/history/types.ts';
-import {joinWithAnd} from '../../../shared/format.ts';
 import {buildMarkDeployedOption} from '../../recommend/options.ts';
+import {toDecodedRevision} from '../../revisions.ts';
 import type {Facts, Option, Risk} from '../../types.ts';
-import {compareReleaseManifests, toDecodedRevision} from '../../revisions.ts';
 import {findStartedHooks, formatHookNames, getPendingOperation, getPostHookStatus} from '../hooks/hook-runs.ts';
 import {getMatchScore} from '../live-state.ts';
 
@@ -156,26 +154,6 @@ const warnAboutRemovedApis = (facts: Facts, pending: Revision, to: number): stri
 				`${removed.revisions.includes(to) ? to : pending.revision} uses: a rollback would stay pending.`;
 };
 
-/** Warns about PVCs, CRDs and namespaces that a rollback would delete because only the pending revision has them. */
-const warnAboutDataLoss = (facts: Facts, pending: Revision, to: number): string | null => {
-	const [current, target] = [toDecodedRevision(pending), toDecodedRevision(getRevisionByNumber(facts.history, to))];
-	if (current === null || target === null) {
-		return null;
-	}
-
-	const live = facts.drift.known ? facts.drift.value.report.objects : [];
-	const lost = compareReleaseManifests(current.release, target.release).dropped.filter(
-		object =>
-			dataLossKinds.has(object.kind) &&
-			!hasKeepPolicy(object.document.annotations) &&
-			!['missing', 'waiting'].includes(live.find(({address}) => address === object.address)?.state ?? ''),
-	);
-	return lost.length === 0
-		? null
-		: `The rollback deletes ${joinWithAnd(lost.map(({kind, name}) => `${kind}/${name}`))} and ` +
-				`${lost.length === 1 ? 'its' : 'their'} contents: revision ${to} has no such resource.`;
-};
-
 /** Assesses a rollback from a pending revision. The risk is low unless the collected facts produce a warning. */
 export const assessRollbackRisk = (facts: Facts, pending: Revision, to: number): RollbackRisk => {
 	if (pending.status !== 'pending-rollback' && getMatchScore(facts, pending.revision)?.whole === 'yes') {
@@ -185,9 +163,6 @@ export const assessRollbackRisk = (facts: Facts, pending: Revision, to: number):
 		};
 	}
 
-	const warning =
-		warnAboutRemovedApis(facts, pending, to) ??
-		warnAboutPendingHooks(facts, pending) ??
-		warnAboutDataLoss(facts, pending, to);
+	const warning = warnAboutRemovedApis(facts, pending, to) ?? warnAboutPendingHooks(facts, pending);
 	return warning === null ? {risk: 'low', warning: null} : {risk: 'high', warning};
 };

@@ -3,6 +3,7 @@ import {parseDescription} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {implicitTargetWarning, offerLastGoodRevision, warnAboutHooks} from '../../recommend/options.ts';
 import {offerRetry} from '../../recommend/upgrade-options.ts';
+import {isRollback} from '../../revisions.ts';
 import type {Facts, Option} from '../../types.ts';
 import {reportState, type ReleaseCauseInput} from '../cause.ts';
 import {buildDeployedEvidence, buildStatusEvidence, buildWriterEvidence, createRecordEvidence} from '../evidence.ts';
@@ -21,13 +22,18 @@ import {quoteUnknownError} from './failure.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
 const timeoutPattern =
-	/timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
+	/timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|progress deadline exceeded/iv;
+
+/** Helm 4 gives up at once on a resource that has failed, such as a StatefulSet with a crashing pod. */
+const unfinishedWaitPattern = /^(?!.*status: Failed).*not ready\. status:/isv;
 
 /** A hook timeout produces the same errors, with one of these prefixes. */
 const hookFailurePattern = /hooks failed:|failed (?:pre|post)-/iv;
 
 const isWaitTimeout = ({description}: Revision): boolean =>
-	description !== null && timeoutPattern.test(description) && !hookFailurePattern.test(description);
+	description !== null &&
+	(timeoutPattern.test(description) || unfinishedWaitPattern.test(description)) &&
+	!hookFailurePattern.test(description);
 
 type Outcome = Pick<ReleaseCauseInput, 'summary' | 'meaning' | 'confidence' | 'recommended'>;
 
@@ -75,7 +81,7 @@ const describeTimeout = (facts: Facts, last: Revision): Outcome => {
 const describeFailedRevision = (revision: Revision): string => {
 	const {kind} = parseDescription(revision.description);
 	const to = getRollbackTarget(revision);
-	if (kind === 'rollback-failed' || to !== null) {
+	if (isRollback(revision)) {
 		return `Rollback${to === null ? '' : ` to revision ${to}`} failed as revision ${revision.revision}`;
 	}
 

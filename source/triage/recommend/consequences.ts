@@ -1,0 +1,84 @@
+import {listManifestChanges, listUninstallChanges} from '../../consequences/changes.ts';
+import {createLookup, getAddress} from '../../consequences/lookup.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
+import type {Consequence, ResourceChange} from '../../consequences/types.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
+import {getRevisionByNumber} from '../../release/history/revisions.ts';
+import {isApiObject, type ApiObject} from '../../shared/json.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
+import {getReleaseResources} from '../revisions.ts';
+import type {Facts, Option} from '../types.ts';
+
+function listKnownObjects(facts: Facts): readonly ApiObject[] {
+	const objects = [
+		...listLiveResources(facts).map(({live}) => live),
+		...getWorkloads(facts).flatMap(({pods, podOwners}) => [...(pods ?? []), ...podOwners]),
+		...(facts.related?.claims ?? []),
+		...(facts.related?.objects.values() ?? []),
+	];
+	return [
+		...new Map(
+			objects.flatMap(object => (isApiObject(object) ? [[getAddress(object), object] as const] : [])),
+		).values(),
+	];
+}
+
+function listHelmChanges(facts: Facts, rollbackTarget: number | null): readonly ResourceChange[] {
+	const listStored = (revision: number | null): readonly ManifestObject[] | null => {
+		const release =
+			revision === null ? null : getRevisionByNumber(facts.history, revision)?.record.decoded?.release;
+		return release ? getReleaseResources(release) : null;
+	};
+
+	const resources = Map.groupBy(listLiveResources(facts), ({name}) => name);
+	const getLive = (object: ManifestObject): ApiObject | null | undefined => {
+		const {state, live} = resources.get(object.name)?.find(resource => isSameResource(resource, object)) ?? {};
+		if (state === 'missing' || state === 'waiting') {
+			return null;
+		}
+
+		return isApiObject(live) ? live : undefined;
+	};
+
+	const current = listStored(facts.history.believed.last) ?? [];
+	return rollbackTarget === null
+		? listUninstallChanges(current, getLive)
+		: listManifestChanges(current, listStored(rollbackTarget) ?? current, getLive);
+}
+
+function listDisruptions({request, disrupts = []}: Option): NonNullable<Option['disrupts']> {
+	const how = request?.action === 'restart' ? 'restart' : 'delete';
+	const targets = how === 'restart' || request?.action === 'delete-pod' ? request!.arguments : [];
+	return [
+		...disrupts,
+		...targets.map(target => {
+			const [name = '', kind = 'Pod'] = target.split('/').toReversed();
+			return {kind, namespace: null, name, how} as const;
+		}),
+	];
+}
+
+function listChanges(facts: Facts, option: Option, known: readonly ApiObject[]): readonly ResourceChange[] {
+	if (option.request?.action === 'rollback' || option.id === 'uninstall') {
+		return listHelmChanges(facts, option.revision);
+	}
+
+	return listDisruptions(option).flatMap(({how, ...resource}) =>
+		known
+			.filter(object => isSameResource(getLiveObjectName(object), resource))
+			.map(before =>
+				how === 'restart'
+					? {before, after: before, restarts: true}
+					: {before, after: null, orphans: how === 'orphan'},
+			),
+	);
+}
+
+/** Asks the model that plans use for the data loss and outages that an option causes, worst first. */
+export function predictDamage(facts: Facts, option: Option): readonly Consequence[] {
+	const known = listKnownObjects(facts);
+	return predictConsequences(listChanges(facts, option, known), createLookup(known)).filter(
+		({impact}) => impact === 'data-loss' || impact === 'outage',
+	);
+}
