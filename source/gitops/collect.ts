@@ -183,3 +183,13 @@ export async function readGitOps(session: GitOpsSession, history: History, signa
 		notChecked: [...new Map(reader.notChecked.map(item => [item.what, item])).values()],
 	};
 }
+
+/** Returns no fact for a name that nothing matches, because a fact would turn it into a release. */
+export async function collectGitOpsFacts(
+	session: GitOpsSession,
+	history: History,
+	signal: AbortSignal,
+): Promise<{readonly gitops?: GitOpsFacts}> {
+	const gitops = await readGitOps(session, history, signal);
+	return history.revisions.length === 0 && gitops.flux === null && gitops.argo.length === 0 ? {} : {gitops};
+}

@@ -1,6 +1,6 @@
 import {listHelmReleases} from '../gitops/collect.ts';
 import {findHelmReleaseByName, formatHelmRelease} from '../gitops/helm-release.ts';
-import {createReader} from '../gitops/reader.ts';
+import {createReader, type OptionalKindReader} from '../gitops/reader.ts';
 import type {StorageDriver, StoredObject} from '../kubernetes/object-metadata.ts';
 import {
 	belongsToRelease,
@@ -116,10 +116,11 @@ const failReleaseNotFound = (
 /** Finds the records from the name or namespace of a HelmRelease, or from its target namespace. */
 async function findThroughFlux(
 	session: ReleaseLookupSession,
+	reader: Promise<OptionalKindReader>,
 	query: ReleaseQuery,
 	signal: AbortSignal,
 ): Promise<Result<FoundRelease> | null> {
-	const all = await listHelmReleases(await createReader(session, signal), query.namespace);
+	const all = await listHelmReleases(await reader, query.namespace);
 	const helmRelease = findHelmReleaseByName(all, query);
 	if (helmRelease === null) {
 		return null;
@@ -172,7 +173,8 @@ export async function* findRelease(
 		return {ok: false, problem: readError};
 	}
 
-	const fluxLookup = findThroughFlux(session, {namespace: requested, name}, signal);
+	const reader = createReader(session, signal);
+	const fluxLookup = findThroughFlux(session, reader, {namespace: requested, name}, signal);
 	const clusterListing = yield* listRecordsByReleaseName(session, null, name, signal);
 	const managed = await fluxLookup;
 	if (managed !== null) {
@@ -216,13 +218,13 @@ export async function* findRelease(
 
 	const allReleases = yield* forwardProgress(session.store.list({namespace, name: null}, signal));
 	const similar = allReleases.ok ? findSimilarReleases(name, requested, allReleases.value.objects) : [];
-	return similar.length === 0
-		? notFound
-		: fail(
-				'not-found',
-				notFound.problem.message,
-				`Did you mean ${similar.join(' or ')}? ${notFound.problem.hint ?? ''}`,
-			);
+	const {notChecked} = await reader;
+	const hints = [
+		...(similar.length === 0 ? [] : [`Did you mean ${similar.join(' or ')}?`]),
+		notFound.problem.hint,
+		...notChecked.map(({what}) => `Not checked: ${what}.`),
+	];
+	return fail('not-found', notFound.problem.message, hints.join(' '));
 }
 
 const maxSuggestedReleases = 3;

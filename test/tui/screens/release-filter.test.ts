@@ -15,7 +15,15 @@ const rows: readonly RowWithHealth[] = [
 	{
 		...createReleaseRow('failed-jobs'),
 		namespace: 'nonprod',
-		health: {status: 'down', ready: 0, desired: 1, problem: 'OOMKilled', version: '1'},
+		health: {
+			status: 'down',
+			ready: 0,
+			desired: 1,
+			problem: 'OOMKilled',
+			version: '1',
+			workloads: ['mailer'],
+			isVerified: true,
+		},
 	},
 ];
 
@@ -26,6 +34,7 @@ it.each([
 	['!ns:prod', ['failed-jobs']],
 	['health:down', ['failed-jobs']],
 	['name:fail', ['failed-jobs']],
+	['mailer', ['failed-jobs']],
 	['oom', ['failed-jobs']],
 	['PROD fail', ['web', 'failed-jobs']],
 	['prod/web deadline 0.1.0', ['web']],

@@ -1,4 +1,4 @@
-import {readGitOps} from '../../../gitops/collect.ts';
+import {collectGitOpsFacts} from '../../../gitops/collect.ts';
 import type {Subject} from '../types.ts';
 import {adviseForOwners} from './advise.ts';
 import {detectArgoApplications} from './argo.ts';
@@ -6,11 +6,7 @@ import {detectHelmReleaseState} from './helm-release.ts';
 import {traceRemediation} from './remediation.ts';
 
 export const gitops: Subject = {
-	async collect(session, history, signal) {
-		const facts = await readGitOps(session, history, signal);
-		// A fact would turn an unknown name into a release.
-		return history.revisions.length === 0 && facts.flux === null && facts.argo.length === 0 ? {} : {gitops: facts};
-	},
+	collect: collectGitOpsFacts,
 	detectors: [detectHelmReleaseState, detectArgoApplications],
 	trace: traceRemediation,
 	advise: adviseForOwners,
