@@ -1,5 +1,3 @@
-import {getLastRevision} from '../release/history/revisions.ts';
-import {isPending} from '../release/history/status.ts';
 import type {Session} from '../session/types.ts';
 import type {Flag, FlagValues} from '../shared/flags.ts';
 import type {AsyncTask} from '../shared/progress.ts';
@@ -133,14 +131,4 @@ export type Action<Request extends ActionRequest = ActionRequest, P extends Plan
 	describe(request: Request, release: {readonly name: string; readonly to: number | null}): RequestText;
 	describePlan(plan: P): PlanText;
 	toggles?(request: Request, blockers: readonly PlanBlocker[]): ReadonlyArray<Toggle<Request>>;
-};
-
-/** Explains the watch that follows an action, and whether the user can already deploy. */
-export const describeWatch = (outcome: ActionOutcome): string => {
-	const isUnlocked = outcome.after !== null && !isPending(getLastRevision(outcome.after)?.status ?? null);
-	const summary = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
-	return (
-		`${summary} Watching for a late write by the old client.` +
-		(isUnlocked ? ' The release is no longer locked; you can deploy now.' : '')
-	);
 };

@@ -1,25 +1,12 @@
 import type {Action, ActionRequest} from '../../actions/action.ts';
-import type {Plan} from '../../actions/plan/types.ts';
-import {executeAction, getAction, planAction} from '../../actions/registry.ts';
+import {executeAction, planAction} from '../../actions/registry.ts';
 import {unlockStrategies} from '../../actions/unlock/action.ts';
-import type {Session} from '../../session/types.ts';
 import {fail, ok, type ExitCode, type Result} from '../../shared/result.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {checkArgumentCount, resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
-import {
-	findReleasePlanError,
-	parseConfirmationOptions,
-	planFlags,
-	previewAndConfirmPlan,
-	printPlanJson,
-	promptForConfirmation,
-	withActionSession,
-	type ConfirmationOptions,
-	type PlanPresenter,
-} from './confirm.ts';
+import {parseConfirmationOptions, planFlags, type ConfirmationOptions} from './confirm.ts';
 import {showBackups, showRepairs, showUnlockOptions} from './listings.ts';
-import {formatPlanOutput, serializePlan} from './plan-output.ts';
-import {formatActionSummary, runActionWithProgress, serializeActionOutcome} from './progress.ts';
+import {planAndRun} from './run.ts';
 
 type ActionListing = {
 	readonly show: (context: CommandContext, release: ReleaseArgument) => Promise<ExitCode>;
@@ -88,53 +75,6 @@ const showListing = async (
 		: listing.show(context, release);
 };
 
-const planAndExecute = async (
-	request: ActionRequest,
-	invocation: ActionInvocation,
-	session: Session,
-	context: CommandContext,
-): Promise<ExitCode> => {
-	const {output, format, signal} = context;
-	const {
-		release: {namespace, name},
-		acknowledge,
-	} = invocation;
-	const action = getAction(request.kind);
-	const presenter: PlanPresenter<Plan> = {
-		text: (plan, options) => formatPlanOutput(plan, action.describePlan(plan).title, options),
-		json: serializePlan,
-		isEmpty: () => false,
-		whyNot: findReleasePlanError,
-		ask: async (_, plan) => promptForConfirmation(context, plan, action.describePlan(plan).confirm),
-	};
-	const plan = await previewAndConfirmPlan(presenter, context, session, {
-		...invocation,
-		planning: planAction(session, request, {namespace, name, acknowledge}, signal),
-	});
-	if (typeof plan === 'number') {
-		return plan;
-	}
-
-	const {result, last} = await runActionWithProgress(context, interruption =>
-		executeAction(session, request, plan, interruption),
-	);
-	printPlanJson(
-		presenter,
-		{plan, outcome: last === null ? null : serializeActionOutcome(last, output)},
-		session,
-		context,
-	);
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	if (format !== 'json') {
-		output.print(formatActionSummary(result.value, output));
-	}
-
-	return 0;
-};
-
 /** Builds an action's command: parse, plan, confirm, execute and report. */
 export const createActionCommand = (action: Action): Command => ({
 	name: action.name,
@@ -150,11 +90,16 @@ export const createActionCommand = (action: Action): Command => ({
 			return context.output.problem(parsed.problem);
 		}
 
-		const {request, release} = parsed.value;
+		const {request, release, acknowledge} = parsed.value;
+		const target = {namespace: release.namespace, name: release.name, acknowledge};
 		return request === null
 			? showListing(action, parsed.value, context)
-			: withActionSession(context, parsed.value, release.name, async session =>
-					planAndExecute(request, parsed.value, session, context),
-				);
+			: planAndRun(context, {
+					...parsed.value,
+					action: request.kind,
+					confirmHint: release.name,
+					plan: session => planAction(session, request, target, context.signal),
+					execute: (session, plan, signal) => executeAction(session, request, plan, signal),
+				});
 	},
 });

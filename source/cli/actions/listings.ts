@@ -3,15 +3,7 @@ import {listBackupSummaries, type BackupSummary} from '../../actions/undo/backup
 import type {RuleId} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {
-	formatSafeNumber,
-	joinSafeText,
-	repeatSafeText,
-	safeLiteral,
-	safeText,
-	type SafeText,
-} from '../../shared/safe-text.ts';
-import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {formatSafeNumber, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
@@ -21,27 +13,18 @@ import {formatReleaseReference, serializeReleaseReference} from '../output/json.
 import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import type {ReleaseArgument} from '../parse/arguments.ts';
-import {getPlanWidth} from './plan-output.ts';
-
-const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
+import {joinBlocks, wrapPlanText} from './plan-text.ts';
 
 const formatRepairOption = (
 	{fix, title, risk, evidence, effect, command, needs}: RepairSuggestion,
 	output: Output,
-): SafeText => {
-	const wrapDetail = (text: SafeText): readonly SafeText[] =>
-		indentLines(wrapText(text, getPlanWidth(output) - 4), fourSpaces);
-	return joinSafeText(
-		[
-			safeText`${output.text(title)} (${output.name(fix)}, risk ${safeLiteral(risk)})`,
-			...(command === null ? [] : [safeText`    ${output.command(quoteCommand(command))}`]),
-			...(needs === null ? [] : wrapDetail(safeText`needs: ${output.text(needs)}`)),
-			...evidence.flatMap(item => wrapDetail(safeText`evidence: ${output.text(item)}`)),
-			...wrapDetail(output.text(effect)),
-		],
-		safeLiteral('\n'),
-	);
-};
+): readonly SafeText[] => [
+	safeText`${output.text(title)} (${output.name(fix)}, risk ${safeLiteral(risk)})`,
+	...(command === null ? [] : [safeText`    ${output.command(quoteCommand(command))}`]),
+	...(needs === null ? [] : wrapPlanText(`needs: ${needs}`, output, 4)),
+	...evidence.flatMap(item => wrapPlanText(`evidence: ${item}`, output, 4)),
+	...wrapPlanText(effect, output, 4),
+];
 
 /**
  * The documented JSON format of a repair option. `command` is a shell command line; if it is null, `needs` explains
@@ -85,12 +68,9 @@ export const showRepairs = async (
 		output.print(
 			repairs.length === 0
 				? safeText`${formatReleaseReference(release, output)}: no repairs are available for its release records. Run \`helm-triage triage\` to diagnose the release.`
-				: joinSafeText(
-						[
-							formatReleaseReference(release, output),
-							...repairs.map(repair => formatRepairOption(repair, output)),
-						],
-						safeLiteral('\n\n'),
+				: joinBlocks(
+						[formatReleaseReference(release, output)],
+						...repairs.map(repair => formatRepairOption(repair, output)),
 					),
 		);
 	}
@@ -116,27 +96,20 @@ const describeRestorability = ({plan}: BackupSummary): SafeText =>
 const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> =>
 	backups.length === 0
 		? safeLiteral('No backups found: helm-triage has made no changes from this machine.')
-		: joinSafeText(
-				[
-					await formatTerminalTable(
-						backupColumns,
-						backups.map(backup => [
-							createTableCell(output.command(backup.id), 'strong'),
-							createTableCell(
-								backup.plan === null
-									? unknownPlaceholder
-									: output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
-							),
-							createTableCell(formatSafeNumber(backup.records)),
-							createTableCell(
-								backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action),
-							),
-							createTableCell(describeRestorability(backup)),
-						]),
-						output,
+		: formatTerminalTable(
+				backupColumns,
+				backups.map(backup => [
+					createTableCell(output.command(backup.id), 'strong'),
+					createTableCell(
+						backup.plan === null
+							? unknownPlaceholder
+							: output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
 					),
-				],
-				safeLiteral('\n'),
+					createTableCell(formatSafeNumber(backup.records)),
+					createTableCell(backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action)),
+					createTableCell(describeRestorability(backup)),
+				]),
+				output,
 			);
 
 const serializeBackups = (backups: readonly BackupSummary[], output: Output): SafeJson => ({

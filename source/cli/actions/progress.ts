@@ -1,19 +1,24 @@
-import {describeWatch, type ActionOutcome} from '../../actions/action.ts';
-import type {RemainingResource} from '../../actions/execute/helm-outcome.ts';
-import type {Plan} from '../../actions/plan/types.ts';
+import type {ActionOutcome} from '../../actions/action.ts';
+import {createInitialGroupOutcome, describeGroupOutcome, describeMemberOutcome} from '../../actions/group/outcome.ts';
+import {getRemainingMembers} from '../../actions/group/plan.ts';
+import type {GroupOutcome} from '../../actions/group/types.ts';
 import {describeHelmRun} from '../../actions/registry.ts';
+import {
+	describeWatch,
+	findRunningMember,
+	isGroupOutcome,
+	isWatching,
+	measureProgress,
+} from '../../actions/view/progress.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {createProgressStep, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import type {Result} from '../../shared/result.ts';
 import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {wrapText} from '../../shared/text-layout.ts';
-import {formatDuration} from '../../shared/time.ts';
 import type {CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
-import {serializeHistory} from '../output/history.ts';
-import type {Output, SafeJson} from '../output/output.ts';
+import type {Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
-import {getPlanWidth} from './plan-output.ts';
+import {joinBlocks, wrapPlanText} from './plan-text.ts';
 
 const newline = safeLiteral('\n');
 const unknownMarker = safeLiteral('·');
@@ -50,241 +55,193 @@ const formatRecentHistory = async (title: SafeText, {revisions}: History, output
 		newline,
 	);
 
-/** Formats the release history before and after an action. The second table is omitted until it is known. */
-const formatHistoryBeforeAndAfter = async (
-	{before, after}: {readonly before: History; readonly after: History | null},
-	output: Output,
-): Promise<SafeText> =>
-	joinSafeText(
-		[
-			safeLiteral(''),
-			await formatRecentHistory(safeLiteral('Before'), before, output),
-			...(after === null
-				? []
-				: [safeLiteral(''), await formatRecentHistory(safeLiteral('After'), after, output)]),
-			safeLiteral(''),
-		],
-		newline,
-	);
+type Outcome = ActionOutcome | GroupOutcome;
 
-/** `last` is the most recent partial outcome, which is available even if the run failed. */
-type ActionRunResult = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
+function printNewHelmLines(outcome: ActionOutcome | null, previous: ActionOutcome | null, output: Output): void {
+	if (outcome !== null && 'output' in outcome) {
+		const {lines, total} = outcome.output;
+		const count = total - (previous !== null && 'output' in previous ? previous.output.total : 0);
+		for (const text of count > 0 ? lines.slice(-count) : []) {
+			output.print(safeText`helm | ${output.text(text)}`);
+		}
+	}
+}
 
-/** Forwards progress steps and passes each partial outcome to `onOutcome`. */
-async function* observeActionSteps(
-	steps: AsyncTask<ActionOutcome>,
-	onOutcome: (outcome: ActionOutcome) => Promise<void>,
-): AsyncTask<ActionOutcome> {
-	for (;;) {
-		const step = await steps.next();
-		if (step.done) {
-			return step.value;
+function printGroupChanges({plan, members}: GroupOutcome, previous: GroupOutcome, output: Output): void {
+	const remaining = getRemainingMembers(plan).map(({release}) => release);
+	for (const [index, member] of members.entries()) {
+		const {release, state, outcome} = member;
+		const before = previous.members[index]!;
+		if (before.state !== state && state === 'running') {
+			output.print(
+				safeText`\n-- ${remaining.indexOf(release) + 1} of ${remaining.length}: ${output.text(release)} --`,
+			);
 		}
 
-		if (step.value.kind === 'partial') {
-			await onOutcome(step.value.value);
-			const progress = getActionProgress(step.value.value);
-			if (progress !== null) {
-				yield progress;
-			}
-
-			continue;
+		printNewHelmLines(outcome, before.outcome, output);
+		if (before.state !== state && state !== 'running') {
+			const observations = outcome?.recheck?.observations ?? [];
+			output.print(
+				output.text([`${release} ${describeMemberOutcome(member, plan.action)}`, ...observations].join('\n')),
+			);
 		}
+	}
+}
 
-		yield step.value;
+async function printChanges(outcome: Outcome, previous: Outcome | null, output: Output): Promise<void> {
+	if (isGroupOutcome(outcome)) {
+		printGroupChanges(
+			outcome,
+			(previous as GroupOutcome | null) ?? createInitialGroupOutcome(outcome.plan),
+			output,
+		);
+		return;
+	}
+
+	const before = previous as ActionOutcome | null;
+	printNewHelmLines(outcome, before, output);
+	const changesRecords = outcome.plan.steps.some(({id, patch}) => id === 'run' || patch?.subject === 'record');
+	if (changesRecords && outcome.after !== null && before?.after === null) {
+		output.print(safeText`\n${await formatRecentHistory(safeLiteral('Before'), outcome.before, output)}`);
+		output.print(safeText`\n${await formatRecentHistory(safeLiteral('After'), outcome.after, output)}\n`);
 	}
 }
 
 /** Keeps a progress indicator visible, because Helm can be silent for minutes. */
-const getActionProgress = ({phase, plan, watch, pods = null, observing}: ActionOutcome): TaskUpdate<never> | null => {
-	if (observing !== undefined) {
-		return createProgressStep(observing.reason);
-	}
-
-	if (pods !== null && (phase === 'run' || phase === 'check')) {
-		return {kind: 'progress', what: 'waiting for pods to be ready', done: pods.ready, total: pods.total};
-	}
-
-	if (phase === 'run') {
-		return {kind: 'progress', what: describeHelmRun(plan).progress, done: 0, total: null};
-	}
-
-	return phase === 'watch' && watch !== null
-		? {kind: 'progress', what: 'watching release records (seconds)', done: watch.passed, total: watch.total}
-		: null;
-};
+function toProgressStep(outcome: Outcome): ProgressStep {
+	const member = isGroupOutcome(outcome) ? findRunningMember(outcome) : undefined;
+	const running = isGroupOutcome(outcome) ? member?.outcome : outcome;
+	const activity = running?.phase === 'run' ? describeHelmRun(running.plan).progress : 'checking the release';
+	const progress = (running && measureProgress(running)) ?? createProgressStep(activity);
+	return {
+		...progress,
+		kind: 'progress',
+		what: member === undefined ? progress.what : `${member.release}: ${progress.what}`,
+	};
+}
 
 /**
- * Ctrl-C does not reach Helm, which runs in its own process session. This explains the consequences and asks whether to
- * interrupt it.
- * Without a terminal, Helm is allowed to finish. A second Ctrl-C exits and leaves Helm running.
+ * Ctrl-C does not reach Helm, which runs in its own process session, so this asks what to do. Without a terminal, Helm
+ * finishes and a group stops after it. A second Ctrl-C exits.
  */
-const confirmHelmInterrupt = async (
-	{ask, output}: CommandContext,
-	plan: Plan,
+async function confirmStop(
+	{ask, output, canAsk}: CommandContext,
+	outcome: Outcome,
 	ended: AbortSignal,
-): Promise<boolean> => {
-	output.remark(
-		safeText`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`,
-	);
-	const answer = await ask(
-		safeLiteral(
-			'Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:',
-		),
-		ended,
-	);
-	if (answer?.trim() === 'interrupt') {
-		return true;
+): Promise<boolean> {
+	const askFor = async (word: string, warning: string, choices: string, declined: string): Promise<boolean> => {
+		output.remark(output.line(warning));
+		const answer = await ask(
+			output.line(`Type ${word} to ${choices}. Ctrl-C again exits and leaves Helm running:`),
+			ended,
+		);
+		if (answer?.trim() !== word && !ended.aborted) {
+			output.remark(output.line(declined));
+		}
+
+		return answer?.trim() === word;
+	};
+
+	if (!isGroupOutcome(outcome)) {
+		const warning = `Helm is still running. Interrupting it leaves the release ${describeHelmRun(outcome.plan).interruptedState}.`;
+		return askFor(
+			'interrupt',
+			warning,
+			'interrupt Helm, or press Enter to keep waiting',
+			'Waiting for Helm to finish.',
+		);
 	}
 
-	if (!ended.aborted) {
-		output.remark(safeLiteral('Waiting for Helm to finish.'));
+	const member = findRunningMember(outcome);
+	const warning = `${member?.release} is in progress. Once its records are backed up, it will finish regardless of your answer.`;
+	const shouldStop =
+		member === undefined ||
+		!canAsk ||
+		(await askFor('stop', warning, 'skip the remaining releases, or press Enter to continue', 'Continuing.'));
+	if (shouldStop) {
+		output.remark(safeLiteral('No further releases will be started.'));
 	}
 
-	return false;
-};
+	return shouldStop;
+}
 
-/** Runs a plan while streaming Helm's output, and handles Ctrl-C. */
-export const runActionWithProgress = async (
+function formatResult(outcome: Outcome, output: Output): SafeText {
+	const wrap = (texts: readonly string[]): readonly SafeText[] => texts.flatMap(text => wrapPlanText(text, output));
+	if (isGroupOutcome(outcome)) {
+		return safeText`\n${joinBlocks(wrap(describeGroupOutcome(outcome)))}`;
+	}
+
+	const {facts, recheck} = outcome;
+	const file = 'outputFile' in outcome ? outcome.outputFile : null;
+	const next = typeof recheck?.next === 'string' ? [output.command(`Next: ${recheck.next}`)] : [];
+	return joinBlocks(
+		[...wrap(facts), ...(file === null ? [] : [output.command(`Helm's output is saved in ${file}.`)])],
+		recheck === undefined ? [] : [...wrap([recheck.summary, ...recheck.observations]), ...next],
+	);
+}
+
+/** Runs a plan while printing its progress and result, and handles Ctrl-C. `last` is available even after a failure. */
+export async function runWithProgress(
 	context: CommandContext,
-	run: (signal: AbortSignal) => AsyncTask<ActionOutcome>,
-): Promise<ActionRunResult> => {
+	run: (signal: AbortSignal) => AsyncTask<Outcome>,
+): Promise<{readonly result: Result<Outcome>; readonly last: Outcome | null}> {
 	const {output, format, signal} = context;
 	const interruption = new AbortController();
 	const helmEnded = new AbortController();
-	let last = null as ActionOutcome | null;
-	let printedLineCount = 0;
-	let hasPrintedHistory = false;
-	const onOutcome = async (outcome: ActionOutcome): Promise<void> => {
-		if (outcome.observing !== undefined && last?.phase !== 'observe') {
-			output.remark(
-				safeText`The changes are applied. Watching the release for up to ${formatDuration(outcome.observing.limit)}; Ctrl-C stops watching.`,
-			);
-		}
+	let last = null as Outcome | null;
+	async function* observe(steps: AsyncTask<Outcome>): AsyncTask<Outcome> {
+		for (;;) {
+			const {done, value: step} = await steps.next();
+			if (done) {
+				return step;
+			}
 
+			if (step.kind === 'partial') {
+				await onOutcome(step.value);
+			}
+
+			yield step.kind === 'partial' ? toProgressStep(step.value) : step;
+		}
+	}
+
+	async function onOutcome(outcome: Outcome): Promise<void> {
+		const previous = last;
 		last = outcome;
 		if (outcome.phase !== 'backup' && outcome.phase !== 'run') {
 			helmEnded.abort();
 		}
 
-		if (format !== 'json' && 'output' in outcome) {
-			const newLineCount = outcome.output.total - printedLineCount;
-			printedLineCount = outcome.output.total;
-			for (const line of newLineCount > 0 ? outcome.output.lines.slice(-newLineCount) : []) {
-				output.print(safeText`helm | ${output.text(line)}`);
-			}
-
-			if (outcome.after !== null && !hasPrintedHistory) {
-				hasPrintedHistory = true;
-				const histories = await formatHistoryBeforeAndAfter(outcome, output);
-				output.print(histories);
-			}
+		if (format !== 'json') {
+			await printChanges(outcome, previous, output);
 		}
 
-		if (outcome.phase === 'watch' && outcome.watch?.passed === 0) {
-			output.remark(
-				safeText`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`,
-			);
+		if (!isGroupOutcome(outcome) && isWatching(outcome) && outcome.phase !== previous?.phase) {
+			const duration = outcome.phase === 'watch' ? ` Watching for ${outcome.watch?.total}s;` : '';
+			output.remark(output.line(`${describeWatch(outcome)}${duration} Ctrl-C or --watch-for 0 skips this.`));
 		}
-	};
+	}
 
-	const onAbort = async (): Promise<void> => {
-		if (last?.phase !== 'run' || (await confirmHelmInterrupt(context, last.plan, helmEnded.signal))) {
+	async function stopIfConfirmed(): Promise<void> {
+		if (last?.phase !== 'run' || (await confirmStop(context, last, helmEnded.signal))) {
 			interruption.abort();
 		}
+	}
+
+	const onAbort = (): void => {
+		void stopIfConfirmed();
 	};
 
-	const listener = (): void => {
-		void onAbort();
-	};
-
-	signal.addEventListener('abort', listener);
+	signal.addEventListener('abort', onAbort);
 	if (signal.aborted) {
 		interruption.abort();
 	}
 
-	const result = await output.drain(observeActionSteps(run(interruption.signal), onOutcome));
+	const result = await output.drain(observe(run(interruption.signal)));
 	helmEnded.abort();
-	signal.removeEventListener('abort', listener);
-	const outcome = result.ok ? result.value : last;
-	if (
-		format !== 'json' &&
-		outcome !== null &&
-		outcome.after !== null &&
-		outcome.plan.steps.some(({patch}) => patch?.subject === 'record')
-	) {
-		output.print(await formatHistoryBeforeAndAfter(outcome, output));
+	signal.removeEventListener('abort', onAbort);
+	if (result.ok && format !== 'json') {
+		output.print(formatResult(result.value, output));
 	}
 
-	return {result, last: outcome};
-};
-
-const serializeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource, output: Output): SafeJson => ({
-	object: output.text(address),
-	deletedAt: deletedAt === null ? null : output.name(deletedAt),
-	finalizers: finalizers.map(output.name),
-});
-
-/** The result of an action: what it wrote, concurrent writes, and the history before and after. */
-export const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJson => {
-	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts, recheck} = outcome;
-	const isHelm = 'output' in outcome;
-	return {
-		...(isHelm && {
-			revision: outcome.revision,
-			exitCode: outcome.exitCode,
-			signal: outcome.signal === null ? null : output.text(outcome.signal),
-		}),
-		backup: backup === null ? null : output.command(backup),
-		backupId: backupId === null ? null : output.command(backupId),
-		...(isHelm
-			? {
-					output: outcome.output.lines.map(output.text),
-					outputFile: outcome.outputFile === null ? null : output.command(outcome.outputFile),
-				}
-			: {written: outcome.written.map(output.text)}),
-		before: serializeHistory(before, null, output),
-		after: after === null ? null : serializeHistory(after, null, output),
-		strangers: concurrentWrites.map(write => ({revision: write.revision, what: output.text(write.what)})),
-		watched: watch === null ? null : {seconds: watch.passed, skipped: watch.skipped},
-		...(isHelm && {left: outcome.left?.map(object => serializeRemainingResource(object, output)) ?? null}),
-		facts: facts.map(output.text),
-		recheck:
-			recheck === undefined
-				? null
-				: {
-						verdict: safeLiteral(recheck.verdict),
-						observations: recheck.observations.map(output.text),
-						watchedSeconds: recheck.watchedSeconds,
-						status: safeLiteral(recheck.status),
-						summary: output.text(recheck.summary),
-						findings: recheck.findings.map(({row, title}) => ({
-							row: output.name(row),
-							title: output.text(title),
-						})),
-						next: recheck.next === null ? null : output.command(recheck.next),
-					},
-	};
-};
-
-/** The summary of an action that succeeded. */
-export const formatActionSummary = (outcome: ActionOutcome, output: Output): SafeText => {
-	const {facts, recheck} = outcome;
-	const wrap = (text: SafeText): readonly SafeText[] => wrapText(text, getPlanWidth(output));
-	return joinSafeText(
-		[
-			...facts.flatMap(fact => wrap(output.text(fact))),
-			...(!('outputFile' in outcome) || outcome.outputFile === null
-				? []
-				: wrap(safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`)),
-			...(recheck === undefined
-				? []
-				: [
-						safeLiteral(''),
-						...[recheck.summary, ...recheck.observations].flatMap(text => wrap(output.text(text))),
-					]),
-			...(typeof recheck?.next === 'string' ? [safeText`Next: ${output.command(recheck.next)}`] : []),
-		],
-		newline,
-	);
-};
+	return {result, last: result.ok ? result.value : last};
+}

@@ -2,45 +2,20 @@ import type {Action} from '../../actions/action.ts';
 import {parseGroupRequest} from '../../actions/arguments.ts';
 import {planGroup, type GroupInput, type GroupMemberRequest} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
-import {getRemainingMembers} from '../../actions/group/plan.ts';
 import type {GroupPlan} from '../../actions/group/types.ts';
-import {matchesDigest, minDigestLength} from '../../actions/plan/build.ts';
-import {getUnacknowledgedBlockers} from '../../actions/plan/types.ts';
-import {acknowledgeableBlockerCodes} from '../../actions/preflight/blocker.ts';
-import {getGroupSupport, listGroupActions} from '../../actions/registry.ts';
-import type {Session} from '../../session/types.ts';
+import {listGroupActions} from '../../actions/registry.ts';
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
-import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
-import {safeLiteral} from '../../shared/safe-text.ts';
-import {
-	checkConfirmedContext,
-	findPlanError,
-	parseConfirmation,
-	planFlags,
-	previewAndConfirmPlan,
-	printPlanJson,
-	runConfirmationPrompts,
-	withActionSession,
-	type Confirmation,
-	type PlanPresenter,
-} from '../actions/confirm.ts';
-import {
-	formatGroupOutcome,
-	formatGroupPlan,
-	runGroupWithProgress,
-	serializeGroupOutcome,
-	serializeGroupPlan,
-} from '../actions/group-output.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {parseConfirmationOptions, planFlags, type ConfirmationOptions} from '../actions/confirm.ts';
+import {planAndRun} from '../actions/run.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {parseReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 
 /** A parsed `--acknowledge [NAMESPACE/]NAME:CODE` value. */
 type ReleaseAcknowledgment = {readonly namespace: string | null; readonly name: string; readonly code: string};
 
-type GroupArguments = Omit<GroupInput, 'acknowledge'> & {
+type GroupArguments = Omit<GroupInput & ConfirmationOptions, 'acknowledge'> & {
 	readonly acknowledge: readonly ReleaseAcknowledgment[];
-	readonly confirmation: Confirmation | null;
-	readonly dryRun: boolean;
 };
 
 const parseGroupReleases = (
@@ -69,13 +44,12 @@ const parseGroupReleases = (
 	return ok(requests);
 };
 
-/** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing or the blocker cannot be acknowledged. */
+/** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing. */
 const parseGroupAcknowledgments = ({
 	flags,
 	options,
 }: Pick<CommandContext, 'flags' | 'options'>): Result<readonly ReleaseAcknowledgment[]> => {
 	const acknowledgments: ReleaseAcknowledgment[] = [];
-	const validCodes: readonly string[] = [...acknowledgeableBlockerCodes];
 	for (const value of flags.list('acknowledge')) {
 		const colon = value.lastIndexOf(':');
 		const code = value.slice(colon + 1);
@@ -85,14 +59,6 @@ const parseGroupAcknowledgments = ({
 				: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false});
 		if (!release.ok) {
 			return release;
-		}
-
-		if (!validCodes.includes(code)) {
-			return fail(
-				'usage',
-				`"${code}" is not a blocker that can be acknowledged.`,
-				`Valid codes: ${validCodes.toSorted().join(', ')}.`,
-			);
 		}
 
 		acknowledgments.push({namespace: release.value.namespace, name: release.value.name, code});
@@ -145,78 +111,20 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 		return acknowledgments;
 	}
 
-	const confirmation = parseConfirmation(context);
+	const confirmation = parseConfirmationOptions(
+		context,
+		acknowledgments.value.map(({code}) => code),
+	);
 	return confirmation.ok
 		? ok({
+				...confirmation.value,
 				request: request.value,
 				releases: releases.value,
 				withDependents: flags.isSet('with-dependents'),
 				chosen: new Map(),
 				acknowledge: acknowledgments.value,
-				confirmation: confirmation.value,
-				dryRun: flags.isSet('dry-run'),
 			})
 		: confirmation;
-};
-
-/**
- * Verifies the confirmation flags against the current plan. Errors: `usage` (wrong phrase or context), `moved` (digest
- * mismatch).
- */
-const checkGroupConfirmation = ({name, digest, context}: Confirmation, plan: GroupPlan): Result<null> => {
-	if (!matchesDigest(digest, plan.digest)) {
-		return fail(
-			'moved',
-			'The plan has changed since it was confirmed: ' +
-				`its digest is now ${plan.digest.slice(0, minDigestLength)}, for ${plan.confirm}.`,
-			'The cluster, release records, resources or arguments differ. Review the new plan with --dry-run. Nothing was run.',
-		);
-	}
-
-	return name === plan.confirm
-		? checkConfirmedContext(context, plan.context, plan.where)
-		: fail(
-				'usage',
-				`--confirm is "${name}", but the plan is for ${plan.confirm}.`,
-				`Pass --confirm '${plan.confirm}' to proceed. Nothing was run.`,
-			);
-};
-
-/** Returns the error that prevents the group from running, or null. */
-const findGroupPlanError = (plan: GroupPlan, confirmation: Confirmation | null): AppError | null =>
-	findPlanError(
-		plan,
-		getRemainingMembers(plan).flatMap(({release, reasons}) =>
-			getUnacknowledgedBlockers({reasons}).map(reason => ({...reason, label: `${release}:${reason.code}`})),
-		),
-		confirmation === null ? ok(null) : checkGroupConfirmation(confirmation, plan),
-	);
-
-/**
- * Prompts for the context name if a release is protected, for each paused GitOps owner, and for the confirmation
- * phrase. Errors: `declined` on a mismatch.
- */
-const promptForGroupConfirmation = async (
-	context: Pick<CommandContext, 'ask' | 'output' | 'signal'>,
-	plan: GroupPlan,
-): Promise<Result<null>> => {
-	const [verb, ...particle] = getGroupSupport(plan.action).verb.base.split(' ');
-	const mismatchMessage = 'The confirmation does not match.';
-	return runConfirmationPrompts(
-		context,
-		{where: plan.where, activity: context.output.line([verb, 'them', ...particle].join(' '))},
-		[
-			...(plan.context === null
-				? []
-				: [{what: safeLiteral('the name of the context'), text: plan.context, inputError: mismatchMessage}]),
-			...plan.owners.map(text => ({
-				what: safeLiteral('the name of the owner that you paused'),
-				text,
-				inputError: mismatchMessage,
-			})),
-			{what: context.output.text(plan.confirm), text: plan.confirm, inputError: mismatchMessage},
-		],
-	);
 };
 
 /** These extend or override the flags of a single-release action. */
@@ -262,53 +170,23 @@ export const createGroupCommand = (): Command => ({
 	outputs: ['text', 'json'],
 	async run(context) {
 		const parsed = parseGroupArguments(context);
-		return parsed.ok ? planAndRunGroup(parsed.value, context) : context.output.problem(parsed.problem);
+		if (!parsed.ok) {
+			return context.output.problem(parsed.problem);
+		}
+
+		const input = parsed.value;
+		return planAndRun(context, {
+			...input,
+			action: input.request.kind,
+			confirmHint: 'PHRASE',
+			plan(session) {
+				const acknowledge = input.acknowledge.map(({namespace, name, code}) => ({
+					release: `${namespace ?? session.location.namespace}/${name}`,
+					code,
+				}));
+				return planGroup(session, {...input, acknowledge}, context.signal);
+			},
+			execute: (session, plan: GroupPlan, signal) => executeGroup(session, {plan}, signal),
+		});
 	},
 });
-
-const groupPresenter: PlanPresenter<GroupPlan> = {
-	text: formatGroupPlan,
-	json: serializeGroupPlan,
-	isEmpty: plan => getRemainingMembers(plan).length === 0,
-	whyNot: findGroupPlanError,
-	ask: promptForGroupConfirmation,
-};
-
-const planAndRunGroup = async (
-	{confirmation, dryRun, acknowledge, ...input}: GroupArguments,
-	context: CommandContext,
-): Promise<ExitCode> =>
-	withActionSession(context, {dryRun, confirmation}, 'PHRASE', async session => {
-		const acknowledgments = acknowledge.map(({namespace, name, code}) => ({
-			release: `${namespace ?? session.location.namespace}/${name}`,
-			code,
-		}));
-		const plan = await previewAndConfirmPlan(groupPresenter, context, session, {
-			confirmation,
-			dryRun,
-			planning: planGroup(session, {...input, acknowledge: acknowledgments}, context.signal),
-		});
-		return typeof plan === 'number' ? plan : runGroupPlan(context, session, plan);
-	});
-
-const runGroupPlan = async (context: CommandContext, session: Session, plan: GroupPlan): Promise<ExitCode> => {
-	const {output, format} = context;
-	const {result, last} = await runGroupWithProgress(context, stopSignal => executeGroup(session, {plan}, stopSignal));
-	const outcome = result.ok ? result.value : last;
-	printPlanJson(
-		groupPresenter,
-		{plan, outcome: outcome === null ? null : serializeGroupOutcome(outcome, output)},
-		session,
-		context,
-	);
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	if (format !== 'json') {
-		output.print(safeLiteral('\n'));
-		output.print(formatGroupOutcome(result.value, output));
-	}
-
-	return 0;
-};

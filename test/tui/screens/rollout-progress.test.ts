@@ -9,12 +9,14 @@ it.each([
 	[99, 100, '[███████████████████─] 99/100'],
 	[3, 3, '[████████████████████] 3/3'],
 ])('draws the rollout of %i of %i pods', (ready, total, bar) => {
-	expect(selectHealth({pods: {ready, total}}, {ended: false})?.text).toBe(`${bar} pods updated and ready`);
+	expect(selectHealth({phase: 'run', watch: null, pods: {ready, total}})[0]?.text).toBe(
+		`${bar} pods updated and ready`,
+	);
 });
 
 it('draws no bar without a rollout or after the run', () => {
-	expect(selectHealth({pods: null}, {ended: false})).toBeNull();
-	expect(selectHealth({pods: {ready: 1, total: 2}}, {ended: true})).toBeNull();
+	expect(selectHealth({phase: 'run', watch: null, pods: null})).toEqual([]);
+	expect(selectHealth({phase: 'done', watch: null, pods: {ready: 1, total: 2}})).toEqual([]);
 });
 
 it('shows the bar while Helm waits, and then the result in its place', async () => {

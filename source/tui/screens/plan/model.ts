@@ -1,195 +1,149 @@
-import type {ActionRequest} from '../../../actions/action.ts';
+import {getRemainingMembers} from '../../../actions/group/plan.ts';
+import type {GroupPlan} from '../../../actions/group/types.ts';
+import {minDigestLength} from '../../../actions/plan/build.ts';
 import {summarizePlannedResources} from '../../../actions/plan/format.ts';
-import type {FormattedPlan} from '../../../actions/plan/overview.ts';
-import type {Plan, PlannedObject} from '../../../actions/plan/types.ts';
-import {describeRequest, getAction} from '../../../actions/registry.ts';
+import type {Plan, PlanBlocker} from '../../../actions/plan/types.ts';
+import {getAction} from '../../../actions/registry.ts';
+import {isWatching} from '../../../actions/view/progress.ts';
+import type {PlanRow} from '../../../actions/view/rows.ts';
+import {isGroupPlan, listForcedFields, type PlanSummary} from '../../../actions/view/summary.ts';
 import {shortenAddress} from '../../../diff/condense.ts';
-import {quoteCommand} from '../../../helm/command.ts';
 import {formatCount, formatSafeCount} from '../../../shared/format.ts';
 import type {LineStyle} from '../../../shared/styled-line.ts';
-import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import type {NoticeModel} from '../../state/text-pane.ts';
-import {
-	bindOptions,
-	buildGoVerdict,
-	getBlockerHint,
-	getToggleBindings,
-	hasStarted,
-	initialFlow,
-	selectPlanningNotice,
-	selectPlanSummary,
-	type PlanSummaryModel,
-	type PreflightVerdictModel,
-} from './flow.ts';
+import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 import {selectRun, type RunModel} from './progress.ts';
 import {
 	findBlockerToAcknowledge,
-	getPlanBlockers,
 	getPlanBusyReason,
 	getPlanPolicies,
+	getPlanRows,
+	getPlanSummary,
+	getPlanToggles,
+	getReleasePlan,
+	getRequestLabel,
 	getRunDisabledReason,
 	getUndoBackupId,
-	listForcedFields,
-	listPlanLines,
+	initialFlow,
 	runsHelm,
-	updatePlan,
-	type PlanLine,
+	type FlowState,
 	type PlanState,
-} from './update.ts';
+} from './state.ts';
+import {updateFlow} from './update.ts';
 
-const hasCopyableCommand = ({plan}: PlanState): boolean =>
-	plan.value?.steps.some(({command}) => command !== null) === true;
+/** A key that is hinted only while it applies. */
+const bindIf = (verb: KeyCommand, applies: boolean, reason: string, label?: string): Binding =>
+	bind(verb, {hint: applies, label, unavailable: applies ? null : reason});
 
-const getRunBindings = (state: PlanState): readonly Binding[] => {
-	const {busy, value} = state.run;
-	const isWatching = busy && value?.phase === 'watch';
-	const usesHelm = runsHelm(state.plan.value);
-	const busyReason = getPlanBusyReason(state);
-	const backupId = getUndoBackupId(state);
+function getRunBindings(state: FlowState): readonly Binding[] {
+	const {busy, value, problem} = state.run;
+	const isGroup = state.kind === 'group';
+	const canSkip = busy && value !== null && isWatching(value);
+	const unavailable = getPlanBusyReason(state);
+	const stopHint = isGroup ? 'stop' : 'interrupt';
+	const noUndo = runsHelm(getReleasePlan(state))
+		? 'Helm applied this change; use an upgrade or rollback instead'
+		: 'there are no changes to undo';
 	return [
-		bind('skip-watch', {hint: isWatching, unavailable: isWatching ? null : 'no watch is in progress'}),
-		...(busy
-			? [
-					bind('stop', {
-						hint: isWatching ? false : 'interrupt',
-						label: isWatching
-							? 'stop watching the release records'
-							: usesHelm
-								? 'interrupt Helm'
-								: 'cancel before the first write',
-					}),
-				]
-			: []),
-		bind('reload', {hint: busy ? false : 'replan', label: 'refresh the plan', unavailable: busyReason}),
-		bind('undo', {
-			hint: backupId !== null,
-			label: 'plan an undo of this action',
-			unavailable:
-				backupId === null
-					? usesHelm
-						? 'Helm applied this change; use an upgrade or rollback instead'
-						: 'there are no changes to undo'
-					: null,
+		...(isGroup ? [] : [bindIf('skip-watch', canSkip, 'no watch is in progress')]),
+		...(busy ? [bind('stop', {hint: !canSkip && !state.stopping && stopHint, label: `${stopHint} the run`})] : []),
+		bind('reload', {
+			hint: !busy && (isGroup && problem !== null ? 'resume' : 'replan'),
+			label: 'refresh the plan',
+			unavailable,
 		}),
-		bind('back', {hint: !busy, unavailable: busyReason}),
+		...(isGroup ? [] : [bindIf('undo', getUndoBackupId(state) !== null, noUndo, 'plan an undo of this action')]),
+		bind('back', {hint: !busy, unavailable}),
 	];
-};
+}
 
-const getPlanBindings = (state: PlanState): readonly Binding[] => {
-	if (hasStarted(state)) {
-		return [...navigationBindings, ...getRunBindings(state)];
-	}
-
-	const disabledReason = getRunDisabledReason(state);
-	const blocker = findBlockerToAcknowledge(state);
-	const isLocked =
-		state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
-
+function getPreviewBindings(state: FlowState): readonly Binding[] {
+	const rows = getPlanRows(state);
+	const cannotRun = getRunDisabledReason(state);
+	const planning = state.plan.busy ? 'planning is in progress' : null;
+	const hasOptions = getPlanPolicies(state).length > 0;
+	const isLocked = rows.some(({blocker}) => blocker?.code === 'lock-not-stale' && !blocker.acknowledged);
+	const hasFields = getReleasePlan(state)?.objects.some(({fields}) => fields.length > 0) === true;
+	const options = bind('options', {
+		hint: hasOptions,
+		unavailable: planning ?? (hasOptions ? null : 'this plan does not run Helm'),
+	});
 	return [
 		...navigationBindings,
-		bind('run', {hint: disabledReason === null, unavailable: disabledReason}),
-		bind('open', {label: 'run the plan', unavailable: disabledReason}),
-		bind('acknowledge', {
-			hint: blocker !== null,
-			unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null,
-		}),
-		...getToggleBindings(state, getPlanBlockers(state)),
-		bind('client-dead', {
-			hint: isLocked,
-			unavailable: isLocked ? null : 'the plan is not blocked by a pending operation',
-		}),
-		bind('fold', {
-			hint:
-				state.plan.value?.objects.some(({fields}) => fields.length > 0) === true &&
-				(state.expanded === true ? 'collapse' : 'expand'),
-			label: 'show or hide every changed field',
-		}),
-		bindOptions(state, getPlanPolicies(state)),
-		bind('copy', {
-			hint: hasCopyableCommand(state),
-			unavailable: hasCopyableCommand(state) ? null : 'there is no command to copy',
-		}),
+		bind('run', {hint: cannotRun === null, unavailable: cannotRun}),
+		state.kind === 'plan'
+			? bind('open', {label: 'run the plan', unavailable: cannotRun})
+			: bind('open', {
+					hint: 'open plan',
+					label: 'open the plan for the selected release',
+					unavailable: rows[state.cursor]?.member?.plan ? null : 'select a release that has a plan',
+				}),
+		bindIf(
+			'acknowledge',
+			findBlockerToAcknowledge(state) !== undefined,
+			'select a blocker that can be acknowledged',
+		),
+		...getPlanToggles(state).map(({verb, hint, label, unavailable = null}) =>
+			bind(verb, {hint: unavailable === null && hint, label, unavailable: unavailable ?? planning}),
+		),
+		...(state.kind === 'plan'
+			? [
+					bindIf('client-dead', isLocked, 'the plan is not blocked by a pending operation'),
+					bind('fold', {
+						hint: hasFields && (state.expanded ? 'collapse' : 'expand'),
+						label: 'show or hide every changed field',
+					}),
+					options,
+					bindIf('copy', runsHelm(getReleasePlan(state)), 'there is no command to copy'),
+				]
+			: [
+					bind('dependents', {
+						hint: !state.withDependents || 'without dependents',
+						label: 'include or exclude dependent releases',
+						unavailable: planning,
+					}),
+					options,
+				]),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];
+}
+
+export type RowModel = {
+	readonly kind: PlanRow['section'];
+	readonly tone: Tone;
+	readonly cells: readonly string[];
+	readonly text: string;
+	readonly isNested: boolean;
+	readonly command: string | null;
 };
 
-export type PlanLineModel =
-	| {
-			readonly kind: 'overview';
-			readonly tone: Tone;
-			readonly label: string;
-			readonly text: string;
-			readonly current: boolean;
-	  }
-	| {
-			readonly kind: 'member';
-			readonly number: string;
-			readonly release: string;
-			readonly activity: string;
-			readonly verdict: string;
-			readonly tone: Tone;
-			readonly after: string;
-			readonly current: boolean;
-	  }
-	| {
-			readonly kind: 'member-reason';
-			readonly tone: Tone;
-			readonly glyph: Glyph;
-			readonly text: string;
-			readonly current: boolean;
-	  }
-	| {
-			readonly kind: 'reason';
-			readonly tone: Tone;
-			readonly mark: string;
-			readonly text: string;
-			readonly object: string | null;
-			readonly current: boolean;
-	  }
-	| {
-			readonly kind: 'object';
-			readonly tone: Tone;
-			readonly change: string;
-			readonly address: string;
-			readonly why: string;
-			readonly current: boolean;
-	  }
-	| {readonly kind: 'field' | 'write'; readonly tone: Tone; readonly text: string; readonly current: boolean}
-	| {
-			readonly kind: 'step';
-			readonly tone: Tone;
-			readonly number: string;
-			readonly title: string;
-			readonly command: string | null;
-			readonly current: boolean;
-	  }
-	| {readonly kind: 'note'; readonly text: string; readonly current: boolean};
-
-export type PlanPreviewModel = PlanSummaryModel & {
+export type PlanPreviewModel = {
+	readonly kind: 'planned';
+	readonly glyph: Glyph;
+	readonly verdict: string;
+	/** The shortest prefix of the digest that the CLI accepts. */
+	readonly digest: string;
+	readonly isReplanning: boolean;
 	readonly where: string;
-	readonly lines: readonly PlanLineModel[];
-	/** A summary of the resource changes. Null for a group. */
-	readonly counts: string | null;
-	/** Details of the selected line. */
+	readonly counts: string;
+	readonly rows: readonly RowModel[];
+	readonly cursor: number;
+	/** Details of the selected row. */
 	readonly detail: readonly string[];
 };
 
-export type PlanModel = {readonly kind: 'plan'; readonly body: PlanPreviewModel | RunModel | NoticeModel};
+export type PlanModel<Kind = 'plan'> = {readonly kind: Kind; readonly body: PlanPreviewModel | RunModel | NoticeModel};
 
-const resourceChangeStyles: Readonly<Record<PlannedObject['change'], {readonly label: string; readonly tone: Tone}>> = {
-	create: {label: 'created', tone: 'plain'},
-	patch: {label: 'changed', tone: 'plain'},
-	delete: {label: 'deleted', tone: 'attention'},
-	keep: {label: 'kept', tone: 'quiet'},
-	same: {label: 'same', tone: 'quiet'},
-	unknown: {label: 'unknown', tone: 'attention'},
+const changeLabels: Readonly<Record<string, string>> = {
+	create: 'created',
+	patch: 'changed',
+	delete: 'deleted',
+	keep: 'kept',
 };
-
-const rejectedChangeStyle = {label: 'rejected', tone: 'bad'} as const;
 
 /** Old and new values avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 const fieldTones: Readonly<Record<LineStyle, Tone>> = {
@@ -203,111 +157,44 @@ const fieldTones: Readonly<Record<LineStyle, Tone>> = {
 	plain: 'plain',
 };
 
-const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
-	switch (line.kind) {
-		case 'reason': {
-			const {acknowledged, code, message, object} = line.reason;
-			return {
-				kind: 'reason',
-				tone: acknowledged ? 'quiet' : 'bad',
-				mark: acknowledged ? 'acknowledged' : 'blocker',
-				text: `${code}: ${object === null ? '' : `${object}: `}${message}`,
-				object,
-				current,
-			};
-		}
-
-		case 'object': {
-			const {change, address, why, refusal} = line.object;
-			const {label, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
-			const [first = why, ...others] = line.fields ?? [];
+function toRowModel({
+	section,
+	cells = [],
+	text,
+	style = 'plain',
+	isNested = false,
+	command,
+	fields,
+	blocker,
+}: PlanRow): RowModel {
+	const row = {kind: section, tone: fieldTones[style], cells, text, isNested, command: command ?? null};
+	const [change = '', address] = cells;
+	if (section === 'resources' && address !== undefined) {
+		const [first = text, ...others] = fields ?? [];
+		return {
+			...row,
+			cells: [changeLabels[change] ?? change, fields === undefined ? address : shortenAddress(address)],
 			// The details pane has the container's name.
-			const summary = `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`;
-			return {
-				kind: 'object',
-				tone,
-				change: label,
-				address: line.fields === undefined ? address : shortenAddress(address),
-				why: summary,
-				current,
-			};
-		}
-
-		case 'repeated': {
-			return {
-				kind: 'object',
-				tone: 'quiet',
-				change: 'changed',
-				address: `${line.count} resources`,
-				why: line.field,
-				current,
-			};
-		}
-
-		case 'overview': {
-			return {...line, tone: line.label === 'Warning' ? 'attention' : 'strong', current};
-		}
-
-		case 'field':
-		case 'write': {
-			return {kind: line.kind, tone: fieldTones[line.line.role], text: line.line.text, current};
-		}
-
-		case 'note': {
-			return {kind: 'note', text: line.note, current};
-		}
-
-		case 'step': {
-			const {title, command} = line.step;
-			return {
-				kind: 'step',
-				tone: 'plain',
-				number: String(line.number),
-				title,
-				command: command === null ? null : quoteCommand(command),
-				current,
-			};
-		}
+			text: `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`,
+		};
 	}
-};
 
-const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] => {
-	switch (line?.kind) {
-		case 'reason': {
-			return [getBlockerHint(line.reason)];
-		}
-
-		case 'object': {
-			const {address, why, owner, refusal} = line.object;
-			return [
-				`${address}: ${why}`,
-				...(refusal === null ? [] : [refusal.message]),
-				...(line.fields ?? []),
-				...(owner === null ? [] : [`owned by ${owner}`]),
-			];
-		}
-
-		case 'step': {
-			const {effect, precondition, reverse} = line.step;
-			return [`effect: ${effect}`, `undo: ${reverse}`, `requires: ${precondition}`];
-		}
-
-		case 'field':
-		case 'write': {
-			return [line.line.text.trim()];
-		}
-
-		case 'repeated': {
-			return [line.field];
-		}
-
-		case 'overview':
-		case 'note':
-		case undefined: {
-			return [];
-		}
+	if (section === 'settings') {
+		return {...row, kind: 'notes', text: `Helm runs with: ${text}.`};
 	}
-};
+
+	return blocker?.acknowledged ? {...row, text: `(acknowledged) ${text}`} : row;
+}
+
+function getBlockerHint({acknowledge, acknowledged}: PlanBlocker): string {
+	if (acknowledged) {
+		return 'You acknowledged this blocker.';
+	}
+
+	return acknowledge === null
+		? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.'
+		: 'Press a to acknowledge this blocker and replan.';
+}
 
 const formatPlanCounts = (plan: Plan): string => {
 	const {objects, prunes, policy, steps} = plan;
@@ -329,67 +216,88 @@ const formatPlanCounts = (plan: Plan): string => {
 	].join(' '.repeat(3));
 };
 
-const getPlanVerdict = ({verdict, reasons, unavailable}: Plan): PreflightVerdictModel =>
-	verdict === 'stop'
-		? {
-				glyph: 'broken',
-				tone: 'bad',
-				text: `STOP, ${formatSafeCount(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`,
-			}
-		: buildGoVerdict(reasons.length, unavailable);
-
-const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string =>
-	getAction(actionRequest.kind).describePlan(plan).heading ??
-	`${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
-
-const selectPlanPreview = (state: PlanState, plan: FormattedPlan): PlanPreviewModel => {
-	const lines = listPlanLines(plan, state);
-	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
-	return {
-		...selectPlanSummary(state.plan, plan.digest, getPlanVerdict(plan)),
-		where: `${plan.where}: ${formatPlanHeading(state.actionRequest, plan)}`,
-		lines: lines.map((line, index) => toPlanLineModel(line, index === cursor)),
-		counts: formatPlanCounts(plan),
-		detail: formatPlanLineDetails(lines[cursor]),
-	};
-};
-
-const selectPlanBody = (state: PlanState, context: ScreenContext): PlanModel['body'] => {
-	const {plan} = state;
-	if (hasStarted(state)) {
-		return selectRun(state, context);
+function selectVerdict(
+	plan: Plan | GroupPlan,
+	{blockers, isEmpty}: PlanSummary,
+): Pick<PlanPreviewModel, 'glyph' | 'verdict'> {
+	const open = blockers.filter(({acknowledged}) => !acknowledged);
+	if (open.length > 0) {
+		const {size} = new Set(open.map(({release}) => release));
+		const extent = isGroupPlan(plan)
+			? `${size} of ${formatCount(getRemainingMembers(plan).length, 'release')} blocked`
+			: formatCount(open.length, 'blocker');
+		return {glyph: 'broken', verdict: `STOP, ${extent}`};
 	}
 
-	return plan.problem !== null || plan.value === null
-		? selectPlanningNotice(plan)
-		: selectPlanPreview(state, plan.value);
-};
+	if (plan.unavailable !== null) {
+		return {glyph: 'attention', verdict: 'GO, but preview only'};
+	}
 
-const selectPlan = (state: PlanState, context: ScreenContext): PlanModel => ({
-	kind: 'plan',
-	body: selectPlanBody(state, context),
-});
+	const go =
+		blockers.length === 0
+			? 'GO: all preflight checks passed'
+			: `GO, with ${formatCount(blockers.length, 'acknowledged blocker')}`;
+	return {glyph: 'fine', verdict: isEmpty ? 'nothing left to do' : go};
+}
+
+function formatHeading(state: FlowState): string {
+	const plan = getReleasePlan(state);
+	const heading = plan && getAction(state.actionRequest.kind).describePlan(plan).heading;
+	return heading ?? `${getRequestLabel(state)}${typeof plan?.from === 'number' ? `: revision ${plan.from}` : ''}`;
+}
+
+function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
+	const {value: plan, problem, progress, busy} = state.plan;
+	if (problem !== null) {
+		return createNotice(problem.message, 'bad', problem.hint);
+	}
+
+	if (plan === null) {
+		return createNotice(
+			`${progress?.what ?? 'Running preflight checks'} …`,
+			'quiet',
+			'Planning does not change the cluster.',
+		);
+	}
+
+	const rows = getPlanRows(state);
+	const {blocker, details = []} = rows[state.cursor] ?? {};
+	return {
+		kind: 'planned',
+		...selectVerdict(plan, getPlanSummary(state)!),
+		digest: plan.digest.slice(0, minDigestLength),
+		isReplanning: busy,
+		where: `${plan.where}: ${formatHeading(state)}`,
+		counts: isGroupPlan(plan) ? '' : formatPlanCounts(plan),
+		rows: rows.map(row => toRowModel(row)),
+		cursor: state.cursor,
+		detail: blocker === undefined ? details : [getBlockerHint(blocker)],
+	};
+}
+
+/** The members that the plan screen and the group screen share. */
+export const flowScreen = {
+	update: updateFlow,
+	select: <State extends FlowState>(state: State, context: ScreenContext): PlanModel<State['kind']> => ({
+		kind: state.kind,
+		body: state.startedAt === null ? selectPreview(state) : selectRun(state, context),
+	}),
+	bindings: (state: FlowState): readonly Binding[] =>
+		state.startedAt === null ? getPreviewBindings(state) : getRunBindings(state),
+	busyReason: getPlanBusyReason,
+};
 
 export const planScreen: Screen<
 	PlanState,
 	PlanModel,
 	Pick<PlanState, 'release' | 'actionRequest' | 'clientDeadOverride'>
 > = {
-	open: ({release, actionRequest, clientDeadOverride}) => ({
-		...initialFlow,
-		kind: 'plan',
-		release,
-		actionRequest,
-		clientDeadOverride,
-	}),
-	update: updatePlan,
-	select: selectPlan,
-	bindings: getPlanBindings,
+	...flowScreen,
+	open: input => ({...initialFlow, ...input, kind: 'plan'}),
 	helpTitle: ({startedAt}) => (startedAt === null ? 'plan' : 'action progress'),
-	header: ({release, actionRequest, plan}) => ({
-		crumbs: getReleaseBreadcrumbs(release),
-		title: withTone(describeRequest(actionRequest, release.name, plan.value).label, 'accent'),
-		loading: plan,
+	header: state => ({
+		crumbs: getReleaseBreadcrumbs(state.release),
+		title: withTone(getRequestLabel(state), 'accent'),
+		loading: state.plan,
 	}),
-	busyReason: getPlanBusyReason,
 };

@@ -1,23 +1,23 @@
-import type {ReactElement} from 'react';
 import {safeLiteral} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
-import {Lines, renderParagraph} from '../../components/lines.tsx';
+import {renderParagraph} from '../../components/lines.tsx';
 import {
 	blankLine,
-	clampToReadableWidth,
 	gap,
 	justifyLine,
 	line,
+	measurePieces,
 	piece,
 	renderHeading,
 	type LineSpec,
 	type SafeModel,
+	type TextPiece,
 } from '../../components/span.ts';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
+import {tonesByGlyph, type Glyph} from '../../state/model.ts';
+import type {Glyphs} from '../../theme.ts';
 import type {RunModel} from './progress.ts';
 
 type SafeRunModel = SafeModel<RunModel>;
-type RunViewProperties = {readonly model: SafeRunModel; readonly columns: number; readonly height: number};
 
 const renderHistoryComparison = ({histories}: SafeRunModel): LineSpec[] => {
 	if (histories.length === 0) {
@@ -41,75 +41,45 @@ const renderHistoryComparison = ({histories}: SafeRunModel): LineSpec[] => {
 	];
 };
 
-const renderPhase = (
-	{glyph, tone, text}: Omit<SafeRunModel['phases'][number], 'short'>,
-	columns: number,
-	{status, statusWidth}: Glyphs,
-): LineSpec[] => {
-	const icon = glyph === null ? gap(statusWidth) : piece(status[glyph], tone);
-	const [first, ...rest] = renderParagraph(text, columns, {
-		indent: 4 + statusWidth,
-		tone: glyph === null ? 'quiet' : 'plain',
-	});
-	return [line(gap(3), icon, ...(first?.pieces.map((part, index) => (index === 0 ? gap(1) : part)) ?? [])), ...rest];
-};
+const renderIcon = (glyph: Glyph | null, {status, statusWidth}: Glyphs): TextPiece =>
+	glyph === null ? gap(statusWidth) : piece(status[glyph], tonesByGlyph[glyph]);
 
-/** Collapses all phases into one line after the run has finished. */
-const renderPhaseSummary = ({phases}: SafeRunModel, {status}: Glyphs): LineSpec =>
-	line(
-		gap(1),
-		...phases.flatMap(({glyph, tone, short}) => [
-			gap(2),
-			...(glyph === null ? [] : [piece(status[glyph], tone), gap(1)]),
-			piece(short, glyph === null ? 'quiet' : 'plain'),
-		]),
-	);
-
-const renderMemberProgress = ({members}: SafeRunModel, columns: number, {status, statusWidth}: Glyphs): LineSpec[] => {
-	const width = Math.min(
-		Math.max(0, ...members.map(({release}) => getDisplayWidth(release))),
+const renderStatuses = ({statuses}: SafeRunModel, columns: number, glyphs: Glyphs): LineSpec[] => {
+	const labelWidth = Math.min(
+		Math.max(0, ...statuses.map(({label = ''}) => getDisplayWidth(label))),
 		Math.floor(columns * 0.4),
 	);
-	return members.flatMap(({glyph, tone, release, text}) =>
-		wrapText(text, Math.max(columns - width - statusWidth - 7, 16)).map((row, index) =>
-			line(
-				gap(3),
-				index === 0 && glyph !== null ? piece(status[glyph], tone) : gap(statusWidth),
-				gap(1),
-				index === 0 ? piece(fitToWidth(release, width), 'strong') : gap(width),
-				gap(2),
-				piece(row, glyph === null ? 'quiet' : 'plain'),
-			),
+	return statuses.flatMap(({glyph, label, text}) => {
+		const lead = [
+			gap(3),
+			renderIcon(glyph, glyphs),
+			gap(1),
+			...(label === undefined ? [] : [piece(fitToWidth(label, labelWidth), 'strong'), gap(2)]),
+		];
+		return wrapText(text, Math.max(columns - measurePieces(lead) - 1, 16)).map((part, index) =>
+			line(...(index === 0 ? lead : [gap(measurePieces(lead))]), piece(part, glyph === null ? 'quiet' : 'plain')),
+		);
+	});
+};
+
+const renderPhaseSummary = ({phases}: SafeRunModel, glyphs: Glyphs): LineSpec =>
+	line(
+		gap(1),
+		...phases.flatMap(({glyph, text}) =>
+			glyph === null ? [gap(2), piece(text, 'quiet')] : [gap(2), renderIcon(glyph, glyphs), gap(1), piece(text)],
 		),
 	);
-};
-
-const renderRunProgress = (model: SafeRunModel, columns: number, glyphs: Glyphs): LineSpec[] => {
-	if (model.members.length > 0) {
-		return [
-			blankLine,
-			...renderMemberProgress(model, columns, glyphs),
-			...(model.hint === null ? [] : [blankLine]),
-		];
-	}
-
-	return model.ended
-		? [renderPhaseSummary(model, glyphs)]
-		: model.phases.flatMap(phase => renderPhase(phase, columns, glyphs));
-};
 
 /** Helm's output gets the rows that remain after the progress and the result. */
-const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const {status} = glyphs;
-	const {health = null} = model;
+export const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const top = [
 		justifyLine(
-			[gap(1), piece(status[model.glyph], model.tone), gap(1), piece(model.title, 'strong')],
+			[gap(1), renderIcon(model.glyph, glyphs), gap(1), piece(model.title, 'strong')],
 			[piece(model.took, 'quiet'), gap(1)],
 			columns,
 		),
-		...renderRunProgress(model, columns, glyphs),
-		...(health === null ? [] : renderPhase(health, columns, glyphs)),
+		...(model.phases.length === 0 ? [] : [renderPhaseSummary(model, glyphs)]),
+		...renderStatuses(model, columns, glyphs),
 		...(model.facts.length === 0
 			? []
 			: [
@@ -132,11 +102,3 @@ const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs:
 				];
 	return [...top, ...output, ...bottom].slice(0, height);
 };
-
-export const RunView = ({model, columns, height}: RunViewProperties): ReactElement => (
-	<Lines
-		lines={renderRun(model, clampToReadableWidth(columns), height, useGlyphs())}
-		columns={columns}
-		height={height}
-	/>
-);

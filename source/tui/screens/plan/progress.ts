@@ -1,137 +1,89 @@
-import {describeWatch, type ActionOutcome} from '../../../actions/action.ts';
-import type {ActionPhase} from '../../../actions/execute/helm-outcome.ts';
+import type {ActionOutcome} from '../../../actions/action.ts';
+import type {ActionPhase, BaseOutcome} from '../../../actions/execute/helm-outcome.ts';
+import {createInitialGroupOutcome, describeMemberOutcome} from '../../../actions/group/outcome.ts';
+import type {GroupPlan, MemberState} from '../../../actions/group/types.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
-import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
+import {describeHelmRun, describeRequest, getGroupSupport} from '../../../actions/registry.ts';
+import {
+	describeWatch,
+	findRunningMember,
+	isGroupOutcome,
+	isWatching,
+	measureProgress,
+} from '../../../actions/view/progress.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
+import {capitalize} from '../../../shared/format.ts';
 import {formatDuration} from '../../../shared/time.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import type {Glyph, Tone} from '../../state/model.ts';
-import {runsHelm, type PlanState} from './update.ts';
+import type {Glyph} from '../../state/model.ts';
+import {getReleaseOutcome, runsHelm, type FlowState, type GroupState, type PlanState} from './state.ts';
 
-type PhaseModel = {readonly glyph: Glyph | null; readonly tone: Tone; readonly text: string; readonly short: string};
+type StatusLine = {readonly glyph: Glyph | null; readonly label?: string; readonly text: string};
 
 export type RunModel = {
 	readonly kind: 'run';
 	readonly glyph: Glyph;
-	readonly tone: Tone;
 	readonly title: string;
 	readonly took: string;
-	readonly ended: boolean;
-	readonly phases: readonly PhaseModel[];
-	/** A group lists its releases instead of phases. */
-	readonly members: ReadonlyArray<{
-		readonly glyph: Glyph | null;
-		readonly tone: Tone;
-		readonly release: string;
-		readonly text: string;
-	}>;
+	/** The phases of a finished run, for one line. */
+	readonly phases: readonly StatusLine[];
+	/** The phases of a running action or the releases of a group, followed by the progress or the verdict. */
+	readonly statuses: readonly StatusLine[];
 	/** The last lines of Helm's output. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
-	/**
-	 * The heading for `facts`, which describe the result or why the run did not start. `facts` is empty until the run
-	 * ends.
-	 */
 	readonly factsTitle: string;
+	/** The result, or why the run did not start. */
 	readonly facts: readonly string[];
-	/** The suggested next step after a failure. */
 	readonly hint: string | null;
-	/** The release history before and after the action. Empty until the action finishes. */
 	readonly histories: ReadonlyArray<{readonly before: string; readonly after: string; readonly fresh: boolean}>;
 	readonly foot: string | null;
-	/** Ready pods while the action runs, then whether the problem is gone. */
-	readonly health?: {readonly glyph: Glyph; readonly tone: Tone; readonly text: string} | null;
 };
 
-const listRunPhases = (plan: Plan | null): readonly ActionPhase[] => [
-	'verify',
-	'backup',
-	runsHelm(plan) ? 'run' : 'write',
-	'check',
-	'watch',
-	'observe',
-	'done',
-];
+type RunStatus = 'running' | 'failed' | 'done';
 
-const isHelmOutcome = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> =>
-	'output' in outcome;
-
-const phaseLabels: Readonly<Record<ActionPhase, {readonly text: string; readonly short: string}>> = {
-	verify: {text: 'verify that the plan is still current', short: 'verify'},
-	backup: {text: 'back up the release records', short: 'backup'},
-	run: {text: 'run Helm', short: 'Helm'},
-	write: {text: 'apply the changes', short: 'write'},
-	check: {text: 'check the result', short: 'check'},
-	watch: {text: 'watch for concurrent writes', short: 'watch'},
-	observe: {text: 'watch the release recover', short: 'observe'},
-	done: {text: 'done', short: 'done'},
+const statusGlyphs = {running: 'progress', failed: 'broken', done: 'fine'} as const;
+const verdictGlyphs = {recovered: 'fine', 'not-recovered': 'broken', 'not-confirmed': 'attention'} as const;
+const memberGlyphs: Readonly<Record<MemberState, Glyph | null>> = {
+	...statusGlyphs,
+	waiting: null,
+	skipped: 'fine',
+	moved: 'broken',
+	blocked: 'attention',
+	'not-run': 'attention',
 };
 
-const formatPhaseDetail = (name: ActionPhase, outcome: ActionOutcome | null): string => {
-	if (name === 'backup' && outcome !== null && outcome.backup !== null) {
-		return `: ${outcome.backup}`;
+function findFailedPhase(outcome: ActionOutcome): ActionPhase {
+	if (outcome.phase !== 'done' || outcome.watch !== null) {
+		return outcome.phase === 'done' ? 'watch' : outcome.phase;
 	}
 
-	const watch = name === 'watch' ? (outcome?.watch ?? null) : null;
-	if (watch === null) {
-		return '';
-	}
+	return 'output' in outcome ? (outcome.exitCode === 0 ? 'check' : 'run') : 'write';
+}
 
-	return watch.skipped ? ' (skipped)' : `: ${watch.passed} of ${watch.total} s`;
-};
-
-type RunStatus = {readonly ended: boolean; readonly failed: boolean};
-
-const findFailedPhase = (outcome: ActionOutcome | null): ActionPhase => {
-	if (outcome === null) {
-		return 'verify';
-	}
-
-	if (outcome.phase !== 'done') {
-		return outcome.phase;
-	}
-
-	if (!isHelmOutcome(outcome)) {
-		return outcome.watch === null ? 'write' : 'watch';
-	}
-
-	return outcome.exitCode === 0 ? (outcome.watch === null ? 'check' : 'watch') : 'run';
-};
-
-const selectPhases = (
-	plan: Plan | null,
-	outcome: ActionOutcome | null,
-	{ended, failed}: RunStatus,
-): readonly PhaseModel[] => {
-	const order = listRunPhases(plan);
-	const phase = failed ? findFailedPhase(outcome) : (outcome?.phase ?? 'verify');
-	const currentIndex = order.indexOf(phase);
-	const hasWatchStep = plan?.steps.some(({id}) => id === 'watch') === true;
-	return order
-		.filter(name => name !== 'done' && (name !== 'observe' || phase === name) && (name !== 'watch' || hasWatchStep))
-		.map((name): PhaseModel => {
-			const index = order.indexOf(name);
-			const {text, short} =
-				name === 'run' && plan !== null
-					? {...phaseLabels[name], text: describeHelmRun(plan).step}
-					: phaseLabels[name];
-			const labels = {
-				text: `${text}${formatPhaseDetail(name, outcome)}`,
-				short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`,
-			};
-			if (index < currentIndex) {
-				return {glyph: 'fine', tone: 'fine', ...labels};
-			}
-
-			if (index > currentIndex) {
-				return {glyph: null, tone: 'quiet', ...labels};
-			}
-
-			return ended
-				? {glyph: failed ? 'broken' : 'fine', tone: failed ? 'bad' : 'fine', ...labels}
-				: {glyph: 'progress', tone: 'progress', ...labels};
-		});
-};
+function selectPhases(plan: Plan, outcome: ActionOutcome | null, status: RunStatus): readonly StatusLine[] {
+	const {backup = null, watch = null} = outcome ?? {};
+	const current = outcome === null ? 'verify' : status === 'failed' ? findFailedPhase(outcome) : outcome.phase;
+	const skipped = watch?.skipped ? ' skipped' : '';
+	const phases = [
+		{id: 'verify', text: 'verify that the plan is still current'},
+		{id: 'backup', text: `back up the release records${backup === null ? '' : `: ${backup}`}`},
+		{id: 'run', text: describeHelmRun(plan).step, short: 'Helm', applies: runsHelm(plan)},
+		{id: 'write', text: 'apply the changes', applies: !runsHelm(plan)},
+		{id: 'check', text: 'check the result'},
+		{
+			id: 'watch',
+			text: 'watch for concurrent writes',
+			short: `watch${skipped}`,
+			applies: plan.steps.some(({id}) => id === 'watch'),
+		},
+	].filter(({applies = true}) => applies);
+	const currentIndex = [...phases.map(({id}) => id), current].indexOf(current);
+	return phases.map(({id, text, short = id}, index) => ({
+		glyph: index > currentIndex ? null : statusGlyphs[index === currentIndex ? status : 'done'],
+		text: status === 'running' ? text : short,
+	}));
+}
 
 const formatRevisionStatus = ({revision, status, fault}: Revision): string =>
 	`${revision ?? '·'} ${fault === null ? (status ?? '·') : 'unreadable'}`;
@@ -162,98 +114,94 @@ const compareHistories = ({before, after}: ActionOutcome): RunModel['histories']
 	});
 };
 
-/** Whether the run failed before making any change. */
-const failedBeforeStart = ({run: {problem, value}}: PlanState): boolean =>
-	problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
-
-const formatRunTitle = (state: PlanState, {ended, failed}: RunStatus): string => {
-	const {
-		release: {name},
-		plan,
-		actionRequest,
-	} = state;
-	const title = describeRequest(actionRequest, name, plan.value);
-	if (!ended) {
-		return title.running;
-	}
-
-	return failedBeforeStart(state) ? title.notStarted : failed ? title.failed : title.done;
-};
-
-const getRunStatus = ({run}: PlanState): RunStatus => ({
-	ended: !run.busy && (run.at !== null || run.problem !== null || run.value !== null),
-	failed: run.problem !== null,
-});
-
-const formatRunFooter = (plan: Plan | null, outcome: ActionOutcome | null, {ended}: RunStatus): string | null => {
-	if (ended || plan === null) {
-		return null;
-	}
-
-	if (outcome?.phase === 'watch') {
-		return describeWatch(outcome);
-	}
-
-	if (outcome?.phase === 'observe') {
-		return 'The changes are applied. Press ctrl-c to stop waiting for the pods.';
-	}
-
-	return runsHelm(plan)
-		? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
-		: null;
-};
-
-export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: Glyph; readonly tone: Tone} => {
-	if (!ended) {
-		return {glyph: 'progress', tone: 'progress'};
-	}
-
-	return failed ? {glyph: 'broken', tone: 'bad'} : {glyph: 'fine', tone: 'fine'};
-};
-
 const progressBarWidth = 20;
 
-export const selectHealth = (
-	{pods = null, recheck}: Pick<ActionOutcome, 'pods' | 'recheck'>,
-	{ended}: Pick<RunStatus, 'ended'>,
-): Required<RunModel>['health'] => {
-	if (recheck !== undefined) {
-		const tone = recheck.status === 'resolved' ? 'fine' : 'attention';
-		return {glyph: tone, tone, text: recheck.summary};
+/** The progress while an action runs, then what was observed. */
+export function selectHealth(
+	outcome: Pick<BaseOutcome, 'phase' | 'pods' | 'observing' | 'watch' | 'recheck'> | null,
+): readonly StatusLine[] {
+	if (outcome?.recheck !== undefined) {
+		const {verdict, summary, observations, next} = outcome.recheck;
+		const details = [...observations, ...(next === null ? [] : [`Next: ${next}`])];
+		return [{glyph: verdictGlyphs[verdict], text: summary}, ...details.map(text => ({glyph: null, text}))];
 	}
 
-	if (pods === null || ended) {
-		return null;
+	const progress = outcome && measureProgress(outcome);
+	if (progress === null) {
+		return [];
 	}
 
-	const bar = '█'.repeat(Math.floor((pods.ready / pods.total) * progressBarWidth)).padEnd(progressBarWidth, '─');
-	return {glyph: 'progress', tone: 'progress', text: `[${bar}] ${pods.ready}/${pods.total} pods updated and ready`};
-};
+	const {what, done, total} = progress;
+	const bar = '█'.repeat(Math.floor((done / (total ?? 1)) * progressBarWidth)).padEnd(progressBarWidth, '─');
+	return [{glyph: 'progress', text: total === null ? what : `[${bar}] ${done}/${total} ${what}`}];
+}
 
-export const selectRun = (state: PlanState, {now, height}: ScreenContext): RunModel => {
-	const {
-		run,
-		plan: {value: plan},
-	} = state;
-	const outcome = run.value;
-	const status = getRunStatus(state);
-	const {lines, total} = outcome !== null && isHelmOutcome(outcome) ? outcome.output : {lines: [], total: 0};
-	const facts = outcome?.facts ?? [];
+type RunContent = Partial<RunModel> &
+	Pick<RunModel, 'title' | 'statuses' | 'foot'> & {readonly outcomes: readonly ActionOutcome[]};
+
+function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunContent {
+	const outcome = getReleaseOutcome(state);
+	const {problem} = state.run;
+	const neverStarted = problem !== null && (outcome === null || outcome.phase === 'backup');
+	const phases = selectPhases(plan, outcome, status);
+	const facts = status === 'running' ? [] : (outcome?.facts ?? []);
+	const warning = runsHelm(plan)
+		? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
+		: null;
+	return {
+		outcomes: outcome === null ? [] : [outcome],
+		title: describeRequest(state.actionRequest, state.release.name, plan)[neverStarted ? 'notStarted' : status],
+		phases: status === 'running' ? [] : phases,
+		statuses: [...(status === 'running' ? phases : []), ...(problem === null ? selectHealth(outcome) : [])],
+		factsTitle: neverStarted ? 'Cause' : 'Result',
+		facts: facts.length === 0 && problem !== null ? problem.message.split('\n') : facts,
+		histories: outcome === null ? [] : compareHistories(outcome),
+		foot: outcome !== null && isWatching(outcome) ? describeWatch(outcome) : warning,
+	};
+}
+
+function selectGroupRun({run, stopping}: GroupState, plan: GroupPlan, status: RunStatus): RunContent {
+	const group = run.value !== null && isGroupOutcome(run.value) ? run.value : createInitialGroupOutcome(plan);
+	const {progressive, past} = getGroupSupport(plan.action).verb;
+	const doneCount = group.members.filter(({state}) => state === 'done').length;
+	const verb = {running: progressive, failed: `${past} ${doneCount} of`, done: past}[status];
+	const members = group.members.map(member => ({
+		glyph: member.outcome?.recheck ? verdictGlyphs[member.outcome.recheck.verdict] : memberGlyphs[member.state],
+		label: member.release,
+		text: describeMemberOutcome(member, plan.action),
+	}));
+	return {
+		outcomes: group.members.flatMap(({outcome}) => outcome ?? []),
+		title: run.value === null && run.problem !== null ? run.problem.message : `${capitalize(verb)} ${plan.confirm}`,
+		statuses: [...members, ...selectHealth(findRunningMember(group)?.outcome ?? null)],
+		outputTitle: `Helm output for ${group.members.findLast(({outcome}) => outcome !== null)?.release}`,
+		foot: `${stopping ? 'Stopping' : 'Press ctrl-c to stop'} after the current release finishes.`,
+	};
+}
+
+export function selectRun(state: FlowState, {now, height}: ScreenContext): RunModel {
+	const {run, plan, startedAt} = state;
+	const isRunning = run.busy || (run.at === null && run.problem === null && run.value === null);
+	const status = isRunning ? 'running' : run.problem === null ? 'done' : 'failed';
+	const {outcomes, foot, ...content} =
+		state.kind === 'group'
+			? selectGroupRun(state, plan.value as GroupPlan, status)
+			: selectReleaseRun(state, plan.value as Plan, status);
+	const latest = outcomes.at(-1);
+	const {lines, total} = latest !== undefined && 'output' in latest ? latest.output : {lines: [], total: 0};
+	const hasDoubts = outcomes.some(({recheck}) => recheck !== undefined && recheck.verdict !== 'recovered');
 	return {
 		kind: 'run',
-		...getRunStatusStyle(status),
-		title: formatRunTitle(state, status),
-		took: formatDuration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
-		ended: status.ended,
-		phases: selectPhases(plan, outcome, status),
-		members: [],
-		health: outcome === null ? null : selectHealth(outcome, status),
+		glyph: status === 'done' && hasDoubts ? 'attention' : statusGlyphs[status],
+		took: formatDuration(((run.at ?? now) - (startedAt ?? now)) / 1000),
+		phases: [],
+		factsTitle: '',
+		facts: [],
+		histories: [],
 		output: lines.slice(-height),
 		outputTitle: total > lines.length ? `Helm output (end of ${total} lines)` : 'Helm output',
-		factsTitle: failedBeforeStart(state) ? 'Cause' : 'Result',
-		facts: facts.length === 0 && run.problem !== null ? run.problem.message.split('\n') : facts,
 		hint: run.problem?.hint ?? null,
-		histories: outcome === null ? [] : compareHistories(outcome),
-		foot: formatRunFooter(plan, outcome, status),
+		foot: isRunning ? foot : null,
+		...content,
 	};
-};
+}

@@ -1,418 +1,308 @@
 import type {ActionOutcome, ActionRequest} from '../../../actions/action.ts';
-import {getContextToConfirm, listOwnersToConfirm} from '../../../actions/plan/build.ts';
-import {getManifestDiffKey} from '../../../actions/plan/format.ts';
-import {buildPlanOverview, type FormattedPlan} from '../../../actions/plan/overview.ts';
-import {formatPlanPolicy} from '../../../actions/plan/policy.ts';
-import type {Plan, PlanBlocker, PlannedField, PlannedObject, PlanStep} from '../../../actions/plan/types.ts';
-import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
-import type {Policy} from '../../../config/policy.ts';
-import type {OverviewRow} from '../../../diff/condense.ts';
-import {quoteCommand} from '../../../helm/command.ts';
+import type {GroupOutcome, GroupPlan} from '../../../actions/group/types.ts';
+import type {FormattedPlan} from '../../../actions/plan/overview.ts';
+import type {Plan} from '../../../actions/plan/types.ts';
+import {describeHelmRun, getGroupSupport} from '../../../actions/registry.ts';
+import {formatAcknowledgement, isGroupPlan, listForcedFields} from '../../../actions/view/summary.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
-import {createStyledLine, type StyledLine} from '../../../shared/styled-line.ts';
 import type {KeyCommand} from '../../keys/table.ts';
-import type {EffectEvent, EffectRequest, ReleaseName} from '../../state/effect.ts';
+import {applyOptions} from '../../modals/options.ts';
+import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import {
 	buildConfirmationSteps,
 	buildLockOverridePrompt,
 	copyToClipboard,
 	formatExpiredOverride,
-	type LockOverride,
 	type Question,
 } from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
-import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
-import {applyRunReport, askToConfirm, createFlowUpdate, hasStarted, replan, type Flow, type FlowState} from './flow.ts';
+import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {moveCursor} from '../../state/scroll.ts';
+import {
+	findBlockerToAcknowledge,
+	getPlanPolicies,
+	getPlanRows,
+	getPlanSummary,
+	getPlanToggles,
+	getReleaseOutcome,
+	getReleasePlan,
+	getRequestLabel,
+	getRunDisabledReason,
+	getUndoBackupId,
+	notStarted,
+	runsHelm,
+	type FlowState,
+	type GroupState,
+	type PlanState,
+} from './state.ts';
 
-/** The state of an action that is planned and run on one release. */
-export type PlanState = FlowState<FormattedPlan, ActionOutcome, string> & {
-	readonly kind: 'plan';
-	readonly release: ReleaseName;
-	readonly clientDeadOverride: LockOverride | null;
-	/** Whether every changed field is listed. */
-	readonly expanded?: boolean;
-};
+type FlowUpdate = ScreenUpdate<FlowState>;
 
-/** A selectable line of a plan. */
-export type PlanLine =
-	| {readonly kind: 'reason'; readonly reason: PlanBlocker}
-	| {readonly kind: 'object'; readonly object: PlannedObject; readonly fields?: readonly string[]}
-	| ({readonly kind: 'overview'} & OverviewRow)
-	| {readonly kind: 'repeated'; readonly count: number; readonly field: string}
-	| {readonly kind: 'field' | 'write'; readonly line: StyledLine}
-	| {readonly kind: 'step'; readonly step: PlanStep; readonly number: number}
-	| {readonly kind: 'note'; readonly note: string};
-
-/** Lists the changes of a direct write: one line per field, or a line diff for a manifest. */
-const listPatchLines = ({patch}: PlanStep, lines: FormattedPlan['formatted']): readonly PlanLine[] =>
-	patch === null
-		? []
-		: [
-				{kind: 'write', line: createStyledLine(`${patch.operation} ${patch.object}`, 'quiet')},
-				...patch.changes.flatMap(change => {
-					const {path, from, to} = change;
-					return (
-						lines[getManifestDiffKey(patch, change)] ?? [
-							createStyledLine(`${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`),
-						]
-					).map((line): PlanLine => ({kind: 'write', line}));
-				}),
-			];
-
-const listResourceLines = ({objects, formatted, condensed}: FormattedPlan, expanded: boolean): readonly PlanLine[] => {
-	if (expanded) {
-		return objects
-			.filter(({change, fields}) => change !== 'same' || fields.length > 0)
-			.flatMap(object => [
-				{kind: 'object' as const, object},
-				...(formatted[object.address] ?? []).map(line => ({kind: 'field' as const, line})),
-			]);
+function requestPlan(state: FlowState): EffectRequest {
+	const {actionRequest, acknowledged} = state;
+	if (state.kind === 'group') {
+		const {releases, withDependents, chosen} = state;
+		const acknowledge = acknowledged.map(({release, code}) => ({release: release!, code}));
+		const input = {request: actionRequest, releases, withDependents, chosen, acknowledge};
+		return {use: 'plan-group', key: 'plan', mode: 'latest', input};
 	}
 
-	const byAddress = new Map(objects.map(object => [object.address, object]));
-	return [
-		...condensed.resources.map(({address, fields}) => ({
-			kind: 'object' as const,
-			object: byAddress.get(address)!,
-			fields,
-		})),
-		...condensed.repeated.map(change => ({kind: 'repeated' as const, ...change})),
-	];
-};
+	const acknowledge = acknowledged.map(({code}) => code);
+	const input = {release: state.release, actionRequest, acknowledge, clientDead: getClientDead(state)};
+	return {use: 'planAction', key: 'plan', mode: 'latest', input};
+}
 
-/** Lists the lines in display order: blockers, overview, changed resources, steps and notes. */
-export const listPlanLines = (
-	plan: FormattedPlan,
-	{expanded = false}: Pick<PlanState, 'expanded'> = {},
-): readonly PlanLine[] => {
-	const {reasons, formatted, steps, notes, unavailable, policy} = plan;
-	return [
-		...(unavailable === null ? [] : [{kind: 'reason' as const, reason: unavailable}]),
-		...reasons.map(reason => ({kind: 'reason' as const, reason})),
-		...buildPlanOverview(plan, expanded).map(row => ({kind: 'overview' as const, ...row})),
-		...listResourceLines(plan, expanded),
-		...steps.flatMap((step, index): readonly PlanLine[] => [
-			{kind: 'step', step, number: index + 1},
-			...listPatchLines(step, formatted),
-		]),
-		...(policy === null
-			? []
-			: [{kind: 'note' as const, note: `Helm runs with: ${formatPlanPolicy(policy, plan)}.`}]),
-		...notes.map(note => ({kind: 'note' as const, note})),
-	];
-};
+const getClientDead = (state: FlowState): string | null =>
+	state.kind === 'plan' ? (state.clientDeadOverride?.reason ?? null) : null;
 
-/** False for plans that write to the Kubernetes API directly. */
-export const runsHelm = (plan: Pick<Plan, 'steps'> | null): boolean =>
-	plan?.steps.some(({id}) => id === 'run') === true;
+const replan = (state: FlowState, message?: string, tone: 'said' | 'wrong' = 'said'): FlowUpdate =>
+	nextState(state, [requestPlan(state)], message === undefined ? [] : [{kind: 'flash', tone, text: message}]);
 
-export const getPlanBusyReason = ({run, plan}: PlanState): string | null => {
-	if (!run.busy) {
-		return null;
+/** Starts over with a new plan. Acknowledgements applied to the previous plan, so they are dropped. */
+const restart = (state: FlowState, message?: string): FlowUpdate => replan({...state, ...notStarted}, message);
+
+const ask = (state: FlowState, question: Question): FlowUpdate => withIntents(state, {kind: 'ask', question});
+
+const stop = (state: FlowState): FlowUpdate => withIntents({...state, stopping: true}, {kind: 'stop', key: 'run'});
+
+function askToConfirm(state: FlowState): FlowUpdate | undefined {
+	if (getRunDisabledReason(state) !== null) {
+		return undefined;
 	}
 
-	return runsHelm(plan.value)
-		? 'Helm is running; press ctrl-c to interrupt it'
-		: 'the plan is running and will finish shortly';
-};
-
-/** Returns null if the run made no changes that can be undone. */
-export const getUndoBackupId = ({run: {value, busy}}: PlanState): string | null => {
-	if (value === null || busy || value.plan.rollouts !== undefined) {
-		return null;
-	}
-
-	// Release records deleted by `helm uninstall` can also be restored.
-	const isUndoable =
-		'written' in value
-			? value.written.length > 0
-			: value.plan.action === 'uninstall' && value.plan.prunes.length > 0 && value.after !== null;
-	return isUndoable ? value.backupId : null;
-};
-
-const getSelectedPlanLine = (state: PlanState): PlanLine | null =>
-	state.plan.value === null ? null : (listPlanLines(state.plan.value, state)[state.cursor] ?? null);
-
-/** Returns the selected blocker, or the only one that can still be acknowledged. */
-export const findBlockerToAcknowledge = (state: PlanState): PlanBlocker | null => {
-	const line = getSelectedPlanLine(state);
-	const unacknowledged = getPlanBlockers(state).filter(
-		({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged,
-	);
-	if (line?.kind === 'reason' && unacknowledged.includes(line.reason)) {
-		return line.reason;
-	}
-
-	return unacknowledged.length === 1 ? unacknowledged[0]! : null;
-};
-
-export const getPlanBlockers = ({plan}: PlanState): readonly PlanBlocker[] => plan.value?.reasons ?? [];
-
-export const getPlanPolicies = ({plan: {value}}: PlanState): readonly Policy[] =>
-	value?.policy && runsHelm(value) ? [value.policy] : [];
-
-export const getRunDisabledReason = (state: PlanState): string | null => {
-	const plan = state.plan.value;
-	if (state.plan.problem !== null) {
-		return 'planning failed; press ctrl-r to retry';
-	}
-
-	if (plan === null || state.plan.busy) {
-		return 'planning is in progress';
-	}
-
-	if (hasStarted(state)) {
-		return 'this plan has already run; press ctrl-r to replan';
-	}
-
-	if (plan.unavailable !== null) {
-		return plan.unavailable.message;
-	}
-
-	return plan.verdict === 'stop' ? 'preflight failed; see the blockers above' : null;
-};
-
-/** Lists the fields that `--force-conflicts` takes from other field managers. */
-export const listForcedFields = ({objects}: Pick<Plan, 'objects'>): readonly PlannedField[] =>
-	objects.flatMap(({fields}) => fields.filter(({taken}) => taken));
-
-type PlanUpdate = ScreenUpdate<PlanState>;
-
-const requestPlan = ({release, actionRequest, acknowledged, clientDeadOverride}: PlanState): EffectRequest => ({
-	use: 'planAction',
-	key: 'plan',
-	mode: 'latest',
-	input: {release, actionRequest, acknowledge: acknowledged, clientDead: clientDeadOverride?.reason ?? null},
-});
-
-const formatFieldManager = ({owner}: PlannedField): string =>
-	owner?.label ?? owner?.manager ?? 'an unknown field manager';
-
-/** Describes the fields that `--force-conflicts` takes from other field managers. Returns null if there are none. */
-const describeForcedFields = (plan: Pick<Plan, 'objects'>): string | null => {
-	const forcedFields = listForcedFields(plan);
-	return forcedFields.length === 0
-		? null
-		: `Takes ownership of ${formatCount(forcedFields.length, 'field')} from ` +
-				`${joinWithAnd([...new Set(forcedFields.map(field => formatFieldManager(field)))])}.`;
-};
-
-const buildPlanConfirmation = (plan: Plan, actionRequest: ActionRequest): Question => {
-	const {release, where} = plan;
-	const forcedFields = describeForcedFields(plan);
-	const context = getContextToConfirm(plan);
-	return {
+	const {where, plans, context, owners, confirm, isGroup} = getPlanSummary(state)!;
+	const forced = plans.flatMap(plan => listForcedFields(plan));
+	const managers = new Set(forced.map(({owner}) => owner?.label ?? owner?.manager ?? 'an unknown field manager'));
+	return ask(state, {
 		id: 'confirm',
-		title: `${where}: ${describeRequest(actionRequest, release.name, plan).label}`,
+		title: `${where}: ${getRequestLabel(state)}`,
 		lines: [
-			...(forcedFields === null ? [] : [forcedFields]),
-			context === null
-				? 'Type the release name to confirm.'
-				: 'This context is protected: type its name, then the release name.',
+			...(forced.length === 0
+				? []
+				: [`Takes ownership of ${formatCount(forced.length, 'field')} from ${joinWithAnd([...managers])}.`]),
+			...(context === null ? [] : ['This context is protected: type its name first.']),
+			isGroup ? `To confirm, type: ${confirm}` : 'Type the release name to confirm.',
 		],
-		steps: buildConfirmationSteps(context, listOwnersToConfirm(plan), {prompt: 'release:', expected: release.name}),
-	};
-};
+		steps: buildConfirmationSteps(context, owners, {prompt: isGroup ? 'releases:' : 'release:', expected: confirm}),
+	});
+}
 
-const buildInterruptPrompt = (plan: Plan): Question => ({
-	id: 'interrupt',
-	title: 'Interrupt Helm?',
-	lines: [
-		`Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`,
-		'Helm keeps running until you confirm. Press Escape to dismiss.',
-	],
-	steps: [{prompt: 'Type interrupt:', expected: 'interrupt'}],
-});
+/** Asks only if Helm may be running. Direct writes are never interrupted midway. */
+function askToStop(state: FlowState): FlowUpdate {
+	const plan = getReleasePlan(state);
+	const askFor = (id: 'stop' | 'interrupt', title: string, effect: string): FlowUpdate =>
+		ask(state, {
+			id,
+			title,
+			lines: [effect, 'The run continues until you confirm. Press Escape to dismiss.'],
+			steps: [{prompt: `Type ${id}:`, expected: id}],
+		});
+	if (state.kind === 'group' && !state.stopping) {
+		return askFor('stop', 'Stop before the next release?', 'The current release will finish first.');
+	}
 
-const acknowledgeBlocker = (state: PlanState): PlanUpdate => {
-	const code = findBlockerToAcknowledge(state)?.acknowledge ?? null;
-	return code === null
-		? nextState(state)
-		: replan(
-				planFlow,
-				{...state, acknowledged: [...state.acknowledged, code]},
-				`Acknowledged ${code}. Replanning.`,
-			);
-};
-
-const promptForLockOverride = (state: PlanState): PlanUpdate => {
-	const revision = state.plan.value?.from ?? null;
-	return revision === null
-		? nextState(state)
-		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
-};
-
-const copyPlanCommand = (state: PlanState): PlanUpdate => {
-	const command = state.plan.value?.steps.find(({id}) => id === 'run')?.command ?? null;
-	return command === null ? nextState(state) : withIntents(state, copyToClipboard(quoteCommand(command)));
-};
-
-/**
- * Asks for confirmation only if Helm may be running. Helm has exited by the watch phase, and direct writes are never
- * interrupted midway.
- */
-const stopRun = (state: PlanState): PlanUpdate => {
-	const plan = state.plan.value;
-	return withIntents(
-		state,
-		plan === null ||
-			state.run.value?.phase === 'watch' ||
-			(state.run.value?.facts.length ?? 0) > 0 ||
-			!runsHelm(plan)
-			? {kind: 'stop', key: 'run'}
-			: {kind: 'ask', question: buildInterruptPrompt(plan)},
-	);
-};
+	return runsHelm(plan) && !getReleaseOutcome(state)?.after
+		? askFor('interrupt', 'Interrupt Helm?', `Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`)
+		: stop(state);
+}
 
 /** Keeps the cursor on the resource at or above it. */
-const toggleExpanded = (state: PlanState): PlanState => {
-	const toggled = {...state, expanded: state.expanded !== true};
-	const plan = state.plan.value;
-	if (plan === null) {
-		return toggled;
-	}
+function toggleExpanded(state: FlowState): FlowUpdate {
+	const toggled = {...state, expanded: !state.expanded};
+	const above = getPlanRows(state).slice(0, state.cursor + 1);
+	const address = above.findLast(({section, cells}) => section === 'resources' && cells)?.cells?.[1];
+	const cursor = getPlanRows(toggled).findIndex(({cells}) => cells?.[1] === address);
+	return nextState({...toggled, cursor: Math.max(cursor, 0)});
+}
 
-	const selected = listPlanLines(plan, state)
-		.slice(0, state.cursor + 1)
-		.findLast(line => line.kind === 'object');
-	const cursor = listPlanLines(plan, toggled).findIndex(
-		line => line.kind === 'object' && line.object === selected?.object,
-	);
-	return {...toggled, cursor: Math.max(cursor, 0)};
-};
+const openPlan = (state: FlowState, {namespace, name}: ReleaseName, actionRequest: ActionRequest): FlowUpdate =>
+	withIntents(state, {kind: 'open-plan', release: {namespace, name}, actionRequest, clientDeadOverride: null});
 
-const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
-	switch (verb) {
-		case 'open': {
-			return askToConfirm(planFlow, state);
-		}
+/** A handler returns undefined if its key does not apply. */
+type KeyHandlers<State> = Readonly<Partial<Record<KeyCommand, (state: State) => FlowUpdate | undefined>>>;
 
-		case 'fold': {
-			return nextState(toggleExpanded(state));
-		}
-
-		case 'acknowledge': {
-			return acknowledgeBlocker(state);
-		}
-
-		case 'client-dead': {
-			return promptForLockOverride(state);
-		}
-
-		case 'skip-watch': {
-			return withIntents(state, {kind: 'stop', key: 'run'});
-		}
-
-		case 'stop': {
-			return stopRun(state);
-		}
-
-		case 'undo': {
-			const backup = getUndoBackupId(state);
-			return backup === null
-				? nextState(state)
-				: withIntents(state, {
-						kind: 'open-plan',
-						release: state.release,
-						actionRequest: {kind: 'undo', backup},
-						clientDeadOverride: null,
-					});
-		}
-
-		case 'copy': {
-			return copyPlanCommand(state);
-		}
-
-		default: {
-			return nextState(state);
-		}
-	}
-};
-
-/** Selects the first unacknowledged blocker, or else the top of the plan. */
-const getInitialPlanCursor = (plan: FormattedPlan): number =>
-	Math.max(
-		listPlanLines(plan).findIndex(line => line.kind === 'reason' && !line.reason.acknowledged),
-		0,
-	);
-
-const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): PlanUpdate => {
-	switch (event.use) {
-		case 'planAction': {
-			const plan = applyEffectReport(state.plan, event.report, now);
-			return state.clientDeadOverride !== null &&
-				plan.value !== null &&
-				plan.value.from !== state.clientDeadOverride.revision
-				? {
-						...replan(planFlow, {...state, clientDeadOverride: null}),
-						intents: [
-							{kind: 'flash', tone: 'wrong', text: formatExpiredOverride(state.clientDeadOverride)},
-						],
-					}
-				: nextState({
-						...state,
-						plan,
-						actionRequest:
-							(plan.value === state.plan.value ? null : plan.value?.request) ?? state.actionRequest,
-						cursor:
-							plan.value !== null && plan.value !== state.plan.value
-								? getInitialPlanCursor(plan.value)
-								: state.cursor,
-					});
-		}
-
-		case 'execute': {
-			return applyRunReport(state, event.report, now, [state.release]);
-		}
-
-		default: {
-			return nextState(state);
-		}
-	}
-};
-
-const planFlow: Flow<PlanState, FormattedPlan> = {
-	plan: requestPlan,
-	execute: ({actionRequest, clientDeadOverride}, plan) => ({
-		use: 'execute',
-		key: 'run',
-		mode: 'exclusive',
-		input: {actionRequest, plan, clientDead: clientDeadOverride?.reason ?? null},
-	}),
-	lines: listPlanLines,
-	blockers: getPlanBlockers,
-	policies: getPlanPolicies,
-	whyNotRun: getRunDisabledReason,
-	confirmation: buildPlanConfirmation,
-	onEvent(state, event, now) {
-		switch (event.kind) {
-			case 'verb': {
-				return handlePlanCommand(state, event.verb);
-			}
-
-			case 'effect': {
-				return handlePlanEffect(state, event.event, now);
-			}
-
-			case 'answer': {
-				if (event.question === 'client-dead') {
-					const revision = state.plan.value?.from ?? null;
-					return replan(planFlow, {
-						...state,
-						clientDeadOverride: revision === null ? null : {revision, reason: event.texts[0] ?? ''},
-					});
-				}
-
-				return event.question === 'interrupt'
-					? withIntents(state, {kind: 'stop', key: 'run'})
-					: nextState(state);
-			}
-
-			default: {
-				return nextState(state);
-			}
-		}
+const sharedHandlers: KeyHandlers<FlowState> = {
+	run: askToConfirm,
+	stop: askToStop,
+	reload: restart,
+	back: state => withIntents(state, {kind: 'back'}),
+	options: state =>
+		withIntents(state, {kind: 'options', request: state.actionRequest, policies: getPlanPolicies(state)}),
+	acknowledge(state) {
+		const blocker = findBlockerToAcknowledge(state);
+		return (
+			blocker &&
+			replan(
+				{...state, acknowledged: [...state.acknowledged, blocker]},
+				`Acknowledged ${formatAcknowledgement(blocker)}. Replanning.`,
+			)
+		);
 	},
 };
 
-export const updatePlan = createFlowUpdate(planFlow);
+const releaseHandlers: KeyHandlers<PlanState> = {
+	...sharedHandlers,
+	open: askToConfirm,
+	fold: toggleExpanded,
+	'skip-watch': stop,
+	'client-dead'(state) {
+		const revision = getReleasePlan(state)?.from ?? null;
+		return revision === null ? undefined : ask(state, buildLockOverridePrompt(state.release.name, revision));
+	},
+	undo(state) {
+		const backup = getUndoBackupId(state);
+		return backup === null ? undefined : openPlan(state, state.release, {kind: 'undo', backup});
+	},
+	copy(state) {
+		const command = getPlanRows(state).find(row => row.command !== undefined)?.command;
+		return command === undefined ? undefined : withIntents(state, copyToClipboard(command));
+	},
+};
+
+const groupHandlers: KeyHandlers<GroupState> = {
+	...sharedHandlers,
+	dependents: state =>
+		restart(
+			{...state, withDependents: !state.withDependents},
+			`Replanning ${state.withDependents ? 'without' : 'with'} dependent releases.`,
+		),
+	open(state) {
+		const member = getPlanRows(state)[state.cursor]?.member;
+		const group = getGroupSupport(state.actionRequest.kind);
+		return (
+			member &&
+			openPlan(state, member.reference, group.forMember(state.actionRequest, {to: member.to, groupMembers: []}))
+		);
+	},
+};
+
+function handleKey(state: FlowState, verb: KeyCommand, height: number): FlowUpdate | undefined {
+	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, getPlanRows(state).length, Math.max(height - 6, 1));
+	if (moved !== null) {
+		return nextState({...state, cursor: moved.cursor});
+	}
+
+	const toggle = getPlanToggles(state).find(candidate => candidate.verb === verb);
+	if (toggle !== undefined) {
+		return restart({...state, actionRequest: toggle.request}, toggle.message);
+	}
+
+	return state.kind === 'group' ? groupHandlers[verb]?.(state) : releaseHandlers[verb]?.(state);
+}
+
+function handleAnswer(
+	state: FlowState,
+	{question, texts}: Extract<ScreenEvent, {kind: 'answer'}>,
+	now: number,
+): FlowUpdate | undefined {
+	const {actionRequest} = state;
+	const plan = state.plan.value;
+	if (question === 'confirm' && plan !== null && state.startedAt === null) {
+		return nextState({...state, startedAt: now}, [
+			isGroupPlan(plan)
+				? {use: 'execute-group', key: 'run', mode: 'exclusive', input: {plan}}
+				: {
+						use: 'execute',
+						key: 'run',
+						mode: 'exclusive',
+						input: {actionRequest, plan, clientDead: getClientDead(state)},
+					},
+		]);
+	}
+
+	if (question === 'options') {
+		return restart({
+			...state,
+			actionRequest: applyOptions({request: actionRequest, policies: getPlanPolicies(state)}, texts),
+		});
+	}
+
+	const revision = getReleasePlan(state)?.from ?? null;
+	if (question === 'client-dead' && state.kind === 'plan' && revision !== null) {
+		return replan({...state, clientDeadOverride: {revision, reason: texts[0] ?? ''}});
+	}
+
+	return question === 'stop' || question === 'interrupt' ? stop(state) : undefined;
+}
+
+/** A new plan opens at its first unacknowledged blocker. */
+function receivePlan(state: FlowState, plan: FlowState['plan']): FlowUpdate {
+	const {value} = plan;
+	if (value === null || value === state.plan.value) {
+		return nextState({...state, plan});
+	}
+
+	const cursor = Math.max(
+		getPlanRows({...state, plan}).findIndex(({blocker}) => blocker?.acknowledged === false),
+		0,
+	);
+	if (state.kind === 'group') {
+		const targets = (value as GroupPlan).members.flatMap(({release, to}) =>
+			to === null ? [] : [[release, to] as const],
+		);
+		return nextState({...state, plan, cursor, chosen: new Map([...targets, ...state.chosen])});
+	}
+
+	const {from, request = state.actionRequest} = value as Plan;
+	return state.clientDeadOverride === null || state.clientDeadOverride.revision === from
+		? nextState({...state, plan, cursor, actionRequest: request})
+		: replan({...state, clientDeadOverride: null}, formatExpiredOverride(state.clientDeadOverride), 'wrong');
+}
+
+/** A rejected run returns to the plan. A finished one marks its releases as changed. */
+function receiveRun(state: FlowState, report: EffectReport<ActionOutcome | GroupOutcome>, now: number): FlowUpdate {
+	if (report.kind === 'refused') {
+		return withIntents({...state, startedAt: null}, {kind: 'flash', tone: 'wrong', text: report.problem.message});
+	}
+
+	const releases = state.kind === 'plan' ? [state.release] : getPlanSummary(state)!.plans.map(({release}) => release);
+	const changed = report.kind === 'ended' || report.kind === 'stopped' ? releases : [];
+	return nextState(
+		{...state, run: applyEffectReport(state.run, report, now)},
+		[],
+		changed.map(({namespace, name}) => ({kind: 'changed', release: {namespace, name}})),
+	);
+}
+
+function handleEffect(state: FlowState, {use, report}: EffectEvent, now: number): FlowUpdate | undefined {
+	if (use === 'planAction' || use === 'plan-group') {
+		return receivePlan(state, applyEffectReport<FormattedPlan | GroupPlan>(state.plan, report, now));
+	}
+
+	return use === 'execute' || use === 'execute-group' ? receiveRun(state, report, now) : undefined;
+}
+
+function handleEvent(state: FlowState, event: ScreenEvent, {height, now}: ScreenContext): FlowUpdate | undefined {
+	switch (event.kind) {
+		case 'opened': {
+			return replan(state);
+		}
+
+		case 'verb': {
+			return handleKey(state, event.verb, height);
+		}
+
+		case 'answer': {
+			return handleAnswer(state, event, now);
+		}
+
+		case 'effect': {
+			return handleEffect(state, event.event, now);
+		}
+
+		default: {
+			// A member can be changed from its own plan screen.
+			return event.kind === 'changed' && state.kind === 'group' && state.startedAt === null
+				? restart(state)
+				: undefined;
+		}
+	}
+}
+
+/** No handler changes the kind of the state. */
+export const updateFlow = <State extends FlowState>(
+	state: State,
+	event: ScreenEvent,
+	context: ScreenContext,
+): ScreenUpdate<State> => (handleEvent(state, event, context) ?? nextState(state)) as ScreenUpdate<State>;

@@ -1,0 +1,66 @@
+import type {ActionOutcome} from '../../actions/action.ts';
+import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
+import type {Plan} from '../../actions/plan/types.ts';
+import {summarizePlan} from '../../actions/view/summary.ts';
+import type {Session} from '../../session/types.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
+import type {CommandContext} from '../command.ts';
+import {confirmPlan, type ConfirmationOptions} from './confirm.ts';
+import {serializeRun} from './json.ts';
+import {formatPlanText} from './plan-text.ts';
+import {runWithProgress} from './progress.ts';
+
+type PlanRun<P> = Pick<ConfirmationOptions, 'confirmation' | 'dryRun'> & {
+	readonly action: string;
+	/** The `--confirm` value to suggest before there is a plan. */
+	readonly confirmHint: string;
+	readonly plan: (session: Session) => AsyncTask<P>;
+	readonly execute: (session: Session, plan: P, signal: AbortSignal) => AsyncTask<ActionOutcome | GroupOutcome>;
+};
+
+/** Plans, prints, confirms and runs an action or a group. A dry run exits 3 if the plan is blocked. */
+export async function planAndRun<P extends Plan | GroupPlan>(
+	context: CommandContext,
+	run: PlanRun<P>,
+): Promise<ExitCode> {
+	const {output, format, flags, options, canAsk} = context;
+	const {action, dryRun, confirmation} = run;
+	const session =
+		dryRun || confirmation !== null || canAsk || options.readOnly || options.from !== null
+			? await context.open()
+			: fail(
+					'no-terminal',
+					'Cannot prompt for confirmation without a terminal.',
+					`Review the plan with --dry-run, then pass --confirm ${run.confirmHint} --digest DIGEST.`,
+				);
+	if (!session.ok) {
+		return output.problem(session.problem);
+	}
+
+	const planned = await output.drain(run.plan(session.value));
+	if (!planned.ok) {
+		return output.problem(planned.problem);
+	}
+
+	const plan = planned.value;
+	const summary = summarizePlan(plan, action);
+	const renderContext = {output, redactor: session.value.redactor};
+	if (format !== 'json') {
+		output.print(await formatPlanText(plan, action, renderContext, flags.isSet('full')));
+	}
+
+	const confirmed = dryRun || summary.isEmpty ? null : await confirmPlan(context, summary, confirmation);
+	const {result, last} = confirmed?.ok
+		? await runWithProgress(context, signal => run.execute(session.value, plan, signal))
+		: {result: confirmed, last: null};
+	if (format === 'json') {
+		output.json(serializeRun(plan, last, renderContext));
+	}
+
+	if (result?.ok === false) {
+		return output.problem(result.problem);
+	}
+
+	return plan.verdict === 'go' ? 0 : 3;
+}
