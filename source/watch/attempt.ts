@@ -1,8 +1,9 @@
 /** Selects what to report from each diagnosis of a running deploy, and what to keep for after a rollback. */
+import {isBatchKind} from '../health/owned-pods.ts';
 import {getRollbackTarget, isRollbackTo} from '../release/history/revisions.ts';
 import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
-import {getWorkloads, isBatch, isSameResource} from '../triage/detect/pods/workloads.ts';
+import {getWorkloads, isSameResource} from '../triage/detect/pods/workloads.ts';
 import {triage} from '../triage/evaluate.ts';
 import {summarizeChanges} from '../triage/revisions.ts';
 import type {Facts, Finding, Triage} from '../triage/types.ts';
@@ -85,5 +86,5 @@ export const listProgress = (facts: Facts): ReadonlyArray<readonly [string, stri
 
 export const isRollingOut = (facts: Facts): boolean =>
 	getWorkloads(facts).some(
-		workload => !workload.isHook && !isBatch(workload) && workload.health.status === 'progressing',
+		workload => !workload.isHook && !isBatchKind(workload.kind) && workload.health.status === 'progressing',
 	);

@@ -1,4 +1,5 @@
 /** Decides from one diagnosis whether a release has recovered. */
+import {isBatchKind} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
 import {
 	getContainerStatuses,
@@ -17,7 +18,9 @@ import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
-import type {Facts, Finding, ResourceReference, Triage, Workload} from '../../triage/types.ts';
+import {formatKindAndName} from '../../triage/detect/live-state.ts';
+import {evaluateWorkloadPods, getWorkloads} from '../../triage/detect/pods/workloads.ts';
+import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 
 export type Sample = {
@@ -50,17 +53,13 @@ const minMarginSeconds = 10;
 /** Errors in a new pod's log need some time to count as sustained. */
 const logWindowSeconds = 30;
 
-const formatWorkloadName = ({kind, name}: ResourceReference): string => `${kind}/${name}`;
-
 export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
 	findings.filter(({severity}) => severity !== 'info');
 
 const affectsUsers = ({impact}: Finding): boolean => impact?.level === 'outage' || impact?.level === 'degraded';
 
-const listLongRunning = ({health}: Sample['facts']): readonly Workload[] =>
-	(health.known ? (health.value.workloads ?? []) : []).filter(
-		({kind, isHook}) => !isHook && kind !== 'Job' && kind !== 'CronJob',
-	);
+const listLongRunning = (facts: Sample['facts']): readonly Workload[] =>
+	getWorkloads(facts).filter(({kind, isHook}) => !isHook && !isBatchKind(kind));
 
 const listActivePods = ({pods}: Workload): readonly ApiObject[] => (pods ?? []).filter(pod => isPodActive(pod));
 
@@ -94,9 +93,9 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 	const findings = listProblems(triage);
 	const workloads = listLongRunning(facts);
 	const survived = workloads.flatMap(workload => {
-		const name = formatWorkloadName(workload);
+		const name = formatKindAndName(workload);
 		const isDiagnosed = findings.some(
-			({cause}) => cause !== undefined && formatWorkloadName(cause.resource) === name,
+			({cause}) => cause !== undefined && formatKindAndName(cause.resource) === name,
 		);
 		const pods = listActivePods(workload).filter(
 			pod => isDiagnosed || !isPodReady(pod) || countRestarts([pod]) > 1,
@@ -124,7 +123,7 @@ type WorkloadState = {
 function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectation): readonly WorkloadState[] {
 	const minSeconds = symptoms.findings.some(({row}) => row === 'log-errors') ? logWindowSeconds : settleSeconds;
 	return listLongRunning(facts).flatMap(workload => {
-		const name = formatWorkloadName(workload);
+		const name = formatKindAndName(workload);
 		const [pods, newPods] = [listActivePods(workload), listNewPods(workload, symptoms)];
 		const survived = findMaxOrNull([symptoms.survivedSeconds[name] ?? null, measureSurvival(newPods, facts.now)]);
 		if (survived === null && newPods.length === 0) {
@@ -138,13 +137,13 @@ function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectatio
 		const passed =
 			youngest === null || facts.now === null ? 0 : Math.max(Math.floor((facts.now - youngest) / 1000), 0);
 		const total = survived === null ? minSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
-		const failed = new Set(workload.health.pods.filter(({status}) => status === 'failed').map(pod => pod.name));
+		const failing = evaluateWorkloadPods(facts, workload).filter(({isFailing}) => isFailing);
 		return {
 			name,
 			survived,
 			restarts: countRestarts(newPods),
 			uptime: settleSeconds === null || total === null ? null : {workload: name, passed, total},
-			isFailing: newPods.some(pod => failed.has(getName(pod)) || countRestarts([pod]) > 1),
+			isFailing: failing.some(({live}) => newPods.includes(live)),
 			pods: {ready: pods.filter(pod => isPodReady(pod)).length, total: pods.length},
 		};
 	});
@@ -214,7 +213,7 @@ function describeUnfinishedRollout({facts, pods}: Sample): string | null {
 	);
 	return unready === undefined
 		? null
-		: `${formatWorkloadName(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
+		: `${formatKindAndName(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
 }
 
 function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {

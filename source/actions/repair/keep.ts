@@ -100,11 +100,9 @@ const selectResources = (
 	};
 };
 
-const hasKeepPolicy = ({document}: ManifestObject): boolean => isKeptOnUninstall(document.annotations);
-
 const planKeepPolicy = ({facts, choice}: RepairFacts, last: Revision) => {
 	const {objects, blockers} = selectResources(listRevisionResources(facts, last), choice.objects, last);
-	const unprotected = objects.filter(object => !hasKeepPolicy(object));
+	const unprotected = objects.filter(({document}) => !isKeptOnUninstall(document.annotations));
 	const manifest = last.record.decoded?.release?.manifest ?? '';
 	const edited = editManifest(manifest, value => ({keep: true, value: addKeepPolicy(value, unprotected)}));
 	if (blockers.length > 0 || unprotected.length === 0) {
