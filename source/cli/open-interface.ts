@@ -1,4 +1,3 @@
-import {findRelease} from '../session/find-release.ts';
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, type AppError} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
@@ -88,7 +87,10 @@ export const openRelease = async (
 	run: CliRuntime,
 ): Promise<number> => {
 	const {host, backends, output} = run;
-	const {status} = await import('./commands/triage.ts');
+	const [{status}, {findInitialRelease, mayNameResource}] = await Promise.all([
+		import('./commands/triage.ts'),
+		import('./target.ts'),
+	]);
 	const resemblesCommand = suggestClosestMatch(name, commands) !== null;
 	const parsed = parseFlags(argv, getCommandFlags(status), flagsHint);
 	if (!parsed.ok) {
@@ -108,7 +110,7 @@ export const openRelease = async (
 	const release = resolveReleaseArgument({positionals, flags, options: options.value, output}, status, {
 		revisions: true,
 	});
-	if (!release.ok) {
+	if (!release.ok && !mayNameResource(parsed.value)) {
 		return output.problem(release.problem);
 	}
 
@@ -118,19 +120,21 @@ export const openRelease = async (
 	}
 
 	output.redactWith(session.value.redactor);
-	const found = await output.drain(findRelease(session.value, release.value, new AbortController().signal));
+	const found = await findInitialRelease(session.value, release, {
+		positionals,
+		options: options.value,
+		output,
+		signal: new AbortController().signal,
+	});
 	if (!found.ok) {
-		const mayBeCommand = name === release.value.name && (resemblesCommand || found.problem.code === 'not-found');
+		const mayBeCommand = /^[\w\-]+$/v.test(name) && (resemblesCommand || found.problem.code === 'not-found');
 		return output.problem(mayBeCommand ? createUnknownCommandError(name, commands, found.problem) : found.problem);
 	}
 
-	if (!hasTerminal(run) || flags.given('output') || flags.given('log')) {
+	if (found.value === null || !hasTerminal(run) || flags.given('output') || flags.given('log')) {
 		// Reuse the session: standard input can be read only once, and a login may have prompted.
 		return invokeCommand(status, argv, {...run, backends: {...backends, compose: async () => session}});
 	}
 
-	return backends.startInterface(session.value, {
-		...withColorSetting(options.value, flags),
-		release: {...release.value, namespace: found.value.namespace},
-	});
+	return backends.startInterface(session.value, {...withColorSetting(options.value, flags), release: found.value});
 };

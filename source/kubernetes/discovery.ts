@@ -32,6 +32,9 @@ const formatApiVersion = (group: ApiObject, version: ApiObject): string =>
 const isTopLevelResource = ({kind, plural}: ServedKind): boolean =>
 	kind !== '' && plural !== '' && !plural.includes('/');
 
+const parseShortNames = (resource: ApiObject): Pick<ServedKind, 'shortNames'> =>
+	'shortNames' in resource ? {shortNames: getStringList(resource, 'shortNames')} : {};
+
 /** Parses an APIGroupDiscoveryList. `Stale` marks an aggregated API that the API server could not reach. */
 const parseAggregatedDiscovery = (list: ApiObject): GroupVersion[] =>
 	getObjectList(list, 'items').flatMap(group =>
@@ -42,6 +45,7 @@ const parseAggregatedDiscovery = (list: ApiObject): GroupVersion[] =>
 				kind: getStringField(getObjectField(resource, 'responseKind'), 'kind') ?? '',
 				plural: getStringField(resource, 'resource') ?? '',
 				namespaced: resource['scope'] === 'Namespaced',
+				...parseShortNames(resource),
 			}));
 			return {
 				apiVersion,
@@ -73,6 +77,7 @@ const fetchGroupVersion = async (
 		kind: getStringField(resource, 'kind') ?? '',
 		plural: getStringField(resource, 'name') ?? '',
 		namespaced: resource['namespaced'] === true,
+		...parseShortNames(resource),
 	}));
 	return ok([{apiVersion, kinds: kinds.filter(kind => isTopLevelResource(kind)), isStale: false}]);
 };

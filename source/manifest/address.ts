@@ -106,10 +106,11 @@ export type ResolvableKind = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly plural?: string;
+	readonly shortNames?: readonly string[];
 	readonly namespaced?: boolean;
 };
 
-/** The kubectl short names of built-in kinds. They are not read from API discovery. */
+/** The kubectl short names of built-in kinds, for input without API discovery. */
 const kindsByShortName: ReadonlyMap<string, string> = new Map([
 	['cj', 'CronJob'],
 	['cm', 'ConfigMap'],
@@ -134,9 +135,9 @@ const kindsByShortName: ReadonlyMap<string, string> = new Map([
 	['svc', 'Service'],
 ]);
 
-const matchesKindName = ({kind, plural}: ResolvableKind, kindName: string): boolean => {
+const matchesKindName = ({kind, plural, shortNames = []}: ResolvableKind, kindName: string): boolean => {
 	const lower = kindName.toLowerCase();
-	return kind.toLowerCase() === lower || plural === lower || kindsByShortName.get(lower) === kind;
+	return [kind.toLowerCase(), plural, ...shortNames].includes(lower) || kindsByShortName.get(lower) === kind;
 };
 
 /** Accepts both `apps` and `v1.apps`, as kubectl does. */
@@ -155,7 +156,7 @@ export const isResourceAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\
 export const resolveResourceArgument = (
 	text: string,
 	kinds: readonly ResolvableKind[],
-	namespace: string,
+	namespace: string | null,
 ): readonly ObjectName[] => {
 	const [type = '', ...rest] = text.split('/');
 	const [kindName = '', ...parts] = type.split('.');

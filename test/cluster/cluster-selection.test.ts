@@ -8,10 +8,11 @@ import {executeRollback} from '../../source/actions/rollback/action.ts';
 import {planRollback} from '../../source/actions/rollback/collect.ts';
 import {runBundle} from '../cli/bundle.ts';
 import {drain} from '../scenarios/drain.ts';
-import {createRealSession} from '../support/builders/session-options.ts';
+import {createRealSession, sessionOptions} from '../support/builders/session-options.ts';
+import {openInTest} from '../support/ui/open-in-test.ts';
 import {getBundle} from './harness/built.ts';
 import {sample} from './harness/start-trial.ts';
-import {majors, until} from './harness/trial.ts';
+import {chart, majors, until} from './harness/trial.ts';
 import {
 	getAuditLogOffsets,
 	getLatestRevision,
@@ -251,6 +252,43 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		const changed = secondNamespace ? `${cluster} secondNamespace` : cluster;
 		expect(await revisions()).toEqual({...before, [changed]: before[changed]! + 1});
 		expect(await listRequestsSince(clusters, other, start[other])).toEqual([]);
+	});
+
+	it('rolls back only the second cluster after the UI switches to its context', async () => {
+		const namespace = clusters.secondNamespace;
+		// Earlier tests may have rolled back already, which would leave nothing to change.
+		const marker = JSON.stringify([{apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'before-switch'}}]);
+		await clusters.sides.two.trial.helm(major, ['upgrade', 'web', chart('raw'), `--set-json=objects=${marker}`], {
+			namespace,
+		});
+		const before = await revisions();
+		const options = sessionOptions({
+			namespace,
+			watchFor: 0,
+			helm: clusters.sides.one.trial.program(major),
+			environment: {
+				PATH: process.env['PATH'],
+				HOME: home,
+				XDG_STATE_HOME: home,
+				KUBECONFIG: kubeconfigs.one,
+				HELM_KUBECONTEXT: 'one',
+			},
+		});
+		const ui = openInTest(await createRealSession(options), {options, timeoutMs: 60_000});
+		await ui.see(' one ›', '/web');
+		ui.press('rollback');
+		await ui.see('digest');
+		ui.type(':ctx\rtwo\r');
+		await ui.see(' two › all namespaces', '/web');
+		ui.type(`/ns:${namespace}\r`);
+		await ui.see('1 of 2');
+		ui.press('rollback');
+		await ui.see('GO', 'r run');
+		ui.press('run');
+		await ui.see('Type the release name');
+		ui.type('web\r');
+		await ui.see('Rolled back web');
+		expect(await revisions()).toEqual({...before, 'two secondNamespace': before['two secondNamespace']! + 1});
 	});
 
 	/** Plans a rollback in a new session and returns a function that executes it. */

@@ -1,6 +1,10 @@
+import {readFile} from 'node:fs/promises';
+import path from 'node:path';
 import process from 'node:process';
-import {expect, it, vi} from 'vitest';
+import {describe, expect, it, vi} from 'vitest';
+import {runCli} from '../cli/host.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
+import {startFaultProxy} from './harness/fault-proxy.ts';
 import {openClusterSession} from './harness/session.ts';
 import {inTrial, isFullRun, sample} from './harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from './harness/trial.ts';
@@ -93,5 +97,103 @@ it.runIf(isFullRun())(
 		await ui.see('○ polling', 'Health is incomplete');
 		await deploy(trial, 4, 'web');
 		await seeRows(ui, /▸ · \S+web +deployed +· +1 /v);
+	}),
+);
+
+async function deployBehindProxy(trial: Trial, fate?: 'crash') {
+	const [proxy] = await Promise.all([startFaultProxy(trial), deploy(trial, 4, 'web', fate)]);
+	const scan = async (...flags: string[]) =>
+		runCli(['scan', `--kubeconfig=${proxy.kubeconfig}`, `--namespace=${trial.namespace}`, ...flags], {
+			environment: {HOME: trial.home},
+		});
+	return {proxy, scan, openProxiedUi: async () => openUi({...trial, kubeconfig: proxy.kubeconfig}, 4)};
+}
+
+describe('the UI under faults', () => {
+	it(
+		'withholds health during a restart, and catches up although its watches have expired',
+		inTrial(async trial => {
+			const {proxy, openProxiedUi} = await deployBehindProxy(trial);
+			const ui = await openProxiedUi();
+			await ui.see('1 healthy', '● live');
+			ui.press('open');
+			await ui.see('Nothing to do');
+
+			await proxy.stop();
+			await ui.see('offline since', 'current health is unknown');
+			ui.press('back');
+			await ui.see('Reconnecting:');
+			await ui.gone('✔', '1 healthy');
+			ui.press('open');
+
+			await deploy(trial, 4, 'web', 'crash');
+			const relisted = new Set<string>();
+			proxy.setFault(url => {
+				const collection = url.split('?')[0]!;
+				if (!url.includes('watch=true') && url.includes('limit=')) {
+					relisted.add(collection);
+				}
+
+				return url.includes('watch=true') && !relisted.has(collection) ? 410 : null;
+			});
+			await proxy.start();
+			await ui.see('1 Triage', 'CrashLoopBackOff', '● live');
+			ui.press('back');
+			await seeRows(ui, /✖ \S+web +deployed +1\/1 +2 /v);
+		}),
+	);
+
+	it.runIf(isFullRun()).each([
+		['all reads are throttled', 429, /./v, 'load failed'],
+		['pod reads are throttled', 429, /\/pods/v, 'ot checked'],
+		['pod and event reads are denied', 403, /\/(?:pods|events)/v, 'ot checked'],
+	])('says what is missing while %s, and recovers without a key press', async (_, code, pattern, notice) =>
+		inTrial(async trial => {
+			const {proxy, openProxiedUi} = await deployBehindProxy(trial, 'crash');
+			const ui = await openProxiedUi();
+			await ui.see('CrashLoopBackOff', '● live');
+			proxy.setFault(url => (pattern.test(url) && !url.includes('watch=true') ? code : null));
+			ui.press('open');
+			await ui.see('1 Triage', notice);
+			expect(await ui.frame()).not.toMatch(/Nothing to do|CrashLoopBackOff/v);
+			proxy.setFault(null);
+			await ui.see('CrashLoopBackOff');
+		})(),
+	);
+});
+
+it(
+	'scans through a restart and throttling, and names what it could not read',
+	inTrial(async trial => {
+		const {proxy, scan} = await deployBehindProxy(trial, 'crash');
+		const complete = {code: 3, stdout: expect.stringContaining('CrashLoopBackOff') as string};
+		await expect.poll(scan, {timeout: timeoutMs, interval: 500}).toMatchObject(complete);
+
+		const throttled = new Set<string>();
+		proxy.setFault(url => (throttled.size < throttled.add(url).size ? 429 : null));
+		expect(await scan()).toMatchObject(complete);
+
+		proxy.setFault(url => {
+			if (url.includes('/pods')) {
+				proxy.setFault(null);
+				void proxy.stop();
+			}
+
+			return null;
+		});
+		const trace = path.join(trial.home, 'trace.log');
+		const interrupted = scan(`--trace=${trace}`);
+		await expect
+			.poll(async () => readFile(trace, 'utf8'), {timeout: timeoutMs})
+			.toMatch(/(?:\/pods.*no response[\s\S]*){3}/v);
+		await proxy.start();
+		expect(await interrupted).toMatchObject(complete);
+
+		for (const code of [403, 429]) {
+			proxy.setFault(url => (/\/(?:pods|events)/v.test(url) ? code : null));
+			const {stdout} = await scan();
+			expect(stdout).toMatch(/Not checked\n[\s\S]*pods/iv);
+			expect(stdout).not.toContain('No findings.');
+		}
 	}),
 );

@@ -1,25 +1,37 @@
 import {diagnoseRelease} from '../../actions/diagnose.ts';
+import type {TeamNotes} from '../../config/types.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {ok, type ExitCode, type Result} from '../../shared/result.ts';
+import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
+import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
 import {triageAndWatchLock} from '../../triage/watch.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
+import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 import {formatTriageSummary} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+import {mayNameResource, readReleaseOrOwner} from '../target.ts';
 import {showReleasePart} from './show.ts';
 
 export const triage: Command = {
 	name: 'triage',
 	summary: 'Diagnose a release and recommend what to do',
-	usage: ['triage NAME', 'triage NAMESPACE/NAME'],
-	examples: ['triage api -n payments', 'triage payments/api --log deploy.log'],
+	usage: ['triage NAME', 'triage NAMESPACE/NAME', 'triage POD|KIND/NAME|HOST'],
+	examples: [
+		'triage api -n payments',
+		'triage deploy/api',
+		'triage pay.example.com',
+		'triage payments/api --log deploy.log',
+	],
 	notes: [
 		'Never changes the cluster. Suggested commands include the context and namespace, ready to paste. ' +
 			'Exits 3 if the release needs attention.',
+		'A pod, even a replaced one, another resource or an Ingress host leads to its release. ' +
+			'A workload that Helm does not manage is diagnosed by itself.',
 		'With --log it also diagnoses failures that leave no release record: ' +
 			'ownership conflicts, a name in use, rejected flags or the wrong namespace.',
 	],
@@ -31,7 +43,7 @@ export const triage: Command = {
 	async run(context) {
 		const {output} = context;
 		const release = resolveReleaseArgument(context, triage, {revisions: 'ignore'});
-		return release.ok ? runTriage(release.value, context) : output.problem(release.problem);
+		return release.ok || mayNameResource(context) ? runTriage(release, context) : output.problem(release.problem);
 	},
 };
 
@@ -52,8 +64,96 @@ export const readTriageLog = async (
 	return result.ok ? ok({name: path === '-' ? 'standard input' : path, faults: result.value.findings}) : result;
 };
 
-const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandContext): Promise<ExitCode> => {
-	const {flags, output, open, openLocal, format, signal} = context;
+const needsAttention = ({findings}: Triage): boolean => findings.some(({severity}) => severity !== 'info');
+
+type Diagnosis = {readonly result: Triage; readonly target: TriageTarget | null; readonly isRelease: boolean};
+
+const diagnose = async (
+	session: Session,
+	release: Result<ReleaseArgument>,
+	log: LogFacts | null,
+	context: CommandContext,
+): Promise<Result<Diagnosis>> => {
+	const {output, signal} = context;
+	const lookup = await readReleaseOrOwner(session, release, context, async ({namespace, name}) =>
+		output.drain(
+			triageAndWatchLock(
+				session,
+				{namespace, name, live: true, log, watchFor: session.watchFor ?? 0},
+				signal,
+				diagnoseRelease,
+			),
+		),
+	);
+	if (!lookup.ok) {
+		return lookup;
+	}
+
+	const {target, found} = lookup.value;
+	const ofRelease = found && {result: found.triage, target, isRelease: true};
+	const workload = target?.objects.findLast(object => hasPods(object));
+	if (ofRelease !== null && (workload === undefined || needsAttention(ofRelease.result))) {
+		return ok(ofRelease);
+	}
+
+	// A healthy release says nothing about a workload that is not in its manifest, such as an operator's.
+	const own = await output.drain(triageResource(session, workload ?? target!.objects[0]!, signal));
+	if (!own.ok) {
+		return own;
+	}
+
+	return ok(
+		ofRelease !== null && !needsAttention(own.value) ? ofRelease : {result: own.value, target, isRelease: false},
+	);
+};
+
+const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson =>
+	toSafeJson(
+		target && {
+			path: target.path.map(({kind, namespace, name}) => ({kind, namespace, name})),
+			inferred: target.isInferred ?? false,
+			release: target.release,
+			manager: target.release === null ? findManager(target) : 'Helm',
+		},
+		output.name,
+	);
+
+const formatResourceVerdict = ({release, live, unknown}: Triage): string =>
+	[
+		live?.ready === 1
+			? `${release.name} is ready. No problem was found in what was checked.`
+			: `No cause was found, but ${release.name} is not known to be ready.`,
+		...unknown.map(({what}) => `Not checked: ${what}`),
+	].join('\n');
+
+const printDiagnosis = (
+	{result, target, isRelease}: Diagnosis,
+	notes: TeamNotes,
+	{output, flags, format}: CommandContext,
+): void => {
+	if (format === 'json') {
+		output.json({
+			...(serializeTriage(result, output, notes) as Record<string, SafeJson>),
+			...(!isRelease && {release: null, target: null}),
+			resolved: serializeTarget(target, output),
+		});
+		return;
+	}
+
+	if (target !== null) {
+		output.print(output.text(`${describeTarget(target)}\n\n`));
+	}
+
+	const formatFindings = flags.isSet('full') ? formatTriage : formatTriageSummary;
+	output.print(
+		isRelease || needsAttention(result)
+			? formatFindings(result, output, notes)
+			: output.text(formatResourceVerdict(result)),
+	);
+};
+
+const runTriage = async (release: Result<ReleaseArgument>, context: CommandContext): Promise<ExitCode> => {
+	const {flags, output, open, openLocal} = context;
 	// Open the local session first, because output uses the redactor of the session opened last.
 	const files = flags.given('log') ? await openLocal() : null;
 	const session = await open();
@@ -63,34 +163,13 @@ const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandCon
 	}
 
 	const log = await readTriageLog(session.value, files, context);
-
-	if (!log.ok) {
-		return output.problem(log.problem);
+	const diagnosis = log.ok ? await diagnose(session.value, release, log.value, context) : log;
+	if (!diagnosis.ok) {
+		return output.problem(diagnosis.problem);
 	}
 
-	const result = await output.drain(
-		triageAndWatchLock(
-			session.value,
-			{namespace, name, live: true, log: log.value, watchFor: session.value.watchFor ?? 0},
-			signal,
-			diagnoseRelease,
-		),
-	);
-
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const diagnosis: Triage = result.value.triage;
-	const notes = session.value.config.runbook;
-
-	if (format === 'json') {
-		output.json(serializeTriage(diagnosis, output, notes));
-	} else {
-		output.print((flags.isSet('full') ? formatTriage : formatTriageSummary)(diagnosis, output, notes));
-	}
-
-	return diagnosis.findings.some(({severity}) => severity !== 'info') ? 3 : 0;
+	printDiagnosis(diagnosis.value, session.value.config.runbook, context);
+	return needsAttention(diagnosis.value.result) ? 3 : 0;
 };
 
 export const status: Command = {
@@ -107,7 +186,7 @@ export const status: Command = {
 	async run(context) {
 		const release = resolveReleaseArgument(context, status, {revisions: true});
 		if (!release.ok) {
-			return context.output.problem(release.problem);
+			return mayNameResource(context) ? triage.run(context) : context.output.problem(release.problem);
 		}
 
 		if (release.value.revision === null) {

@@ -4,7 +4,7 @@ import {formatKeyName, keyTable, type KeyCommand} from './table.ts';
 const commandsByScope: Readonly<Record<string, readonly KeyCommand[]>> = {
 	'in the release list': ['sort', 'changes'],
 	'in an open release': ['logs', 'events', 'report', 'next-tab', 'previous-tab'],
-	'on the Triage tab': ['evidence', 'runbook', 'client-dead'],
+	'on the Triage tab': ['evidence', 'runbook', 'upstream', 'client-dead'],
 	'on the History tab': ['diff', 'machine'],
 	'in the release list and on the History tab': ['mark'],
 	'on the Drift and Live tabs': ['yaml', 'server'],

@@ -1,0 +1,69 @@
+import {findRelease} from '../session/find-release.ts';
+import type {Session} from '../session/types.ts';
+import {ok, type AppErrorCode, type Result} from '../shared/result.ts';
+import {resolveTarget, type TriageTarget} from '../triage/target/resolve.ts';
+import {describeTarget} from '../triage/target/workload.ts';
+import type {CommandContext} from './command.ts';
+import type {ReleaseArgument} from './parse/arguments.ts';
+
+type Lookup<T> = {readonly target: TriageTarget | null; readonly found: T | null};
+
+/** As a release name, `deploy/api` is in a namespace `deploy` that is missing, denied or in conflict with `-n`. */
+const notAReleaseCodes: ReadonlySet<AppErrorCode> = new Set(['not-found', 'forbidden', 'usage']);
+
+/** Whether an argument that is not a valid release name may still name a resource or a URL. */
+export const mayNameResource = ({positionals, flags}: Pick<CommandContext, 'positionals' | 'flags'>): boolean =>
+	!flags.given('revision') && positionals.length === 1 && /^[^\/@]+\/[^@]+$/v.test(positionals[0]!);
+
+/**
+ * Reads the release that the argument names or, if there is none, the release that owns the resource or host of that
+ * name. `target` is null in the first case, and `found` is null for a resource without a release.
+ */
+export const readReleaseOrOwner = async <T>(
+	session: Session,
+	release: Result<ReleaseArgument>,
+	{positionals, options, signal}: Pick<CommandContext, 'positionals' | 'options' | 'signal'>,
+	read: (query: Pick<ReleaseArgument, 'namespace' | 'name'>) => Promise<Result<T>>,
+): Promise<Result<Lookup<T>>> => {
+	const direct = release.ok ? await read(release.value) : release;
+	if (direct.ok || !notAReleaseCodes.has(direct.problem.code)) {
+		return direct.ok ? ok({target: null, found: direct.value}) : direct;
+	}
+
+	const resolved = await resolveTarget(session, {namespace: options.namespace, name: positionals[0]!}, signal);
+	if (!resolved.ok) {
+		// A dotted release name, or a namespace named like a kind, deserves the suggestions for releases.
+		const hasSuggestion = resolved.problem.code === 'not-found' && direct.problem.code === 'not-found';
+		return hasSuggestion
+			? {ok: false, problem: {...resolved.problem, hint: `${resolved.problem.hint}\n${direct.problem.hint}`}}
+			: resolved;
+	}
+
+	const target = resolved.value;
+	if (target === null) {
+		return direct;
+	}
+
+	const owner = target.release === null ? ok(null) : await read(target.release);
+	return owner.ok ? ok({target, found: owner.value}) : owner;
+};
+
+/** Finds the release to open in the UI. Returns null for a resource without one. */
+export const findInitialRelease = async (
+	session: Session,
+	release: Result<ReleaseArgument>,
+	context: Pick<CommandContext, 'positionals' | 'options' | 'signal' | 'output'>,
+): Promise<Result<(ReleaseArgument & {readonly notice?: string}) | null>> => {
+	const lookup = await readReleaseOrOwner(session, release, context, async query => {
+		const found = await context.output.drain(findRelease(session, query, context.signal));
+		return found.ok
+			? ok({revision: null, ...query, namespace: found.value.namespace, name: found.value.name ?? query.name})
+			: found;
+	});
+	if (!lookup.ok) {
+		return lookup;
+	}
+
+	const {target, found} = lookup.value;
+	return ok(found && {...found, ...(target && {notice: describeTarget(target)})});
+};

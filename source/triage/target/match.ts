@@ -1,0 +1,94 @@
+/** Matches the names in an alert with resources. */
+import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {getStringList} from '../../kubernetes/object-fields.ts';
+import type {Mapping} from '../../shared/json.ts';
+
+export type NamedResource = {readonly kind: string; readonly name: string};
+
+/** Random suffixes and template hashes use no vowels and none of the digits 0, 1 and 3. */
+const generated = '[bcdfghj-np-tv-xz24-9]';
+const randomSuffix = `${generated}{5}`;
+const templateHash = `${generated}{6,10}`;
+const scheduledMinute = String.raw`\d{8,10}`;
+
+/** What follows `OWNER-` in a resource's name, by the kind of the resource and then of the owner. */
+const nameSuffixes: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+	Pod: {
+		Deployment: `${templateHash}-${randomSuffix}`,
+		StatefulSet: String.raw`\d+`,
+		DaemonSet: randomSuffix,
+		Job: String.raw`(?:\d+-)?${randomSuffix}`,
+		CronJob: String.raw`${scheduledMinute}-(?:\d+-)?${randomSuffix}`,
+	},
+	ReplicaSet: {Deployment: templateHash},
+	Job: {CronJob: scheduledMinute},
+};
+
+/** The API server cuts a `generateName` prefix to 58 characters, and appends five. */
+const maxPrefixLength = 58;
+const maxGeneratedNameLength = 63;
+
+export const listOwnerKinds = (kind: string): readonly string[] => Object.keys(nameSuffixes[kind] ?? {});
+
+export const looksLikePodName = (name: string): boolean =>
+	name.length === maxGeneratedNameLength || new RegExp(String.raw`-(?:\d+|${randomSuffix})$`, 'v').test(name);
+
+/** Whether the owner's controller could have given the resource its name. */
+export const isNamedAfter = ({kind, name}: NamedResource, owner: NamedResource): boolean => {
+	const suffix = nameSuffixes[kind]?.[owner.kind];
+	const prefix = `${owner.name}-`.slice(0, maxPrefixLength);
+	if (suffix === undefined || !name.startsWith(prefix)) {
+		return false;
+	}
+
+	const rest = name.slice(prefix.length);
+	const isCut = name.length === maxGeneratedNameLength && new RegExp(String.raw`^\d*${generated}+$`, 'v').test(rest);
+	return isCut || new RegExp(`^${suffix}$`, 'v').test(rest);
+};
+
+/** Parses a URL, or a dotted host name with an optional port and path. */
+export const parseHost = (text: string): URL | null => {
+	const url = text.includes('://') ? text : `http://${text}`;
+	const parsed = URL.canParse(url) ? new URL(url) : null;
+	return parsed?.hostname.includes('.') === true ? parsed : null;
+};
+
+type Route = {readonly object: Mapping; readonly host: string; readonly path: string; readonly service: string | null};
+
+const listIngressRoutes = (object: Mapping): readonly Route[] =>
+	listAt(object, 'spec.rules').flatMap(rule => {
+		const paths = listAt(rule, 'http.paths');
+		return (paths.length > 0 ? paths : [{backend: objectAt(object, 'spec.defaultBackend')}]).map(entry => ({
+			object,
+			host: textAt(rule, 'host') ?? '',
+			// Controllers accept regular expressions, of which only the literal start can be compared.
+			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[\(\[*?$]).*/v, ''),
+			service: textAt(entry, 'backend.service.name'),
+		}));
+	});
+
+const listHttpRoutes = (object: Mapping): readonly Route[] =>
+	getStringList(objectAt(object, 'spec'), 'hostnames').flatMap(host =>
+		listAt(object, 'spec.rules').flatMap(rule =>
+			listAt(rule, 'matches').map(match => ({
+				object,
+				host,
+				path: textAt(match, 'path.value') ?? '/',
+				service: textAt(listAt(rule, 'backendRefs')[0], 'name'),
+			})),
+		),
+	);
+
+/** An exact host wins over a wildcard. If the URL has a path, the longest prefix of it wins. */
+export const findRoutes = (objects: readonly Mapping[], {hostname, pathname}: URL): readonly Route[] => {
+	const routes = objects.flatMap(object =>
+		object['kind'] === 'Ingress' ? listIngressRoutes(object) : listHttpRoutes(object),
+	);
+	const exact = routes.filter(({host}) => host === hostname);
+	const forHost = exact.length > 0 ? exact : routes.filter(({host}) => host === hostname.replace(/^[^.]+/v, '*'));
+	const forPath = forHost.filter(
+		({path}) => pathname !== '/' && `${pathname}/`.startsWith(path.replace(/\/?$/v, '/')),
+	);
+	const longest = Math.max(...forPath.map(({path}) => path.length));
+	return forPath.length > 0 ? forPath.filter(({path}) => path.length === longest) : forHost;
+};

@@ -1,0 +1,323 @@
+/** Finds the release behind what an alert names: a pod, another resource or a host. */
+import {readHelmOwnership} from '../../drift/desired.ts';
+import {commonChartKinds} from '../../drift/related-objects.ts';
+import {getLabels, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
+import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {isResourceAddress, resolveResourceArgument, type ResolvableKind} from '../../manifest/address.ts';
+import type {ReleaseRow} from '../../release/history/types.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import type {ReleaseQuery} from '../../session/find-release.ts';
+import {listReleases} from '../../session/list-releases.ts';
+import type {CachedSession, Session} from '../../session/types.ts';
+import {isMapping, type Mapping} from '../../shared/json.ts';
+import {drainSteps} from '../../shared/progress.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {findRoutes, isNamedAfter, listOwnerKinds, looksLikePodName, parseHost} from './match.ts';
+
+export type TriageTarget = {
+	/** The resource that was found, then each of its owners. */
+	readonly path: readonly ObjectName[];
+	/** The live objects of `path`, as far as they could be read. */
+	readonly objects: readonly Mapping[];
+	/** Null if Helm does not manage the resource. */
+	readonly release: ReleaseQuery | null;
+	/** The resource itself was not found, and was matched by its name alone. */
+	readonly isInferred?: boolean;
+	/** A failed read that may have hidden the release. */
+	readonly readError?: string;
+};
+
+type Search = {
+	readonly session: CachedSession;
+	readonly kinds: readonly ResolvableKind[];
+	readonly signal: AbortSignal;
+	/** Failed reads. With any of these, finding nothing proves nothing. */
+	readonly errors: AppError[];
+};
+
+const offlineKinds = [
+	...commonChartKinds,
+	{apiVersion: 'v1', kind: 'Pod'},
+	{apiVersion: 'apps/v1', kind: 'ReplicaSet'},
+];
+
+const maxOwnerDepth = 6;
+const maxListedChoices = 10;
+
+/** Offline input answers `not-found` for what it does not cover. */
+const unwrap = <T>({errors}: Search, result: Result<T> | undefined): T | null => {
+	if (result?.ok === false && result.problem.code !== 'not-found') {
+		errors.push(result.problem);
+	}
+
+	return result?.ok === true ? result.value : null;
+};
+
+const listObjects = async (
+	search: Search,
+	collection: Omit<ObjectName, 'name'>,
+	fieldSelector: string | null = null,
+): Promise<readonly Mapping[]> => {
+	const query = {...collection, labelSelector: null, fieldSelector, limit: null};
+	const listed = unwrap(search, await search.session.cluster?.list(query, search.signal));
+	return (listed ?? []).filter(item => isMapping(item));
+};
+
+const listKinds = async (
+	search: Search,
+	kinds: readonly string[],
+	namespace: string | null,
+): Promise<readonly Mapping[]> => {
+	const served = kinds.flatMap(name => search.kinds.find(({kind}) => kind === name) ?? []);
+	const lists = await Promise.all(
+		served.map(async ({apiVersion, kind}) => listObjects(search, {apiVersion, kind, namespace})),
+	);
+	return lists.flat();
+};
+
+/** Searches all namespaces if `target` has none. */
+const findObjects = async (search: Search, target: ObjectName): Promise<readonly Mapping[]> => {
+	if (target.namespace === null) {
+		return listObjects(search, target, `metadata.name=${target.name}`);
+	}
+
+	const [result] = (await search.session.cluster?.read([target], search.signal)) ?? [];
+	const lookup = unwrap(search, result);
+	return lookup?.found === 'here' && isMapping(lookup.value) ? [lookup.value] : [];
+};
+
+const listNamespaceReleases = async (search: Search, namespace: string | null): Promise<readonly ReleaseRow[]> => {
+	const listed =
+		namespace === null
+			? null
+			: unwrap(search, await drainSteps(listReleases(search.session, {namespace, check: true}, search.signal)));
+	search.errors.push(...(search.session.backend === 'folder' ? [] : (listed?.listing.readErrors ?? [])));
+	return listed?.rows ?? [];
+};
+
+/** Hooks have no ownership annotations, and a deleted resource is known only to its release's latest record. */
+const findInRecords = async (search: Search, target: ObjectName): Promise<readonly TriageTarget[]> => {
+	const found: TriageTarget[] = [];
+	for (const {namespace, name, newest} of await listNamespaceReleases(search, target.namespace)) {
+		const {manifest = '', hooks = []} = newest.decoded?.release ?? {};
+		const documents = await search.session.documents(manifest, search.signal);
+		for (const entry of [
+			...hooks,
+			...documents.filter(document => (document.namespace ?? namespace) === namespace),
+		]) {
+			const stored = {...target, kind: entry.kind ?? '', name: entry.name ?? ''};
+			const isSame = stored.kind === target.kind && stored.name === target.name;
+			if (isSame || isNamedAfter(target, stored)) {
+				found.push({
+					path: isSame ? [target] : [target, stored],
+					objects: [],
+					release: {namespace, name},
+					isInferred: true,
+				});
+			}
+		}
+	}
+
+	return found;
+};
+
+export const hasPods = (object: Mapping): boolean => listAt(getPodTemplate(object), 'spec.containers').length > 0;
+
+/** Labels are trusted only without pods, as on a StatefulSet's claims: a hand-made copy of a workload has them too. */
+const findReleaseByLabel = async (search: Search, object: Mapping): Promise<ReleaseQuery | null> => {
+	const {namespace} = getLiveObjectName(object);
+	const name = getLabels(object)['app.kubernetes.io/instance'] ?? getLabels(object)['release'];
+	if (name === undefined || hasPods(object)) {
+		return null;
+	}
+
+	const rows = await listNamespaceReleases(search, namespace);
+	return rows.some(row => row.name === name) ? {namespace, name} : null;
+};
+
+const getOwnerName = (object: Mapping): ObjectName | null => {
+	const references = listAt(object, 'metadata.ownerReferences');
+	const owner = references.find(({controller}) => controller === true) ?? references[0];
+	return owner === undefined
+		? null
+		: getLiveObjectName({
+				...owner,
+				metadata: {name: owner['name'], namespace: textAt(object, 'metadata.namespace')},
+			});
+};
+
+/** Follows owner references to the top. Controllers copy annotations downwards, so the highest ones count. */
+const traceOwners = async (search: Search, start: Mapping): Promise<TriageTarget> => {
+	const objects = [start];
+	const path = [getLiveObjectName(start)];
+	for (let owner = getOwnerName(start); owner !== null && path.length < maxOwnerDepth;) {
+		const found = await findObjects(search, owner);
+		path.push(owner);
+		objects.push(...found);
+		owner = getOwnerName(found[0] ?? {});
+	}
+
+	const ownership = objects.map(object => readHelmOwnership(object)).findLast(({release}) => release !== null);
+	if (ownership !== undefined) {
+		return {
+			path,
+			objects,
+			release: {namespace: ownership.namespace ?? path[0]!.namespace, name: ownership.release!},
+		};
+	}
+
+	const stored = await findInRecords(search, path.at(-1)!);
+	// A resource that has no owner was not created by a workload, however similar their names are.
+	const match = stored.find(candidate => candidate.path.length === 1 || objects.length < path.length);
+	return {path, objects, release: match?.release ?? (await findReleaseByLabel(search, start))};
+};
+
+const traceEach = async (search: Search, objects: readonly Mapping[]): Promise<readonly TriageTarget[]> =>
+	Promise.all(objects.map(async object => traceOwners(search, object)));
+
+const findResource = async (search: Search, target: ObjectName): Promise<readonly TriageTarget[]> => {
+	const live = await findObjects(search, target);
+	if (live.length > 0 || (target.kind === 'Pod' && !looksLikePodName(target.name))) {
+		return traceEach(search, live);
+	}
+
+	const workloads = await listKinds(search, listOwnerKinds(target.kind), target.namespace);
+	const owners = await traceEach(
+		search,
+		workloads.filter(workload => isNamedAfter(target, getLiveObjectName(workload))),
+	);
+	return owners.length === 0
+		? findInRecords(search, target)
+		: owners.map(owner => ({
+				...owner,
+				path: [{...target, namespace: owner.path[0]!.namespace}, ...owner.path],
+				isInferred: true,
+			}));
+};
+
+const findService = async (search: Search, namespace: string | null, name: string): Promise<readonly TriageTarget[]> =>
+	findResource(search, {apiVersion: 'v1', kind: 'Service', namespace, name});
+
+/** A route and its backend can belong to different releases, and either may be at fault. */
+const findHost = async (search: Search, url: URL, namespace: string | null): Promise<readonly TriageTarget[]> => {
+	const [serviceName, serviceNamespace, zone] = url.hostname.split('.');
+	const routes = findRoutes(await listKinds(search, ['Ingress', 'HTTPRoute'], namespace), url);
+	if (routes.length === 0 && zone === 'svc') {
+		return findService(search, serviceNamespace!, serviceName!);
+	}
+
+	const found = await Promise.all(
+		routes.map(async ({object, service}) => {
+			const route = await traceOwners(search, object);
+			const backends = service === null ? [] : await findService(search, route.path[0]!.namespace, service);
+			const managed = [route, ...backends].filter(({release}) => release !== null);
+			return managed.length > 0 ? managed : [route];
+		}),
+	);
+	return found.flat();
+};
+
+/** Returns the resources that the text can name in a namespace, or in any namespace if that is null. */
+const parseResources = ({kinds}: Search, text: string, namespace: string | null): readonly ObjectName[] => {
+	if (!/^[\w\-.:\/]+$/v.test(text)) {
+		return [];
+	}
+
+	const resolve = (address: string): readonly ObjectName[] =>
+		isResourceAddress(address) ? resolveResourceArgument(address, kinds, namespace) : [];
+	const [first, second, third] = text.split('/');
+	// Alerts also write NAMESPACE/KIND/NAME and NAMESPACE/POD.
+	const otherForm = third === undefined ? `pod/${text}` : `${second}/${first}/${third}`;
+	return resolve(text).length > 0 ? resolve(text) : resolve(otherForm);
+};
+
+const findInScope = async (
+	search: Search,
+	text: string,
+	namespace: string | null,
+): Promise<readonly TriageTarget[]> => {
+	const url = parseHost(text);
+	const found = await Promise.all([
+		...parseResources(search, text, namespace).map(async target => findResource(search, target)),
+		url === null ? Promise.resolve([]) : findHost(search, url, namespace),
+	]);
+	return found.flat();
+};
+
+export const formatKindAndName = ({kind, name}: ObjectName): string => `${kind}/${name}`;
+
+export const formatName = ({namespace, name}: ReleaseQuery): string =>
+	namespace === null ? name : `${namespace}/${name}`;
+
+const formatAddress = (resource: ObjectName): string => `${resource.kind}/${formatName(resource)}`;
+
+/** The argument that selects only this target. */
+const formatChoice = ({release, path}: TriageTarget): string =>
+	release === null ? formatAddress(path.at(-1)!) : formatName(release);
+
+const failAmbiguous = (text: string, choices: readonly TriageTarget[]): Result<never> =>
+	fail(
+		'usage',
+		`${text} has ${choices.length} possible owners. Specify one of them:`,
+		[
+			...choices
+				.map(
+					choice =>
+						`${formatChoice(choice)} (${choice.release === null ? 'not managed by Helm' : formatAddress(choice.path[0]!)})`,
+				)
+				.toSorted()
+				.slice(0, maxListedChoices),
+			...(choices.length > maxListedChoices ? ['… Use -n to search one namespace.'] : []),
+		].join('\n'),
+	);
+
+/**
+ * Resolves an argument that names no release. Without a namespace, the current one is searched before all others.
+ * Returns null if nothing matches and the text reads like a release name.
+ * Errors: `usage` with the choices if there are several, `not-found`, and read errors.
+ */
+export const resolveTarget = async (
+	session: Session,
+	{namespace, name: text}: ReleaseQuery,
+	signal: AbortSignal,
+): Promise<Result<TriageTarget | null>> => {
+	const discovery = await session.cluster?.discover(signal);
+	const kinds = discovery?.ok === true ? discovery.value.kinds : offlineKinds;
+	const search: Search = {session: createCachedSession(session), kinds, signal, errors: []};
+	const hasKind = isResourceAddress(text) && resolveResourceArgument(text, kinds, null).length > 0;
+	const isHost = !hasKind && parseHost(text) !== null;
+	const isResource = hasKind || isHost || (looksLikePodName(text) && !text.includes('/'));
+
+	const current = namespace ?? session.location.namespace;
+	const nearby = await findInScope(search, text, current);
+	// Several namespaces can serve one host.
+	const isWide =
+		namespace === null && isResource && (nearby.length === 0 || isHost || session.location.allNamespaces);
+	const wideSearch: Search = {...search, errors: []};
+	const found = [...nearby, ...(isWide ? await findInScope(wideSearch, text, null) : [])];
+	const choices = [...Map.groupBy(found, formatChoice).values()].map(([choice]) => choice!);
+	if (choices.length > 1) {
+		return failAmbiguous(text, choices);
+	}
+
+	const [target] = choices;
+	const [error] = [...search.errors, ...wideSearch.errors];
+	if (target !== undefined) {
+		return ok(target.release === null && error !== undefined ? {...target, readError: error.message} : target);
+	}
+
+	if (!hasKind && !isHost) {
+		return ok(null);
+	}
+
+	const subject = isHost ? `release, Ingress or HTTPRoute for ${text}` : `release or resource ${text}`;
+	return search.errors.length > 0
+		? fail(error!.code, `Cannot look for a ${subject}: ${error!.message}`, error!.hint)
+		: fail(
+				'not-found',
+				`Found no ${subject} in ${isWide && error === undefined ? 'any namespace' : `namespace ${current}`}.`,
+				error === undefined
+					? 'Check the name and the context. For a deleted resource, give its namespace with -n.'
+					: 'Other namespaces could not be searched. Specify the namespace with -n.',
+			);
+};

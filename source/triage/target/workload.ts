@@ -1,0 +1,113 @@
+/** Describes a resolved resource, and diagnoses a workload apart from any release. */
+import {Buffer} from 'node:buffer';
+import {getAnnotations, getLabels, objectAt} from '../../kubernetes/fields.ts';
+import {parseFieldManagerEntries, parseStoredObject} from '../../kubernetes/object-metadata.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {buildHistory} from '../../release/history/build.ts';
+import type {History} from '../../release/history/types.ts';
+import {decodeRecord} from '../../release/record/decode-record.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import type {Session} from '../../session/types.ts';
+import type {Mapping} from '../../shared/json.ts';
+import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {ok} from '../../shared/result.ts';
+import {collectFactsForHistory} from '../collect/facts.ts';
+import {triage} from '../evaluate.ts';
+import {findToolMarkers, toolDisplayNames} from '../ownership/owner.ts';
+import type {Finding, Triage} from '../types.ts';
+import {formatKindAndName, formatName, hasPods, type TriageTarget} from './resolve.ts';
+
+/** Names what manages a resource outside Helm, from the strongest evidence available. */
+export const findManager = ({path, objects}: TriageTarget): string | null => {
+	const top = objects.at(-1) ?? {};
+	const [marker] = findToolMarkers(top);
+	if (marker !== undefined) {
+		const source = {...getLabels(top), ...getAnnotations(top)}[marker.mark]?.split(':')[0];
+		return toolDisplayNames[marker.tool] + (source === undefined ? '' : ` (${source})`);
+	}
+
+	const owner = path.at(-1)!;
+	if (path.length > 1 && (!hasPods(top) || top['kind'] !== owner.kind)) {
+		return formatKindAndName(owner);
+	}
+
+	const label = getLabels(top)['app.kubernetes.io/managed-by'];
+	const writers = parseFieldManagerEntries(objectAt(top, 'metadata'))
+		.filter(({subresource, manager}) => subresource === null && manager !== 'kube-controller-manager')
+		.map(({manager}) => manager.replace(/^kubectl-.*/v, 'kubectl'));
+	// `helm template | kubectl apply` leaves this label too.
+	return label !== undefined && label !== 'Helm' ? label : [...new Set(writers)].join(', ') || null;
+};
+
+export const describeTarget = (target: TriageTarget): string => {
+	const {path, release, isInferred = false, readError} = target;
+	const resource = formatKindAndName(path[0]!);
+	const owner = path.length > 1 ? ` of ${formatKindAndName(path.at(-1)!)}` : '';
+	const subject = `${resource}${owner}${isInferred ? ' (not found; matched by name)' : ''}`;
+	if (release !== null) {
+		return `${subject} belongs to release ${formatName(release)}.`;
+	}
+
+	return readError === undefined
+		? `${subject} is not managed by Helm. Its manager is ${findManager(target) ?? 'unknown'}.`
+		: `${subject} has no Helm ownership metadata, and its owners could not all be checked: ${readError}`;
+};
+
+/** Detectors start from a manifest, so the resource is presented to them as the only content of a release. */
+const buildStandInHistory = (live: Mapping, defaultNamespace: string): History => {
+	const resource = getLiveObjectName(live);
+	const namespace = resource.namespace ?? defaultNamespace;
+	const name = 'unmanaged-resource';
+	const {status: _status, ...fields} = live;
+	const manifest = JSON.stringify({...fields, metadata: {name: resource.name}});
+	const body = JSON.stringify({name, namespace, version: 1, info: {status: 'deployed'}, manifest});
+	const labels = {owner: 'helm', name, version: '1', status: 'deployed'};
+	const {creationTimestamp} = objectAt(live, 'metadata');
+	const metadata = {name: `sh.helm.release.v1.${name}.v1`, namespace, labels, creationTimestamp};
+	const object = parseStoredObject({metadata}, 'ConfigMap')!;
+	const decoded = decodeRecord(
+		{object, payload: Buffer.from(body).toString('base64'), raw: ''},
+		{maxBytes: Infinity},
+	);
+	return buildHistory({namespace, name, revision: null, driver: object.driver}, [{object, decoded}]);
+};
+
+/** Drops what refers to the stand-in release. Actions on another release, such as a failed database, still apply. */
+const withoutRelease = (finding: Finding): Finding => {
+	const options = finding.options.filter(({request, command}) =>
+		request === undefined ? command === null || command.startsWith('kubectl ') : request.release !== undefined,
+	);
+	return {
+		...finding,
+		changes: finding.upstream === undefined ? [] : (finding.changes ?? []),
+		evidence: finding.evidence.filter(({revision}) => revision === null),
+		options,
+		recommended: options.find(({id}) => id === finding.recommended)?.id ?? null,
+		avoid: [],
+	};
+};
+
+/** Runs the diagnosis of live resources on one of them. */
+export async function* triageResource(session: Session, live: Mapping, signal: AbortSignal): AsyncTask<Triage> {
+	const history = buildStandInHistory(live, session.location.namespace);
+	const listed = yield* forwardProgress(session.store.list(history.release, signal));
+	const {serverTime = null, serverTimeIsFloor = false} = listed.ok ? listed.value : {};
+	const loaded = {history, serverTime: serverTime ?? session.clock.now(), serverTimeIsFloor};
+	const query = {...history.release, live: true, sampleLogs: true};
+	const read = yield* forwardProgress(collectFactsForHistory(createCachedSession(session), loaded, query, signal));
+	if (!read.ok) {
+		return read;
+	}
+
+	const diagnosis = triage({...read.value.facts, owners: []});
+	const findings = diagnosis.findings
+		.filter(({cause, row}) => cause !== undefined || row === 'not-ready')
+		.map(finding => withoutRelease(finding));
+	return ok({
+		...diagnosis,
+		release: {...history.release, name: formatKindAndName(getLiveObjectName(live)), revision: null},
+		findings,
+		recommended: findings[0]?.options.find(({id}) => id === findings[0]!.recommended) ?? null,
+		match: [],
+	});
+}
