@@ -5,6 +5,7 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {gzipSync} from 'node:zlib';
+import {printTarget} from './release/setup.ts';
 
 const runs = Number(process.env['RUNS'] ?? 7);
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
@@ -86,6 +87,8 @@ try {
 			`${name.padEnd(22)} ${time.toFixed(0).padStart(4)} ms  ${(time / medians[0]!).toFixed(1)} times node -e 0\n`,
 		);
 	}
+
+	printTarget('decode FILE', medians[2]! / medians[0]!, 6);
 } finally {
 	rmSync(folder, {recursive: true});
 }
