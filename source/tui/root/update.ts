@@ -281,20 +281,14 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 			return handleIntent(state, openContextPicker(state.environment));
 		}
 
-		case 'redraw': {
-			return toUpdate(state, [{kind: 'redraw'}]);
-		}
-
-		case 'suspend': {
-			return toUpdate(state, [{kind: 'suspend'}]);
-		}
-
 		case 'stop': {
 			return stopOrQuit(state);
 		}
 
+		case 'redraw':
+		case 'suspend':
 		case 'quit': {
-			return toUpdate(state, [{kind: 'quit'}]);
+			return toUpdate(state, [{kind: verb}]);
 		}
 
 		default: {

@@ -47,6 +47,9 @@ export type ScreenEvent =
 	| {readonly kind: 'resized'}
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
+export const isReloadEvent = (event: ScreenEvent): boolean =>
+	event.kind === 'opened' || event.kind === 'changed' || (event.kind === 'verb' && event.verb === 'reload');
+
 /** The next state of a screen, with the effects to run and the intents for the root reducer. */
 export type ScreenUpdate<S> = {
 	readonly state: S;

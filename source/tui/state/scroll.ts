@@ -15,37 +15,18 @@ export const clampListPosition = ({cursor, top}: ListPosition, count: number, he
 	return {cursor: clampedCursor, top: clamp(clamp(top, clampedCursor - rows + 1, clampedCursor), 0, maxTop)};
 };
 
-/** Returns the distance in lines, or null if the command is not vertical navigation. */
-const getListScrollDistance = (verb: KeyCommand, count: number, height: number): number | null => {
-	switch (verb) {
-		case 'down': {
-			return 1;
-		}
-
-		case 'up': {
-			return -1;
-		}
-
-		case 'page-down': {
-			return Math.max(height - 1, 1);
-		}
-
-		case 'page-up': {
-			return -Math.max(height - 1, 1);
-		}
-
-		case 'first': {
-			return -count;
-		}
-
-		case 'last': {
-			return count;
-		}
-
-		default: {
-			return null;
-		}
-	}
+/** Returns the distance in lines, or null if the command is not vertical navigation. Pages overlap by one line. */
+export const getScrollDistance = (verb: KeyCommand, count: number, height: number): number | null => {
+	const page = Math.max(height - 1, 1);
+	const distances: Partial<Record<KeyCommand, number>> = {
+		down: 1,
+		up: -1,
+		'page-down': page,
+		'page-up': -page,
+		first: -count,
+		last: count,
+	};
+	return distances[verb] ?? null;
 };
 
 /** Returns null if the command is not vertical navigation. */
@@ -55,18 +36,12 @@ export const moveCursor = (
 	count: number,
 	height: number,
 ): ListPosition | null => {
-	const lines = getListScrollDistance(verb, count, height);
-	return lines === null
-		? null
-		: clampListPosition(
-				{...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))},
-				count,
-				height,
-			);
+	const lines = getScrollDistance(verb, count, height);
+	return lines === null ? null : clampListPosition({...position, cursor: position.cursor + lines}, count, height);
 };
 
 /** Scrolls content that has no cursor. Returns null if the command is not vertical navigation. */
 export const moveScrollTop = (top: number, verb: KeyCommand, count: number, height: number): number | null => {
-	const lines = getListScrollDistance(verb, count, height);
+	const lines = getScrollDistance(verb, count, height);
 	return lines === null ? null : clamp(top + lines, 0, Math.max(count - height, 0));
 };

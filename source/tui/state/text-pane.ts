@@ -3,8 +3,10 @@ import type {LineStyle} from '../../shared/styled-line.ts';
 import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {ScreenContext} from './environment.ts';
 import type {Intent} from './intent.ts';
+import type {LoadState} from './loading.ts';
 import type {Tone} from './model.ts';
 import {nextState, withIntents, type ScreenUpdate} from './screen.ts';
+import {getScrollDistance} from './scroll.ts';
 import {
 	countFittingLines,
 	countFittingLinesBefore,
@@ -61,40 +63,6 @@ export const setPaneLines = (
 
 export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane =>
 	setPaneLines(pane, text.trimEnd().split('\n'), {keep});
-
-/** Returns the distance in lines, or null if the command is not vertical navigation. Pages overlap by one line. */
-const getPaneScrollDistance = (pane: TextPane, verb: KeyCommand, viewport: Viewport): number | null => {
-	const from = pane.cursor ?? pane.top;
-	switch (verb) {
-		case 'down': {
-			return 1;
-		}
-
-		case 'up': {
-			return -1;
-		}
-
-		case 'page-down': {
-			return Math.max(countFittingLines(pane, from, viewport) - 1, 1);
-		}
-
-		case 'page-up': {
-			return -Math.max(countFittingLinesBefore(pane, from, viewport) - 1, 1);
-		}
-
-		case 'first': {
-			return -pane.lines.length;
-		}
-
-		case 'last': {
-			return pane.lines.length;
-		}
-
-		default: {
-			return null;
-		}
-	}
-};
 
 const scrollPaneTo = (pane: TextPane, top: number, viewport: Viewport): TextPane => ({
 	...pane,
@@ -171,7 +139,8 @@ export const bindPaneKeys = ({query, matches, wrap}: TextPane): readonly Binding
 
 /** Returns null if text panes do not handle the command. */
 export const handlePaneCommand = (pane: TextPane, verb: KeyCommand, viewport: Viewport): TextPane | null => {
-	const lines = getPaneScrollDistance(pane, verb, viewport);
+	const countPageLines = verb === 'page-up' ? countFittingLinesBefore : countFittingLines;
+	const lines = getScrollDistance(verb, pane.lines.length, countPageLines(pane, pane.cursor ?? pane.top, viewport));
 	if (lines !== null) {
 		return pane.cursor === null
 			? scrollPaneTo(pane, pane.top + lines, viewport)
@@ -270,13 +239,13 @@ type ChangeJumpResult =
 /** Jumps to the next or previous change. `what` is the noun for the message displayed when there is none. */
 export const jumpToChange = (
 	pane: TextPane,
-	lines: ReadonlyArray<{readonly change: boolean}>,
+	lines: ReadonlyArray<{readonly change?: boolean}>,
 	{verb, what, room: viewport}: {readonly verb: KeyCommand; readonly what: string; readonly room: Viewport},
 ): ChangeJumpResult => {
 	const isDown = verb === 'next';
 	const found = revealNextLine(
 		pane,
-		lines.flatMap(({change}, index) => (change ? [index] : [])),
+		lines.flatMap(({change}, index) => (change === true ? [index] : [])),
 		isDown ? 1 : -1,
 		viewport,
 	);
@@ -313,10 +282,14 @@ export const createNotice = (title: string, tone: Tone = 'quiet', hint: string |
 	tone,
 });
 
+/** Stands in for data that is still loading or failed to load. */
+export const createLoadingNotice = ({problem}: LoadState<unknown>, activity: string): NoticeModel =>
+	problem === null ? createNotice(`${activity} …`) : createNotice(problem.message, 'bad', problem.hint);
+
 /** Handles the commands shared by text screens: jumping between changes, searching, scrolling and going back. */
 export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 	state: S,
-	lines: ReadonlyArray<{readonly change: boolean}>,
+	lines: ReadonlyArray<{readonly change?: boolean}>,
 	verb: KeyCommand,
 	context: ScreenContext,
 ): ScreenUpdate<S> => {

@@ -3,22 +3,16 @@ import {formatAuditResult} from '../../../audit/entries.ts';
 import type {SavedPlan} from '../../../session/backups.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatAge} from '../../../shared/time.ts';
-import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
-import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
-import {handleListCommand} from '../../state/list-actions.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {updateListScreen} from '../../state/list-actions.ts';
+import {notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {
-	getReleaseBreadcrumbs,
-	nextState,
-	type Screen,
-	type ScreenEvent,
-	type ScreenUpdate,
-} from '../../state/screen.ts';
-import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
-import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 /** A null `release` lists the backups of all releases in the cluster. */
 type BackupsState = {
@@ -64,15 +58,6 @@ const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
 	];
 };
 
-type BackupsUpdate = ScreenUpdate<BackupsState>;
-
-const requestBackups = ({release}: BackupsState): EffectRequest => ({
-	use: 'list-backups',
-	key: 'backups',
-	mode: 'latest',
-	input: {release},
-});
-
 const openRestorePlan = (state: BackupsState): Intent | null => {
 	const backup = getSelectedBackup(state);
 	const release = backup?.plan?.release ?? null;
@@ -84,67 +69,6 @@ const openRestorePlan = (state: BackupsState): Intent | null => {
 				actionRequest: {kind: 'undo', backup: backup.id},
 				clientDeadOverride: null,
 			};
-};
-
-const handleBackupsCommand = (state: BackupsState, verb: KeyCommand, {height}: ScreenContext): BackupsUpdate => {
-	const moved = moveCursor(state.position, verb, state.listed.value?.length ?? 0, getBackupListHeight(height));
-	return moved === null
-		? handleListCommand(state, verb, {
-				opens: openRestorePlan(state),
-				text: getSelectedBackup(state)?.id ?? null,
-				reading: requestBackups(state),
-			})
-		: nextState({...state, position: moved});
-};
-
-const updateBackups = (state: BackupsState, event: ScreenEvent, context: ScreenContext): BackupsUpdate => {
-	switch (event.kind) {
-		case 'opened':
-		case 'changed': {
-			return nextState(state, [requestBackups(state)]);
-		}
-
-		case 'effect': {
-			if (event.event.use !== 'list-backups') {
-				return nextState(state);
-			}
-
-			// Keep the same backup selected if new ones were added.
-			const selectedId = getSelectedBackup(state)?.id ?? null;
-			const listed = applyEffectReport(state.listed, event.event.report, context.now);
-			const selectedIndex =
-				selectedId === null ? -1 : (listed.value?.findIndex(({id}) => id === selectedId) ?? -1);
-			return nextState({
-				...state,
-				listed,
-				position: clampListPosition(
-					selectedIndex === -1 ? state.position : {...state.position, cursor: selectedIndex},
-					listed.value?.length ?? 0,
-					getBackupListHeight(context.height),
-				),
-			});
-		}
-
-		case 'verb': {
-			return handleBackupsCommand(state, event.verb, context);
-		}
-
-		case 'resized': {
-			return nextState({
-				...state,
-				position: clampListPosition(
-					state.position,
-					state.listed.value?.length ?? 0,
-					getBackupListHeight(context.height),
-				),
-			});
-		}
-
-		case 'answer':
-		case 'filtered': {
-			return nextState(state);
-		}
-	}
 };
 
 export type BackupRowModel = {
@@ -205,8 +129,6 @@ const toBackupRow = (backup: LocalBackup, now: number, current: boolean): Backup
 	};
 };
 
-const ensureFinalPeriod = (text: string): string => `${text}${text.endsWith('.') ? '' : '.'}`;
-
 const maxListedWrites = 3;
 
 const formatSavedWrites = ({writes}: SavedPlan): string =>
@@ -227,7 +149,7 @@ const formatBackupDetails = (backup: LocalBackup): readonly string[] => {
 				`${formatAuditResult(act)}${act.about === null ? '' : `, ${act.about}`}`,
 		disabledReason === null
 			? 'It can be restored only if the release records have not changed since the action.'
-			: ensureFinalPeriod(`Cannot restore: ${disabledReason}`),
+			: `Cannot restore: ${disabledReason}.`,
 	];
 };
 
@@ -235,19 +157,10 @@ const formatBackupPosition = ({position}: BackupsState, count: number, rows: num
 	count <= rows ? formatCount(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
 
 const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, 'now' | 'height'>): BackupsModel => {
-	const {
-		listed: {value, problem},
-		release,
-		position,
-	} = state;
+	const {listed, release, position} = state;
+	const {value} = listed;
 	if (value === null) {
-		return {
-			kind: 'backups',
-			body:
-				problem === null
-					? createNotice('Loading backups …')
-					: createNotice(problem.message, 'bad', problem.hint),
-		};
+		return {kind: 'backups', body: createLoadingNotice(listed, 'Loading backups')};
 	}
 
 	const scopeLabel = release?.name ?? 'any release in this cluster';
@@ -282,7 +195,14 @@ const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, '
 
 export const backupsScreen: Screen<BackupsState, BackupsModel, Pick<BackupsState, 'release'>> = {
 	open: ({release}) => ({kind: 'backups', release, listed: notLoaded, position: initialListPosition}),
-	update: updateBackups,
+	update: (state, event, context) =>
+		updateListScreen(state, event, context, {
+			request: {use: 'list-backups', key: 'backups', mode: 'latest', input: {release: state.release}},
+			listIds: backups => backups.map(({id}) => id),
+			pageSize: getBackupListHeight(context.height),
+			opens: openRestorePlan(state),
+			text: getSelectedBackup(state)?.id ?? null,
+		}),
 	select: selectBackups,
 	bindings: getBackupsBindings,
 	helpTitle: () => 'backups',

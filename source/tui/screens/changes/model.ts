@@ -1,15 +1,21 @@
 import type {FleetChanges, RevisionChange} from '../../../report/changes.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
-import {bind, navigationBindings, type KeyCommand} from '../../keys/table.ts';
+import {bind, navigationBindings} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {handleListCommand} from '../../state/list-actions.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {updateListScreen} from '../../state/list-actions.ts';
+import {notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenUpdate} from '../../state/screen.ts';
-import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
-import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
+import {
+	getReleaseBreadcrumbs,
+	nextState,
+	type Screen,
+	type ScreenEvent,
+	type ScreenUpdate,
+} from '../../state/screen.ts';
+import {clampListPosition, initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 type ChangesState = {
 	readonly kind: 'changes';
@@ -18,7 +24,7 @@ type ChangesState = {
 	readonly isAround: boolean;
 	/** An index into `windowHours`. */
 	readonly window: number;
-	readonly changes: LoadState<FleetChanges>;
+	readonly listed: LoadState<FleetChanges>;
 	readonly position: ListPosition;
 };
 
@@ -43,7 +49,7 @@ const getWindowSeconds = ({window}: ChangesState): number => windowHours[window]
 /** The heading and each revision take two lines. */
 const getPageSize = ({height}: ScreenContext): number => Math.max(1, Math.floor(height / 2) - 1);
 
-const getRevisions = ({changes}: ChangesState): readonly RevisionChange[] => changes.value?.revisions ?? [];
+const getRevisions = ({listed}: ChangesState): readonly RevisionChange[] => listed.value?.revisions ?? [];
 
 const requestChanges = (state: ChangesState, {location}: ScreenContext): EffectRequest => ({
 	use: 'list-changes',
@@ -56,12 +62,13 @@ const requestChanges = (state: ChangesState, {location}: ScreenContext): EffectR
 	},
 });
 
-function handleCommand(state: ChangesState, verb: KeyCommand, context: ScreenContext): ScreenUpdate<ChangesState> {
+function updateChanges(state: ChangesState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<ChangesState> {
 	const load = (query: Partial<ChangesState>): ScreenUpdate<ChangesState> => {
-		const next = {...state, ...query, changes: notLoaded, position: initialListPosition};
+		const next = {...state, ...query, listed: notLoaded, position: initialListPosition};
 		return nextState(next, [requestChanges(next, context)]);
 	};
 
+	const verb = event.kind === 'verb' ? event.verb : null;
 	if (verb === 'next' || verb === 'previous') {
 		return load({window: state.window + (verb === 'next' ? 1 : -1)});
 	}
@@ -70,31 +77,26 @@ function handleCommand(state: ChangesState, verb: KeyCommand, context: ScreenCon
 		return load({isAround: !state.isAround});
 	}
 
-	const position = moveCursor(state.position, verb, getRevisions(state).length, getPageSize(context));
 	const selected = getRevisions(state)[state.position.cursor] ?? null;
-	return position === null
-		? handleListCommand(state, verb, {
-				opens: selected && {
-					kind: 'open-release',
-					release: {namespace: selected.namespace, name: selected.name},
-					row: null,
-					tab: 'history',
-					revision: selected.revision,
-				},
-				text: null,
-				reading: requestChanges(state, context),
-			})
-		: nextState({...state, position});
+	return updateListScreen(state, event, context, {
+		opens: selected && {
+			kind: 'open-release',
+			release: {namespace: selected.namespace, name: selected.name},
+			row: null,
+			tab: 'history',
+			revision: selected.revision,
+		},
+		text: null,
+		request: requestChanges(state, context),
+		listIds: ({revisions}) => revisions.map(({namespace, name, revision}) => `${namespace}/${name}@${revision}`),
+		pageSize: getPageSize(context),
+	});
 }
 
 function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['body'] {
-	const {value, problem, progress} = state.changes;
-	if (problem !== null) {
-		return createNotice(problem.message, 'bad', problem.hint);
-	}
-
-	if (value === null) {
-		return createNotice(`${progress?.what ?? 'reading release records'} …`);
+	const {value, problem, progress} = state.listed;
+	if (value === null || problem !== null) {
+		return createLoadingNotice(state.listed, progress?.what ?? 'reading release records');
 	}
 
 	const {revisions, anchor, notChecked} = value;
@@ -129,29 +131,10 @@ export const changesScreen: Screen<ChangesState, ChangesModel, Pick<ChangesState
 		release: release && {namespace: release.namespace, name: release.name},
 		isAround: false,
 		window: 1,
-		changes: notLoaded,
+		listed: notLoaded,
 		position: initialListPosition,
 	}),
-	update(state, event, context) {
-		if (event.kind === 'verb') {
-			return handleCommand(state, event.verb, context);
-		}
-
-		if (event.kind === 'effect' && event.event.use === 'list-changes') {
-			const changes = applyEffectReport(state.changes, event.event.report, context.now);
-			const count = changes.value?.revisions.length ?? 0;
-			return nextState({
-				...state,
-				changes,
-				position: clampListPosition(state.position, count, getPageSize(context)),
-			});
-		}
-
-		return nextState(
-			state,
-			event.kind === 'opened' || event.kind === 'changed' ? [requestChanges(state, context)] : [],
-		);
-	},
+	update: updateChanges,
 	select: (state, context) => ({kind: 'changes', body: selectBody(state, context)}),
 	bindings: state => [
 		...navigationBindings,
@@ -179,5 +162,5 @@ export const changesScreen: Screen<ChangesState, ChangesModel, Pick<ChangesState
 		bind('back', {hint: true}),
 	],
 	helpTitle: () => 'changes',
-	header: ({changes}) => ({crumbs: ['changes'], loading: changes}),
+	header: ({listed}) => ({crumbs: ['changes'], loading: listed}),
 };

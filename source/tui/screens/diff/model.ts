@@ -1,9 +1,8 @@
 import type {History} from '../../../release/history/types.ts';
-import type {StyledLine} from '../../../shared/styled-line.ts';
-import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {notLoaded} from '../../state/loading.ts';
 import {withTone} from '../../state/model.ts';
 import {
 	getReleaseBreadcrumbs,
@@ -14,19 +13,15 @@ import {
 } from '../../state/screen.ts';
 import {
 	bindPaneKeys,
-	createNotice,
+	createLoadingNotice,
 	diffLineTones,
 	emptyPane,
-	handleTextScreenCommand,
-	searchPane,
-	selectPane,
-	setPaneLines,
 	type NoticeModel,
 	type TextModel,
 } from '../../state/text-pane.ts';
-import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
 
-type DiffState = {
+type DiffState = TextScreenState<DiffText> & {
 	readonly kind: 'diff';
 	readonly release: ReleaseName;
 	/** The history at the time of selection. It needs no refresh because the content of a revision does not change. */
@@ -36,24 +31,12 @@ type DiffState = {
 	/** Whether the compared values include chart defaults. */
 	readonly computed: boolean;
 	readonly full: boolean;
-	readonly text: LoadState<DiffText>;
-	readonly pane: TextPane;
 };
 
-const getDiffLines = ({text: {value}, computed}: DiffState): readonly StyledLine[] => {
-	if (value === null) {
-		return [];
-	}
-
-	return value.lines.length > 0
-		? value.lines
-		: [
-				{
-					text: `No differences in chart, ${computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`,
-					role: 'good',
-					change: false,
-				},
-			];
+const layoutDiff = (state: DiffState): DiffState => {
+	const lines = state.text.value!.lines.map(({text, role, change}) => ({text, change, tone: diffLineTones[role]}));
+	const text = `No differences in chart, ${state.computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`;
+	return withLines(state, lines.length > 0 ? lines : [{text, tone: 'fine', change: false}]);
 };
 
 const getDiffBindings = ({computed, full, text, pane}: DiffState): readonly Binding[] => {
@@ -77,8 +60,6 @@ const getDiffBindings = ({computed, full, text, pane}: DiffState): readonly Bind
 	];
 };
 
-type DiffUpdate = ScreenUpdate<DiffState>;
-
 const requestDiff = ({history, before, after, computed, full}: DiffState): EffectRequest => ({
 	use: 'read-diff',
 	key: 'diff',
@@ -86,86 +67,31 @@ const requestDiff = ({history, before, after, computed, full}: DiffState): Effec
 	input: {history, before, after, all: computed, full},
 });
 
-const handleDiffCommand = (state: DiffState, verb: KeyCommand, context: ScreenContext): DiffUpdate => {
-	if (verb !== 'all' && verb !== 'fold') {
-		return handleTextScreenCommand(state, getDiffLines(state), verb, context);
+const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<DiffState> => {
+	if (event.kind !== 'verb' || (event.verb !== 'all' && event.verb !== 'fold')) {
+		return updateTextScreen(state, event, context, {request: requestDiff(state), layout: layoutDiff});
 	}
 
-	const toggled = verb === 'fold' ? {...state, full: !state.full} : {...state, computed: !state.computed};
+	const toggled = event.verb === 'fold' ? {...state, full: !state.full} : {...state, computed: !state.computed};
 	return nextState(toggled, [requestDiff(toggled)]);
-};
-
-const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext): DiffUpdate => {
-	switch (event.kind) {
-		case 'opened': {
-			return nextState(state, [requestDiff(state)]);
-		}
-
-		case 'effect': {
-			if (event.event.use !== 'read-diff') {
-				return nextState(state);
-			}
-
-			const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
-			return nextState(
-				loaded.text.value === state.text.value
-					? loaded
-					: {
-							...loaded,
-							pane: setPaneLines(
-								loaded.pane,
-								getDiffLines(loaded).map(({text}) => text),
-								{keep: true},
-							),
-						},
-			);
-		}
-
-		case 'filtered': {
-			return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
-		}
-
-		case 'verb': {
-			return handleDiffCommand(state, event.verb, context);
-		}
-
-		default: {
-			return nextState(state);
-		}
-	}
 };
 
 type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | NoticeModel};
 
 const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
-	const {
-		before,
-		after,
-		text: {value, problem, progress, busy},
-		pane,
-	} = state;
-	const progressLabel = `${progress?.what ?? 'comparing two revisions'} …`;
-	if (value === null) {
-		return {
-			kind: 'diff',
-			body: problem === null ? createNotice(progressLabel) : createNotice(problem.message, 'bad', problem.hint),
-		};
+	const {before, after, text} = state;
+	const notice = createLoadingNotice(text, text.progress?.what ?? 'comparing two revisions');
+	if (text.value === null) {
+		return {kind: 'diff', body: notice};
 	}
 
-	const model = selectPane(pane, getTextViewport(context));
-	return {
-		kind: 'diff',
-		body: {
-			kind: 'text',
-			title: `Revision ${before} (-) vs. revision ${after} (+)`,
-			where: busy ? progressLabel : model.where,
-			aside: value.summary,
-			pane: model,
-			tones: getDiffLines(state)
-				.slice(model.top, model.top + model.lines.length)
-				.map(({role}) => diffLineTones[role]),
-		},
-	};
+	const body = selectTextScreen(
+		state,
+		context,
+		`Revision ${before} (-) vs. revision ${after} (+)`,
+		text.value.summary,
+	);
+	return {kind: 'diff', body: text.busy ? {...body, where: notice.title} : body};
 };
 
 export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' | 'history' | 'before' | 'after'>> = {
@@ -178,6 +104,7 @@ export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' 
 		computed: false,
 		full: false,
 		text: notLoaded,
+		lines: [],
 		pane: {...emptyPane, wrap: true, cursor: 0},
 	}),
 	update: updateDiff,

@@ -4,34 +4,22 @@ import {formatAge} from '../../../shared/time.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {notLoaded} from '../../state/loading.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
-import {
-	getReleaseBreadcrumbs,
-	nextState,
-	type Screen,
-	type ScreenEvent,
-	type ScreenUpdate,
-} from '../../state/screen.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {
 	bindPaneKeys,
+	createLoadingNotice,
 	createNotice,
 	emptyPane,
-	handleTextScreenCommand,
-	searchPane,
-	selectPane,
-	setPaneLines,
 	type NoticeModel,
 	type TextModel,
 } from '../../state/text-pane.ts';
-import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
 
-type EventsState = {
+type EventsState = TextScreenState<ReleaseListing<ReleaseEvent>> & {
 	readonly kind: 'events';
 	readonly release: ReleaseName;
-	readonly events: LoadState<ReleaseListing<ReleaseEvent>>;
-	readonly lines: readonly TonedText[];
-	readonly pane: TextPane;
 };
 
 type EventsModel = {readonly kind: 'events'; readonly body: TextModel | NoticeModel};
@@ -53,54 +41,10 @@ const formatEvents = ({items, notChecked, now}: ReleaseListing<ReleaseEvent>): r
 		}),
 ];
 
-function updateEvents(state: EventsState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<EventsState> {
-	const reload = nextState(state, [{use: 'list-events', key: 'events', mode: 'latest', input: state.release}]);
-	switch (event.kind) {
-		case 'opened':
-		case 'changed': {
-			return state.events.busy ? nextState(state) : reload;
-		}
-
-		case 'effect': {
-			const events =
-				event.event.use === 'list-events'
-					? applyEffectReport(state.events, event.event.report, context.now)
-					: state.events;
-			if (events.value === null || events.value === state.events.value) {
-				return nextState({...state, events});
-			}
-
-			const lines = formatEvents(events.value);
-			return nextState({
-				...state,
-				events,
-				lines,
-				pane: setPaneLines(
-					state.pane,
-					lines.map(({text}) => text),
-					{keep: true},
-				),
-			});
-		}
-
-		case 'filtered': {
-			return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
-		}
-
-		case 'verb': {
-			return event.verb === 'reload' ? reload : handleTextScreenCommand(state, [], event.verb, context);
-		}
-
-		default: {
-			return nextState(state);
-		}
-	}
-}
-
 function selectBody(state: EventsState, context: ScreenContext): EventsModel['body'] {
-	const {value, problem} = state.events;
+	const {value, problem} = state.text;
 	if (value === null) {
-		return problem === null ? createNotice('Loading events …') : createNotice(problem.message, 'bad', problem.hint);
+		return createLoadingNotice(state.text, 'Loading events');
 	}
 
 	if (value.items.length === 0) {
@@ -118,20 +62,17 @@ function selectBody(state: EventsState, context: ScreenContext): EventsModel['bo
 	}
 
 	const warnings = value.items.filter(({isWarning}) => isWarning).length;
-	const pane = selectPane(state.pane, getTextViewport(context));
-	return {
-		kind: 'text',
-		title: `${formatCount(warnings, 'warning')}, ${formatCount(value.items.length - warnings, 'normal event')}`,
-		where: pane.where,
-		aside: problem?.message ?? 'Warnings first, then newest first',
-		pane,
-		tones: state.lines.slice(pane.top, pane.top + pane.lines.length).map(({tone}) => tone),
-	};
+	const title = `${formatCount(warnings, 'warning')}, ${formatCount(value.items.length - warnings, 'normal event')}`;
+	return selectTextScreen(state, context, title, problem?.message ?? 'Warnings first, then newest first');
 }
 
 export const eventsScreen: Screen<EventsState, EventsModel, Pick<EventsState, 'release'>> = {
-	open: ({release}) => ({kind: 'events', release, events: notLoaded, lines: [], pane: {...emptyPane, wrap: true}}),
-	update: updateEvents,
+	open: ({release}) => ({kind: 'events', release, text: notLoaded, lines: [], pane: {...emptyPane, wrap: true}}),
+	update: (state, event, context) =>
+		updateTextScreen(state, event, context, {
+			request: {use: 'list-events', key: 'events', mode: 'latest', input: state.release},
+			layout: loaded => withLines(loaded, formatEvents(loaded.text.value!)),
+		}),
 	select: (state, context) => ({kind: 'events', body: selectBody(state, context)}),
 	bindings: ({pane}) => [
 		...navigationBindings,
@@ -140,10 +81,11 @@ export const eventsScreen: Screen<EventsState, EventsModel, Pick<EventsState, 'r
 		bind('back', {hint: true}),
 	],
 	helpTitle: () => 'events',
-	header: ({release, events}) => ({
+	header: ({release, text}) => ({
 		crumbs: getReleaseBreadcrumbs(release),
 		title: withTone('events', 'accent'),
-		loading: events,
+		loading: text,
 	}),
+	isIncomplete: ({text}) => (text.value?.notChecked.length ?? 0) > 0,
 	watches: ({release}) => release,
 };

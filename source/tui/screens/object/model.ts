@@ -4,29 +4,21 @@ import {formatCount} from '../../../shared/format.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ReleaseName, ResourceYaml} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {notLoaded} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {
-	getReleaseBreadcrumbs,
-	nextState,
-	type Screen,
-	type ScreenEvent,
-	type ScreenUpdate,
-} from '../../state/screen.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen} from '../../state/screen.ts';
 import {
 	bindPaneKeys,
-	createNotice,
+	createLoadingNotice,
 	diffLineTones,
 	emptyPane,
-	handleTextScreenCommand,
 	revealLine,
-	searchPane,
-	selectPane,
 	setPaneLines,
 	type NoticeModel,
 	type TextModel,
 } from '../../state/text-pane.ts';
 import {getSplitPaneWidth, getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {selectTextScreen, updateTextScreen, type TextScreenState} from '../../state/text-screen.ts';
 
 /** A line of the YAML diff. `beside` is the live side in the split layout and null in the unified layout. */
 type YamlLine = {
@@ -100,15 +92,12 @@ const buildYamlLines = (rows: readonly SideBySideRow[], isSplit: boolean): reado
 	);
 
 /** The state of the screen that compares the stored and live YAML of one resource. */
-type ResourceScreenState = {
+type ResourceScreenState = TextScreenState<ResourceYaml, YamlLine> & {
 	readonly kind: 'object';
 	readonly release: ReleaseName;
 	/** The revision whose manifest contains the resource. */
 	readonly revision: number | null;
 	readonly object: ObjectDrift;
-	readonly text: LoadState<ResourceYaml>;
-	readonly lines: readonly YamlLine[];
-	readonly pane: TextPane;
 };
 
 const minSplitViewColumns = 120;
@@ -122,8 +111,6 @@ const getResourceBindings = ({pane}: ResourceScreenState): readonly Binding[] =>
 	...bindPaneKeys(pane),
 	bind('back', {hint: true}),
 ];
-
-type ResourceUpdate = ScreenUpdate<ResourceScreenState>;
 
 /** Lays out the diff for the current terminal width and keeps the cursor on the same row. */
 const layoutYamlDiff = (state: ResourceScreenState, context: ScreenContext): ResourceScreenState => {
@@ -147,45 +134,6 @@ const layoutYamlDiff = (state: ResourceScreenState, context: ScreenContext): Res
 			getTextViewport(context),
 		),
 	};
-};
-
-const updateResourceScreen = (
-	state: ResourceScreenState,
-	event: ScreenEvent,
-	context: ScreenContext,
-): ResourceUpdate => {
-	switch (event.kind) {
-		case 'opened': {
-			return nextState(state, [
-				{use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object}},
-			]);
-		}
-
-		case 'effect': {
-			if (event.event.use !== 'read-object') {
-				return nextState(state);
-			}
-
-			const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
-			return nextState(loaded.text.value === state.text.value ? loaded : layoutYamlDiff(loaded, context));
-		}
-
-		case 'filtered': {
-			return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
-		}
-
-		case 'resized': {
-			return nextState(layoutYamlDiff(state, context));
-		}
-
-		case 'verb': {
-			return handleTextScreenCommand(state, state.lines, event.verb, context);
-		}
-
-		default: {
-			return nextState(state);
-		}
-	}
 };
 
 type ResourceScreenModel = {readonly kind: 'object'; readonly body: TextModel | NoticeModel};
@@ -212,33 +160,12 @@ const formatYamlLegend = ({revision}: ResourceScreenState, context: ScreenContex
 };
 
 const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): ResourceScreenModel => {
-	const {
-		text: {value, problem},
-		lines,
-		pane,
-	} = state;
-	if (value === null) {
-		return {
-			kind: 'object',
-			body:
-				problem === null
-					? createNotice('Formatting the resource …')
-					: createNotice(problem.message, 'bad', problem.hint),
-		};
+	if (state.text.value === null) {
+		return {kind: 'object', body: createLoadingNotice(state.text, 'Formatting the resource')};
 	}
 
-	const model = selectPane(pane, getTextViewport(context));
-	return {
-		kind: 'object',
-		body: {
-			kind: 'text',
-			title: formatResourceTitle(state),
-			where: model.where,
-			aside: formatYamlLegend(state, context),
-			pane: {...model, isYaml: true},
-			tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
-		},
-	};
+	const body = selectTextScreen(state, context, formatResourceTitle(state), formatYamlLegend(state, context));
+	return {kind: 'object', body: {...body, pane: {...body.pane, isYaml: true}}};
 };
 
 export const resourceScreen: Screen<
@@ -255,7 +182,13 @@ export const resourceScreen: Screen<
 		lines: [],
 		pane: {...emptyPane, wrap: true, cursor: 0},
 	}),
-	update: updateResourceScreen,
+	update: (state, event, context) =>
+		event.kind === 'resized'
+			? nextState(layoutYamlDiff(state, context))
+			: updateTextScreen(state, event, context, {
+					request: {use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object}},
+					layout: loaded => layoutYamlDiff(loaded, context),
+				}),
 	select: selectResourceScreen,
 	bindings: getResourceBindings,
 	helpTitle: () => 'resource YAML',

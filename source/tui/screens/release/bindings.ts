@@ -1,6 +1,6 @@
 import {listActions} from '../../../actions/registry.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import type {ReleaseTab} from '../../state/intent.ts';
+import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {bindPaneKeys} from '../../state/text-pane.ts';
 import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
 import {getPreviousRevisionNumber} from './navigation.ts';
@@ -25,15 +25,7 @@ import {
 const tabBindings: readonly Binding[] = [
 	bind('next-tab'),
 	bind('previous-tab'),
-	bind('tab-decision'),
-	bind('tab-history'),
-	bind('tab-drift'),
-	bind('tab-live'),
-	bind('tab-values'),
-	bind('tab-manifest'),
-	bind('tab-hooks'),
-	bind('tab-record'),
-	bind('tab-sequence'),
+	...releaseTabs.map(tab => bind(`tab-${tab}`)),
 ];
 
 const getLoadingReason = ({opened}: ReleaseState): string | null =>

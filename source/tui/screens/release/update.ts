@@ -4,7 +4,7 @@ import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs, type ReleaseTab} from '../../state/intent.ts';
+import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
@@ -157,18 +157,6 @@ const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
 		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
-const tabsByCommand: Readonly<Partial<Record<KeyCommand, ReleaseTab>>> = {
-	'tab-decision': 'decision',
-	'tab-history': 'history',
-	'tab-drift': 'drift',
-	'tab-live': 'live',
-	'tab-values': 'values',
-	'tab-manifest': 'manifest',
-	'tab-hooks': 'hooks',
-	'tab-record': 'record',
-	'tab-sequence': 'sequence',
-};
-
 /** Returns null if the active tab does not handle the command. */
 const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
 	switch (state.tab) {
@@ -204,7 +192,7 @@ const getFocusedResources = (state: ReleaseState): ReadonlyArray<{readonly kind:
 };
 
 const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate => {
-	const tab = tabsByCommand[verb];
+	const tab = releaseTabs.find(name => verb === `tab-${name}`);
 	if (tab !== undefined) {
 		return openTab(state, tab);
 	}

@@ -2,32 +2,26 @@ import type {ActionRequest} from '../../../actions/action.ts';
 import {parseSuggestedCommand} from '../../../actions/arguments.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import type {RepairSuggestion} from '../../../triage/repairs/offer.ts';
-import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
+import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
-import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent, LockOverride} from '../../state/intent.ts';
-import {handleListCommand} from '../../state/list-actions.ts';
-import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
+import {updateListScreen} from '../../state/list-actions.ts';
+import {notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {
-	getReleaseBreadcrumbs,
-	nextState,
-	type Screen,
-	type ScreenEvent,
-	type ScreenUpdate,
-} from '../../state/screen.ts';
-import {moveCursor} from '../../state/scroll.ts';
-import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
+import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 type RepairsState = {
 	readonly kind: 'repairs';
 	readonly release: ReleaseName;
 	readonly clientDeadOverride: LockOverride | null;
-	readonly offers: LoadState<readonly RepairSuggestion[]>;
-	readonly cursor: number;
+	readonly listed: LoadState<readonly RepairSuggestion[]>;
+	readonly position: ListPosition;
 };
 
-const getSelectedRepair = ({offers, cursor}: RepairsState): RepairSuggestion | null => offers.value?.[cursor] ?? null;
+const getSelectedRepair = ({listed, position}: RepairsState): RepairSuggestion | null =>
+	listed.value?.[position.cursor] ?? null;
 
 /** Returns null if the repair needs more input from the user. */
 const repairToActionRequest = ({command}: RepairSuggestion, release: ReleaseName): ActionRequest | null =>
@@ -58,8 +52,6 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 	];
 };
 
-type RepairsUpdate = ScreenUpdate<RepairsState>;
-
 const requestRepairs = ({release, clientDeadOverride}: RepairsState): EffectRequest => ({
 	use: 'list-repairs',
 	key: 'repairs',
@@ -73,50 +65,6 @@ const openRepairPlan = (state: RepairsState): Intent | null => {
 	return actionRequest === null
 		? null
 		: {kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride};
-};
-
-const handleRepairsCommand = (state: RepairsState, verb: KeyCommand, {height}: ScreenContext): RepairsUpdate => {
-	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, state.offers.value?.length ?? 0, height);
-	const repair = getSelectedRepair(state);
-	return moved === null
-		? handleListCommand(state, verb, {
-				opens: openRepairPlan(state),
-				text: repair === null ? null : formatRepairCommand(repair),
-				reading: requestRepairs(state),
-			})
-		: nextState({...state, cursor: moved.cursor});
-};
-
-const updateRepairs = (state: RepairsState, event: ScreenEvent, context: ScreenContext): RepairsUpdate => {
-	switch (event.kind) {
-		case 'opened':
-		case 'changed': {
-			return nextState(state, [requestRepairs(state)]);
-		}
-
-		case 'effect': {
-			if (event.event.use !== 'list-repairs') {
-				return nextState(state);
-			}
-
-			const offers = applyEffectReport(state.offers, event.event.report, context.now);
-			return nextState({
-				...state,
-				offers,
-				cursor: Math.min(state.cursor, Math.max((offers.value?.length ?? 0) - 1, 0)),
-			});
-		}
-
-		case 'verb': {
-			return handleRepairsCommand(state, event.verb, context);
-		}
-
-		case 'answer':
-		case 'filtered':
-		case 'resized': {
-			return nextState(state);
-		}
-	}
 };
 
 export type RepairRowModel = {
@@ -157,15 +105,10 @@ const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel
 	};
 };
 
-const selectRepairs = ({offers: {value, problem, progress}, release: {name}, cursor}: RepairsState): RepairsModel => {
+const selectRepairs = ({listed, release: {name}, position: {cursor}}: RepairsState): RepairsModel => {
+	const {value} = listed;
 	if (value === null) {
-		return {
-			kind: 'repairs',
-			body:
-				problem === null
-					? createNotice(`${progress?.what ?? 'reading release records'} …`)
-					: createNotice(problem.message, 'bad', problem.hint),
-		};
+		return {kind: 'repairs', body: createLoadingNotice(listed, listed.progress?.what ?? 'reading release records')};
 	}
 
 	const body =
@@ -188,12 +131,21 @@ export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState
 		kind: 'repairs',
 		release,
 		clientDeadOverride,
-		offers: notLoaded,
-		cursor: 0,
+		listed: notLoaded,
+		position: initialListPosition,
 	}),
-	update: updateRepairs,
+	update(state, event, context) {
+		const repair = getSelectedRepair(state);
+		return updateListScreen(state, event, context, {
+			request: requestRepairs(state),
+			listIds: repairs => repairs.map(({title}) => title),
+			pageSize: context.height,
+			opens: openRepairPlan(state),
+			text: repair && formatRepairCommand(repair),
+		});
+	},
 	select: selectRepairs,
 	bindings: getRepairsBindings,
 	helpTitle: () => 'repairs',
-	header: ({release, offers}) => ({crumbs: [...getReleaseBreadcrumbs(release), 'repair'], loading: offers}),
+	header: ({release, listed}) => ({crumbs: [...getReleaseBreadcrumbs(release), 'repair'], loading: listed}),
 };

@@ -1,0 +1,60 @@
+/** The behavior shared by screens that load one text and show it in a pane. */
+import type {EffectRequest} from './effect.ts';
+import type {ScreenContext} from './environment.ts';
+import {applyEffectReport, type LoadState} from './loading.ts';
+import type {TonedText} from './model.ts';
+import {isReloadEvent, nextState, type ScreenEvent, type ScreenUpdate} from './screen.ts';
+import {handleTextScreenCommand, searchPane, selectPane, setPaneLines, type TextModel} from './text-pane.ts';
+import {getTextViewport, type TextPane} from './text-rows.ts';
+
+type TextScreenLine = TonedText & {readonly change?: boolean};
+
+export type TextScreenState<Value, Line = TextScreenLine> = {
+	readonly text: LoadState<Value>;
+	readonly lines: readonly Line[];
+	readonly pane: TextPane;
+};
+
+export const withLines = <State extends TextScreenState<unknown>>(state: State, lines: State['lines']): State => ({
+	...state,
+	lines,
+	pane: setPaneLines(
+		state.pane,
+		lines.map(({text}) => text),
+		{keep: true},
+	),
+});
+
+/** `request` is the screen's only effect, and `layout` turns each value that it loads into lines. */
+export const updateTextScreen = <State extends TextScreenState<unknown>>(
+	state: State,
+	event: ScreenEvent,
+	context: ScreenContext,
+	{request, layout}: {readonly request: EffectRequest; readonly layout: (loaded: State) => State},
+): ScreenUpdate<State> => {
+	if (isReloadEvent(event)) {
+		return nextState(state, event.kind === 'changed' && state.text.busy ? [] : [request]);
+	}
+
+	if (event.kind === 'effect') {
+		const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
+		return nextState(loaded.text.value === state.text.value ? loaded : layout(loaded));
+	}
+
+	if (event.kind === 'filtered') {
+		return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
+	}
+
+	return event.kind === 'verb' ? handleTextScreenCommand(state, state.lines, event.verb, context) : nextState(state);
+};
+
+export const selectTextScreen = (
+	state: TextScreenState<unknown>,
+	context: ScreenContext,
+	title: string,
+	aside: string,
+): TextModel => {
+	const pane = selectPane(state.pane, getTextViewport(context));
+	const tones = state.lines.slice(pane.top, pane.top + pane.lines.length).map(({tone}) => tone);
+	return {kind: 'text', title, aside, where: pane.where, pane, tones};
+};
