@@ -143,12 +143,7 @@ const policyTreeReaders = {
 	install: readInstallSection,
 } as const;
 
-type ParsedPolicyTree = ParsedSettings & {
-	readonly rollback: PolicySection | null;
-	readonly uninstall: PolicySection | null;
-	readonly upgrade: PolicySection | null;
-	readonly install: PolicySection | null;
-};
+type ParsedPolicyTree = ParsedSettings & Readonly<Record<PolicyOperation, PolicySection | null>>;
 
 const toPolicyTree = (values: ParsedPolicyTree): PolicyTree => ({
 	wide: toPolicySection(values),

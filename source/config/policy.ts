@@ -6,40 +6,14 @@ export type PolicyOperation = 'rollback' | 'uninstall' | 'upgrade' | 'install';
 
 export type PolicySettingName = keyof PolicyValues;
 
+const applySettings = ['timeout', 'wait', 'readinessTimeout', 'waitForJobs', 'noHooks'] as const;
+
 /** Based on the flags that each command accepts in Helm 3.22.0 and 4.3.1. */
 export const settingsByOperation = {
-	rollback: [
-		'timeout',
-		'wait',
-		'readinessTimeout',
-		'waitForJobs',
-		'noHooks',
-		'historyMax',
-		'cleanupOnFail',
-		'forceConflicts',
-	],
+	rollback: [...applySettings, 'historyMax', 'cleanupOnFail', 'forceConflicts'],
 	uninstall: ['timeout', 'wait', 'noHooks'],
-	upgrade: [
-		'timeout',
-		'wait',
-		'readinessTimeout',
-		'waitForJobs',
-		'noHooks',
-		'historyMax',
-		'cleanupOnFail',
-		'forceConflicts',
-		'onFailure',
-	],
-	install: [
-		'timeout',
-		'wait',
-		'readinessTimeout',
-		'waitForJobs',
-		'noHooks',
-		'forceConflicts',
-		'onFailure',
-		'skipCrds',
-	],
+	upgrade: [...applySettings, 'historyMax', 'cleanupOnFail', 'forceConflicts', 'onFailure'],
+	install: [...applySettings, 'forceConflicts', 'onFailure', 'skipCrds'],
 } as const satisfies Readonly<Record<PolicyOperation, readonly PolicySettingName[]>>;
 
 /**
@@ -94,33 +68,15 @@ export const policyFlagNames: Readonly<Record<PolicySettingName, string>> = {
 	skipCrds: '--skip-crds',
 };
 
+const mapSettings = (getValue: (name: PolicySettingName) => unknown): unknown =>
+	Object.fromEntries(Object.keys(policyFlagNames).map(name => [name, getValue(name as PolicySettingName)]));
+
 export const buildPolicy = (
 	resolveSetting: <Name extends PolicySettingName>(name: Name) => PolicySetting<PolicyValues[Name]>,
-): Policy => ({
-	timeout: resolveSetting('timeout'),
-	wait: resolveSetting('wait'),
-	readinessTimeout: resolveSetting('readinessTimeout'),
-	waitForJobs: resolveSetting('waitForJobs'),
-	noHooks: resolveSetting('noHooks'),
-	historyMax: resolveSetting('historyMax'),
-	cleanupOnFail: resolveSetting('cleanupOnFail'),
-	forceConflicts: resolveSetting('forceConflicts'),
-	onFailure: resolveSetting('onFailure'),
-	skipCrds: resolveSetting('skipCrds'),
-});
+): Policy => mapSettings(resolveSetting) as Policy;
 
-export const getPolicyValues = (policy: Policy): PolicyValues => ({
-	timeout: policy.timeout.value,
-	wait: policy.wait.value,
-	readinessTimeout: policy.readinessTimeout.value,
-	waitForJobs: policy.waitForJobs.value,
-	noHooks: policy.noHooks.value,
-	historyMax: policy.historyMax.value,
-	cleanupOnFail: policy.cleanupOnFail.value,
-	forceConflicts: policy.forceConflicts.value,
-	onFailure: policy.onFailure.value,
-	skipCrds: policy.skipCrds.value,
-});
+export const getPolicyValues = (policy: Policy): PolicyValues =>
+	mapSettings(name => policy[name].value) as PolicyValues;
 
 /** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
 export const getPolicyFlags = (policy: Policy): PolicyFlags =>
@@ -148,13 +104,7 @@ export type ConfiguredValue<T> = {
 export type PolicySection = {readonly [Name in PolicySettingName]: ConfiguredValue<PolicyValues[Name]> | null};
 
 /** Release-wide settings (`wide`) and the overrides for each operation. */
-export type PolicyTree = {
-	readonly wide: PolicySection;
-	readonly rollback: PolicySection;
-	readonly uninstall: PolicySection;
-	readonly upgrade: PolicySection;
-	readonly install: PolicySection;
-};
+export type PolicyTree = Readonly<Record<'wide' | PolicyOperation, PolicySection>>;
 
 /** A reusable policy that other policies can inherit and `releases` entries can select. */
 export type NamedPolicy = {
@@ -191,18 +141,7 @@ export type ReleasePolicies = {
 	readonly entries: readonly PolicyEntry[];
 };
 
-export const emptyPolicySection: PolicySection = {
-	timeout: null,
-	wait: null,
-	readinessTimeout: null,
-	waitForJobs: null,
-	noHooks: null,
-	historyMax: null,
-	cleanupOnFail: null,
-	forceConflicts: null,
-	onFailure: null,
-	skipCrds: null,
-};
+export const emptyPolicySection = mapSettings(() => null) as PolicySection;
 
 export const emptyPolicyTree: PolicyTree = {
 	wide: emptyPolicySection,

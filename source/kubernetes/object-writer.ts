@@ -137,18 +137,17 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			const writeError = response.ok
 				? checkWriteResponse(response.value, requestInfo, target.value)
 				: response.problem;
+			const findWritten = (current: JsonValue): Result<JsonValue> | null =>
+				parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written'
+					? ok(current)
+					: null;
 			if (writeError === null) {
 				const written = response.ok
 					? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server)
 					: response;
 				return written.ok
 					? written
-					: resolveWriteOutcome(createWriteVerifier(target.value), written.problem, current =>
-							parseLiveObjectMetadata(current)?.uid === uid &&
-							getPatchState(current, content) === 'as-written'
-								? ok(current)
-								: null,
-						);
+					: resolveWriteOutcome(createWriteVerifier(target.value), written.problem, findWritten);
 			}
 
 			if (writeError.code === 'not-found') {
@@ -160,11 +159,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			const isRejected = response.ok && response.value.status < 500;
 			return isWriteOutcomeUnknown(writeError)
 				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
-						!isRejected &&
-						parseLiveObjectMetadata(current)?.uid === uid &&
-						getPatchState(current, content) === 'as-written'
-							? ok(current)
-							: null,
+						isRejected ? null : findWritten(current),
 					)
 				: {ok: false, problem: writeError};
 		},

@@ -201,12 +201,7 @@ function extractReleasePart(
 		}
 
 		case 'hooks': {
-			const hooks: JsonValue[] = [];
-			for (const hook of release.hooks) {
-				hooks.push({...hook, manifest: redactYaml(hook.manifest)});
-			}
-
-			return {value: hooks};
+			return {value: release.hooks.map(hook => ({...hook, manifest: redactYaml(hook.manifest)}))};
 		}
 
 		case 'notes': {
@@ -272,18 +267,8 @@ const transformStringField = (value: JsonValue, key: string, transform: (text: s
 
 const transformItems =
 	(transform: JsonTransform): JsonTransform =>
-	value => {
-		if (!isList(value)) {
-			return value;
-		}
-
-		const items: JsonValue[] = [];
-		for (const item of value) {
-			items.push(transform(item));
-		}
-
-		return items;
-	};
+	value =>
+		isList(value) ? value.map(item => transform(item)) : value;
 
 /**
  * Returns the complete release JSON with values, manifests and hooks redacted. Chart templates and files are replaced

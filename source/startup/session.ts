@@ -61,24 +61,16 @@ const assembleSession = async (
 		return session;
 	}
 
-	const [{traceHelm, traceObjectWriter, traceStore, traceWriter}, {traceCluster}] = await Promise.all([
-		import('./trace.ts'),
-		import('./trace.ts'),
-	]);
-	return {
-		...session,
-		store: traceStore(session.store, trace),
-		writer: session.writer === null ? null : traceWriter(session.writer, trace),
-		objects: session.objects === null ? null : traceObjectWriter(session.objects, trace),
-		cluster: session.cluster === null ? null : traceCluster(session.cluster, trace),
-		helm: session.helm === null ? null : traceHelm(session.helm, trace),
-	};
+	const {traceSession} = await import('./trace.ts');
+	return traceSession(session, trace);
 };
 
 const createBackend = async (options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
 	if (options.demo || options.from !== null) {
-		const {createDemoBackend: demoWorld, createFileBackend: folderWorld} = await import('./offline.ts');
-		return options.from === null ? demoWorld(options, services) : folderWorld(options.from, options, services);
+		const {createDemoBackend, createFileBackend} = await import('./offline.ts');
+		return options.from === null
+			? createDemoBackend(options, services)
+			: createFileBackend(options.from, options, services);
 	}
 
 	const {createClusterBackend} = await import('./cluster.ts');

@@ -2,16 +2,17 @@ import {createWriteStream, fchmodSync, openSync, type WriteStream} from 'node:fs
 import type {HelmRunner} from '../helm/types.ts';
 import type {StoredObject} from '../kubernetes/object-metadata.ts';
 import {describeObjectName, getLiveObjectName} from '../kubernetes/resource-name.ts';
-import type {Cluster, ListQuery, ResourceLookup, ResourceWriter} from '../kubernetes/types.ts';
+import type {Cluster, DryRunApplyResult, ListQuery, ResourceLookup, ResourceWriter} from '../kubernetes/types.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
-import type {ReleaseRecordWriter, ReleaseStore} from '../release/storage/types.ts';
+import type {ReleaseRecordListing, ReleaseRecordWriter, ReleaseStore} from '../release/storage/types.ts';
+import type {Session} from '../session/types.ts';
 import type {Clock} from '../shared/clock.ts';
 import {describeFileError} from '../shared/files.ts';
-import {getObjectField, getStringField, isApiObject, type JsonValue} from '../shared/json.ts';
+import type {JsonValue} from '../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 
 /** Appends a request and its result to the trace file. */
-export type Trace = (request: string, response: string) => void;
+type Trace = (request: string, response: string) => void;
 
 /** A session for another kube context continues the same trace. */
 const traceStreams = new Map<string, WriteStream>();
@@ -53,92 +54,74 @@ export const openTrace = (file: string, clock: Clock, redact: (text: string) => 
 	}
 };
 
-export const formatTraceResult = <T>(result: Result<T>, formatValue: (value: T) => string): string =>
+const formatTraceResult = <T>(result: Result<T>, formatValue: (value: T) => string): string =>
 	result.ok ? formatValue(result.value) : `${result.problem.code}: ${result.problem.message}`;
 
-/** Traces every read of release records and its result. Payloads are never traced. */
-export const traceStore = (store: ReleaseStore, trace: Trace): ReleaseStore => ({
+/** Wraps a method so that each call is traced once it has finished. */
+const traced =
+	<Input extends readonly unknown[], T>(
+		trace: Trace,
+		method: (...input: Input) => Promise<Result<T>>,
+		formatRequest: (input: NoInfer<Input>) => string,
+		formatValue: (value: T) => string = () => 'done',
+	) =>
+	async (...input: Input): Promise<Result<T>> => {
+		const result = await method(...input);
+		trace(formatRequest(input), formatTraceResult(result, formatValue));
+		return result;
+	};
+
+const describeRecord = ({kind, name, namespace}: StoredObject): string =>
+	`${kind} ${name} in ${namespace ?? 'no namespace'}`;
+
+const describeLiveObject = (live: JsonValue): string => describeObjectName(getLiveObjectName(live));
+
+const summarizeListing = ({objects, narrowedTo, readErrors}: ReleaseRecordListing): string =>
+	`${objects.length} records${narrowedTo === null ? '' : `, limited to namespace ${narrowedTo}`}` +
+	(readErrors.length === 0
+		? ''
+		: `, ${readErrors.length} read errors: ${readErrors.map(({message}) => message).join(' ')}`);
+
+const traceStore = (store: ReleaseStore, trace: Trace): ReleaseStore => ({
 	async *list(scope, signal) {
 		const result = yield* store.list(scope, signal);
 		trace(
 			`list records of ${scope.name ?? 'all releases'} in ${scope.namespace ?? 'all namespaces'}`,
-			formatTraceResult(
-				result,
-				({objects, narrowedTo, readErrors}) =>
-					`${objects.length} ` +
-					`records${narrowedTo === null ? '' : `, limited to namespace ${narrowedTo}`}` +
-					(readErrors.length === 0
-						? ''
-						: `, ${readErrors.length} read errors: ${readErrors.map(({message}) => message).join(' ')}`),
-			),
+			formatTraceResult(result, summarizeListing),
 		);
 		return result;
 	},
-	async read(object, signal) {
-		const result = await store.read(object, signal);
-		trace(
-			`read ${object.kind} ${object.name} in ${object.namespace ?? 'no namespace'}`,
-			formatTraceResult(result, ({payload}) =>
-				payload === null ? 'no payload' : `${payload.length} characters of payload`,
-			),
-		);
-		return result;
-	},
+	read: traced(
+		trace,
+		store.read,
+		([object]) => `read ${describeRecord(object)}`,
+		({payload}) => (payload === null ? 'no payload' : `${payload.length} characters of payload`),
+	),
 });
 
-/** Traces every write to a release record and its result. Payloads are never traced. */
-export const traceWriter = (writer: ReleaseRecordWriter, trace: Trace): ReleaseRecordWriter => {
-	const traceWrite = async <T>(
-		verb: string,
-		{kind, name, namespace}: StoredObject,
-		result: Result<T>,
-	): Promise<Result<T>> => {
-		trace(
-			`${verb} ${kind} ${name} in ${namespace ?? 'no namespace'}`,
-			formatTraceResult(result, () => 'done'),
-		);
-		return result;
-	};
-
-	return {
-		rewrite: async (record, content) => traceWrite('update', record.object, await writer.rewrite(record, content)),
-		remove: async object => traceWrite('delete', object, await writer.remove(object)),
-		restore: async record => traceWrite('create', record.object, await writer.restore(record)),
-	};
-};
-
-/** Traces every write to a live resource and its result. Field paths are traced, but values are not. */
-export const traceObjectWriter = (objects: ResourceWriter, trace: Trace): ResourceWriter => ({
-	async patch(live, content) {
-		const result = await objects.patch(live, content);
-		trace(
-			`patch ${describeObjectName(getLiveObjectName(live))}: ${content.changes.map(({path}) => path).join(', ')}`,
-			formatTraceResult(result, () => 'done'),
-		);
-		return result;
-	},
-	async remove(live, propagation) {
-		const result = await objects.remove(live, propagation);
-		trace(
-			`delete ${describeObjectName(getLiveObjectName(live))}`,
-			formatTraceResult(result, () => 'done'),
-		);
-		return result;
-	},
+const traceWriter = (writer: ReleaseRecordWriter, trace: Trace): ReleaseRecordWriter => ({
+	rewrite: traced(trace, writer.rewrite, ([{object}]) => `update ${describeRecord(object)}`),
+	remove: traced(trace, writer.remove, ([object]) => `delete ${describeRecord(object)}`),
+	restore: traced(trace, writer.restore, ([{object}]) => `create ${describeRecord(object)}`),
 });
 
-/** Traces every Helm run and its exit status. Helm's output is never traced. */
-export const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
+const traceObjectWriter = (objects: ResourceWriter, trace: Trace): ResourceWriter => ({
+	patch: traced(
+		trace,
+		objects.patch,
+		([live, {changes}]) => `patch ${describeLiveObject(live)}: ${changes.map(({path}) => path).join(', ')}`,
+	),
+	remove: traced(trace, objects.remove, ([live]) => `delete ${describeLiveObject(live)}`),
+});
+
+const traceHelm = (helm: HelmRunner, trace: Trace): HelmRunner => ({
 	...helm,
-	async find(signal) {
-		const result = await helm.find(signal);
-		trace(
-			'find helm',
-			formatTraceResult(result, ({path, version}) => `${path} ${version}`),
-		);
-		return result;
-	},
-
+	find: traced(
+		trace,
+		helm.find,
+		() => 'find helm',
+		({path, version}) => `${path} ${version}`,
+	),
 	async *run(arguments_, signal, inputs) {
 		const result = yield* helm.run(arguments_, signal, inputs);
 		trace(
@@ -169,50 +152,36 @@ const formatListQuery = ({apiVersion, kind, namespace, labelSelector, fieldSelec
 		...(limit === null ? [] : [`at most ${limit}`]),
 	].join(', ');
 
-const formatTracedResource = (object: JsonValue): string => {
-	const value = isApiObject(object) ? object : {};
-	const metadata = getObjectField(value, 'metadata');
-	return formatResourceAddress({
-		apiVersion: getStringField(value, 'apiVersion') ?? '',
-		kind: getStringField(value, 'kind') ?? '',
-		namespace: getStringField(metadata, 'namespace'),
-		name: getStringField(metadata, 'name') ?? '',
-	});
+/** The server's message is omitted because it can quote the resource's contents. */
+const summarizeDryRun = (response: DryRunApplyResult): string => {
+	if (response.kind === 'conflict') {
+		return `${response.conflicts.length} conflicts`;
+	}
+
+	return response.kind === 'refused' ? `rejected, ${response.code}` : 'applied';
 };
 
-/** Traces every cluster request and its result. Resource contents and log lines are never traced. */
-export const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
+const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 	...cluster,
-	async identity(signal) {
-		const result = await cluster.identity(signal);
-		trace(
-			'get cluster identity',
-			formatTraceResult(result, ({uid}) => uid ?? 'no uid'),
-		);
-		return result;
-	},
-	async discover(signal) {
-		const result = await cluster.discover(signal);
-		trace(
-			'discover API resources',
-			formatTraceResult(
-				result,
-				({kinds, unavailableGroups: unanswered}) =>
-					`${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`,
-			),
-		);
-		return result;
-	},
-	async getMetadata(target, signal) {
-		const result = await cluster.getMetadata(target, signal);
-		trace(
-			`get metadata of ${formatResourceAddress(target)}`,
-			formatTraceResult(result, object =>
-				object === null ? 'absent' : `resourceVersion ${object.resourceVersion ?? 'unknown'}`,
-			),
-		);
-		return result;
-	},
+	identity: traced(
+		trace,
+		cluster.identity,
+		() => 'get cluster identity',
+		({uid}) => uid ?? 'no uid',
+	),
+	discover: traced(
+		trace,
+		cluster.discover,
+		() => 'discover API resources',
+		({kinds, unavailableGroups: unanswered}) =>
+			`${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`,
+	),
+	getMetadata: traced(
+		trace,
+		cluster.getMetadata,
+		([target]) => `get metadata of ${formatResourceAddress(target)}`,
+		object => (object === null ? 'absent' : `resourceVersion ${object.resourceVersion ?? 'unknown'}`),
+	),
 	async read(targets, signal) {
 		const responses = await cluster.read(targets, signal);
 		trace(
@@ -221,64 +190,47 @@ export const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 		);
 		return responses;
 	},
-	async list(query, signal) {
-		const result = await cluster.list(query, signal);
-		trace(
-			`list ${formatListQuery(query)}`,
-			formatTraceResult(result, objects => `${objects.length} resources`),
-		);
-		return result;
-	},
-	async dryRunApply(query, signal) {
-		const result = await cluster.dryRunApply(query, signal);
-		trace(
-			`dry-run apply ${formatTracedResource(query.object)}${query.force ? ', conflicts forced' : ''}`,
-			formatTraceResult(result, response => {
-				switch (response.kind) {
-					case 'applied': {
-						return 'applied';
-					}
+	list: traced(
+		trace,
+		cluster.list,
+		([query]) => `list ${formatListQuery(query)}`,
+		objects => `${objects.length} resources`,
+	),
+	dryRunApply: traced(
+		trace,
+		cluster.dryRunApply,
+		([{object, force}]) =>
+			`dry-run apply ${formatResourceAddress(getLiveObjectName(object))}${force ? ', conflicts forced' : ''}`,
+		summarizeDryRun,
+	),
+	log: traced(
+		trace,
+		cluster.log,
+		([{namespace, pod, container, previous}]) =>
+			`get logs of ${namespace}/${pod}, container ${container}${previous ? ', previous instance' : ''}`,
+		lines => (lines === null ? 'none' : `${lines.length} lines`),
+	),
+	checkAccess: traced(
+		trace,
+		cluster.checkAccess,
+		([permissions]) => `check ${permissions.length} permissions`,
+		answers =>
+			`${answers.filter(Boolean).length} allowed, ${answers.filter(answer => answer === false).length} denied`,
+	),
+	whoAmI: traced(
+		trace,
+		cluster.whoAmI,
+		() => 'get current user',
+		user => (user === null ? 'unknown' : 'identified'),
+	),
+});
 
-					case 'conflict': {
-						return `${response.conflicts.length} conflicts`;
-					}
-
-					case 'refused': {
-						// The server's message is omitted because it can quote the resource's contents.
-						return `rejected, ${response.code}`;
-					}
-				}
-			}),
-		);
-		return result;
-	},
-	async log(query, signal) {
-		const result = await cluster.log(query, signal);
-		trace(
-			`get logs of ${query.namespace}/${query.pod}, container ${query.container}${query.previous ? ', previous instance' : ''}`,
-			formatTraceResult(result, lines => (lines === null ? 'none' : `${lines.length} lines`)),
-		);
-		return result;
-	},
-	async checkAccess(permissions, signal) {
-		const result = await cluster.checkAccess(permissions, signal);
-		trace(
-			`check ${permissions.length} permissions`,
-			formatTraceResult(
-				result,
-				responses =>
-					`${responses.filter(response => response === true).length} allowed, ` +
-					`${responses.filter(response => response === false).length} denied`,
-			),
-		);
-		return result;
-	},
-	async whoAmI(signal) {
-		const result = await cluster.whoAmI(signal);
-		trace(
-			'get current user',
-			formatTraceResult(result, user => (user === null ? 'unknown' : 'identified')),
-		);
-		return result;
-	},
+/** Traces every request and its result, but never payloads, field values, log lines or Helm's output. */
+export const traceSession = (session: Session, trace: Trace): Session => ({
+	...session,
+	store: traceStore(session.store, trace),
+	writer: session.writer && traceWriter(session.writer, trace),
+	objects: session.objects && traceObjectWriter(session.objects, trace),
+	cluster: session.cluster && traceCluster(session.cluster, trace),
+	helm: session.helm && traceHelm(session.helm, trace),
 });
