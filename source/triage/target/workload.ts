@@ -1,8 +1,10 @@
 /** Describes a resolved resource, and diagnoses a workload apart from any release. */
 import {Buffer} from 'node:buffer';
-import {getAnnotations, getLabels, objectAt} from '../../kubernetes/fields.ts';
+import {releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
+import {getAnnotations, getLabels, objectAt, type Labels} from '../../kubernetes/fields.ts';
 import {parseFieldManagerEntries, parseStoredObject} from '../../kubernetes/object-metadata.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
 import {buildHistory} from '../../release/history/build.ts';
 import type {History} from '../../release/history/types.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
@@ -13,7 +15,7 @@ import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok} from '../../shared/result.ts';
 import {collectFactsForHistory} from '../collect/facts.ts';
 import {triage} from '../evaluate.ts';
-import {findToolMarkers, toolDisplayNames} from '../ownership/owner.ts';
+import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../ownership/owner.ts';
 import type {Finding, Triage} from '../types.ts';
 import {formatKindAndName, formatName, hasPods, type TriageTarget} from './resolve.ts';
 
@@ -53,11 +55,13 @@ export const describeTarget = (target: TriageTarget): string => {
 		: `${subject} has no Helm ownership metadata, and its owners could not all be checked: ${readError}`;
 };
 
+const standInName = 'unmanaged-resource';
+
 /** Detectors start from a manifest, so the resource is presented to them as the only content of a release. */
 const buildStandInHistory = (live: Mapping, defaultNamespace: string): History => {
 	const resource = getLiveObjectName(live);
 	const namespace = resource.namespace ?? defaultNamespace;
-	const name = 'unmanaged-resource';
+	const name = standInName;
 	const {status: _status, ...fields} = live;
 	const manifest = JSON.stringify({...fields, metadata: {name: resource.name}});
 	const body = JSON.stringify({name, namespace, version: 1, info: {status: 'deployed'}, manifest});
@@ -72,16 +76,56 @@ const buildStandInHistory = (live: Mapping, defaultNamespace: string): History =
 	return buildHistory({namespace, name, revision: null, driver: object.driver}, [{object, decoded}]);
 };
 
+/** Detectors skip resources that have another owner, so reads return this one as the stand-in release's. */
+const withStandInOwner = (cluster: Cluster, live: Mapping, namespace: string | null): Cluster => {
+	const {kind, name} = getLiveObjectName(live);
+	const {ownerReferences: _owners, managedFields: _fields, ...metadata} = objectAt(live, 'metadata');
+	const withoutTools = (entries: Labels): Labels =>
+		Object.fromEntries(
+			Object.entries(entries).filter(([key]) => toolTrackingKeys.every(([tracked]) => tracked !== key)),
+		);
+	const labels = {...withoutTools(getLabels(live)), 'app.kubernetes.io/managed-by': 'Helm'};
+	const annotations = {
+		...withoutTools(getAnnotations(live)),
+		[releaseNameAnnotation]: standInName,
+		[releaseNamespaceAnnotation]: namespace,
+	};
+	const owned = ok({found: 'here' as const, value: {...live, metadata: {...metadata, labels, annotations}}});
+	return {
+		...cluster,
+		async read(targets, signal) {
+			const results = await cluster.read(targets, signal);
+			return targets.map((target, index) =>
+				target.kind === kind && target.name === name && target.namespace === namespace
+					? owned
+					: results[index]!,
+			);
+		},
+	};
+};
+
 /** Drops what refers to the stand-in release. Actions on another release, such as a failed database, still apply. */
-const withoutRelease = (finding: Finding): Finding => {
-	const options = finding.options.filter(({request, command}) =>
-		request === undefined ? command === null || command.startsWith('kubectl ') : request.release !== undefined,
+const withoutRelease = (finding: Finding, resource: string): Finding => {
+	const options = finding.options.filter(({id, request, command}) =>
+		request === undefined
+			? id !== 'upgrade' && (command === null || command.startsWith('kubectl '))
+			: request.release !== undefined,
 	);
 	return {
 		...finding,
+		...(finding.cause === undefined && {title: `${resource} is not ready.`, meaning: 'No cause was identified.'}),
 		changes: finding.upstream === undefined ? [] : (finding.changes ?? []),
-		evidence: finding.evidence.filter(({revision}) => revision === null),
-		options,
+		evidence: finding.evidence.filter(({revision, what}) => revision === null && !what.endsWith(' revision 1')),
+		options: options.map(option =>
+			option.command === null
+				? {
+						...option,
+						needs: null,
+						effect: `Make the change where ${resource} is defined.`,
+						undo: 'Revert that change.',
+					}
+				: option,
+		),
 		recommended: options.find(({id}) => id === finding.recommended)?.id ?? null,
 		avoid: [],
 	};
@@ -94,18 +138,22 @@ export async function* triageResource(session: Session, live: Mapping, signal: A
 	const {serverTime = null, serverTimeIsFloor = false} = listed.ok ? listed.value : {};
 	const loaded = {history, serverTime: serverTime ?? session.clock.now(), serverTimeIsFloor};
 	const query = {...history.release, live: true, sampleLogs: true};
-	const read = yield* forwardProgress(collectFactsForHistory(createCachedSession(session), loaded, query, signal));
+	const cluster = session.cluster && withStandInOwner(session.cluster, live, history.release.namespace);
+	const read = yield* forwardProgress(
+		collectFactsForHistory(createCachedSession({...session, cluster}), loaded, query, signal),
+	);
 	if (!read.ok) {
 		return read;
 	}
 
-	const diagnosis = triage({...read.value.facts, owners: []});
+	const resource = formatKindAndName(getLiveObjectName(live));
+	const diagnosis = triage(read.value.facts);
 	const findings = diagnosis.findings
 		.filter(({cause, row}) => cause !== undefined || row === 'not-ready')
-		.map(finding => withoutRelease(finding));
+		.map(finding => withoutRelease(finding, resource));
 	return ok({
 		...diagnosis,
-		release: {...history.release, name: formatKindAndName(getLiveObjectName(live)), revision: null},
+		release: {...history.release, name: resource, revision: null},
 		findings,
 		recommended: findings[0]?.options.find(({id}) => id === findings[0]!.recommended) ?? null,
 		match: [],
