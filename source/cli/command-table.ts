@@ -14,6 +14,7 @@ export const commandTable: CommandRegistry = {
 	report: async () => import('./commands/report.ts').then(module => module.reportCommand),
 	scan: async () => import('./commands/scan.ts').then(module => module.scanCommand),
 	changes: async () => import('./commands/changes.ts').then(module => module.changesCommand),
+	watch: async () => import('./commands/watch.ts').then(module => module.watchCommand),
 	snapshot: async () => import('./commands/snapshot.ts').then(module => module.snapshotCommand),
 	explain: async () => import('./commands/explain.ts').then(module => module.explainCommand),
 	decode: async () => import('./commands/decode.ts').then(module => module.decodeCommand),

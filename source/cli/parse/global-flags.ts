@@ -42,8 +42,8 @@ export const globalFlags: readonly Flag[] = [
 	defineValueFlag(
 		'watch-for DURATION',
 		'duration',
-		'Time to watch a locked release for Helm activity, before diagnosis (default 20s in the UI, otherwise ' +
-			'off) and after an action (default 60s); 0 skips it',
+		'Time to watch: a lock before diagnosis (default 20s in the UI, otherwise off), and after an action the ' +
+			'records (60s) and the recovery (up to 2m); 0 skips it',
 	),
 	defineValueFlag(
 		'client-dead REASON',
