@@ -147,7 +147,11 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 					: response;
 				return written.ok
 					? written
-					: resolveWriteOutcome(createWriteVerifier(target.value), written.problem, findWritten);
+					: resolveWriteOutcome<JsonValue, JsonValue>(
+							createWriteVerifier(target.value),
+							written.problem,
+							findWritten,
+						);
 			}
 
 			if (writeError.code === 'not-found') {
