@@ -214,6 +214,14 @@ describe('errors of a running container', () => {
 		expect(findTrend(lines, silence)?.isSustained).toBe(false);
 	});
 
+	it('are sustained at a low rate only if an earlier log had none', () => {
+		const log = parse(times(10, ...times(9, success), error));
+		const trends = [times(100, success), times(10, success), [error, ...times(100, success)]].map(lines =>
+			findErrorTrend(log, {now: 100_000, startedAt: 0, earlier: parse(lines)}),
+		);
+		expect(trends.map(trend => trend?.isSustained)).toEqual([true, false, false]);
+	});
+
 	it('are ignored after 15 minutes', () => {
 		expect(findTrend(times(30, request(500)), 1000)).toBeNull();
 	});

@@ -210,7 +210,7 @@ function summarizeLines(header: string, lines: readonly string[]): string {
 	let message = header;
 	for (const line of lines.slice(1)) {
 		const detail = line.replace(prefixPattern, '').trim();
-		const isFull = !/[:\]*]$/v.test(message) && message.length + detail.length > maxMessageLength;
+		const isFull = !/[:\]*']$/v.test(message) && message.length + detail.length > maxMessageLength;
 		if (isFull || stackFramePattern.test(line) || /^(?:STATEMENT|Require stack|Stack trace):/v.test(detail)) {
 			break;
 		}
@@ -226,9 +226,15 @@ const isSourceExcerpt = (lines: readonly LogLine[], index: number): boolean =>
 	/^\S+:\d+$/v.test(lines[index]?.text ?? '') && /^\s*\^+$/v.test(lines[index + 2]?.text ?? '');
 
 export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
-	const groups: Array<{readonly time: number | null; readonly lines: string[]}> = [];
+	const groups: Array<{readonly time: number | null; readonly lines: string[]; readonly excerpt: readonly string[]}> =
+		[];
+	const excerpt: string[] = [];
 	for (const [index, {time, text}] of log.entries()) {
 		const line = text.slice(0, maxLineLength).trimEnd();
+		if (isSourceExcerpt(log, index - 1)) {
+			excerpt.push(line);
+		}
+
 		if (noisePattern.test(line) || isSourceExcerpt(log, index) || isSourceExcerpt(log, index - 1)) {
 			continue;
 		}
@@ -237,11 +243,11 @@ export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 		if (last !== undefined && continuesEntry(last.lines, line)) {
 			last.lines.push(line);
 		} else {
-			groups.push({time, lines: [line]});
+			groups.push({time, lines: [line], excerpt: excerpt.splice(0)});
 		}
 	}
 
-	return groups.map(({time, lines}) => {
+	return groups.map(({time, lines, excerpt: source}) => {
 		const {level, message, context, request} = parseHeader(lines[0]!);
 		const hasStackTrace = lines.slice(1).some(line => stackFramePattern.test(line));
 		return {
@@ -251,6 +257,7 @@ export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 			lines,
 			context: [
 				...context,
+				...source,
 				...lines
 					.slice(1)
 					.filter(line => !stackFramePattern.test(line))

@@ -13,7 +13,9 @@ const complaintPattern =
 const harmlessMentionPattern =
 	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giv;
 
+const systemErrorPattern = /permission denied|no such file|read-only file|no space left|already in use|not permitted/iv;
 const toleratedPattern = /\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal)\b/iv;
+const refersToLogPattern = /contains errors|(?:see|check) (?:the )?(?:above|previous|logs? for)/iv;
 const retryPattern = /\b(?:retrying|will retry|trying again)\b/iv;
 const usagePattern =
 	/^(?:usage\b|options\b|flags:|--|-\w+(?: |$))|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iv;
@@ -39,7 +41,8 @@ const listSpecificWords = ({message}: LogEntry): readonly string[] =>
 /** False for messages such as `Aborting` or `Fatal errors found in configuration`. */
 export const isSpecific = (entry: LogEntry): boolean => listSpecificWords(entry).length > 0;
 
-export const reportsSuccess = (entry: LogEntry): boolean => successPattern.test(entry.message) && !isError(entry);
+export const reportsSuccess = (entry: LogEntry): boolean =>
+	successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry);
 
 const mentionsError = ({message}: LogEntry): boolean =>
 	errorPattern.test(message.replaceAll(harmlessMentionPattern, ''));
@@ -73,6 +76,10 @@ const haveSameSubject = (a: LogEntry, b: LogEntry): boolean =>
 function leadsTo(entry: LogEntry, next: LogEntry | undefined, isAdjacent: boolean): boolean {
 	if (next === undefined) {
 		return isError(entry) || (isAdjacent && entry.level === null && complaintPattern.test(entry.message));
+	}
+
+	if (isAdjacent && refersToLogPattern.test(next.message)) {
+		return mentionsError(entry) || !progressPattern.test(entry.message);
 	}
 
 	return isError(entry)
@@ -166,17 +173,25 @@ export function explainExit(log: readonly LogEntry[]): ExitExplanation | null {
 
 const maxConsequenceDelayMs = 1000;
 
+/** The first error, unless another about the same thing adds the operating system's reason. */
+const findMostSpecific = (errors: readonly LogEntry[]): LogEntry | undefined =>
+	errors.find(error => systemErrorPattern.test(error.message) && haveSameSubject(error, errors[0]!)) ?? errors[0];
+
 /** A fatal error outranks earlier ones, unless it follows one at once and is not an unrelated stack trace. */
 function chooseError(errors: readonly LogEntry[]): LogEntry | undefined {
 	const final = errors.filter(({message}) => !retryPattern.test(message));
 	const fatal = final.find(({level}) => level === 'fatal');
 	if (fatal === undefined) {
-		return final[0] ?? errors[0];
+		return findMostSpecific(final) ?? errors[0];
 	}
 
 	const isCause = (error: LogEntry): boolean =>
 		error.level !== null &&
-		(fatal.time ?? Infinity) - (error.time ?? 0) <= maxConsequenceDelayMs &&
+		(error.time === null
+			? haveSameSubject(error, fatal) || refersToLogPattern.test(fatal.message)
+			: (fatal.time ?? 0) - error.time <= maxConsequenceDelayMs) &&
 		(fatal.lines.length === 1 || error.lines.length > 1 || haveSameSubject(error, fatal));
-	return final.find(error => error === fatal || isCause(error));
+	return findMostSpecific(
+		final.slice(0, final.indexOf(fatal) + 1).filter(error => error === fatal || isCause(error)),
+	);
 }

@@ -41,6 +41,8 @@ type LogWindow = {
 	/** The end of the window in milliseconds since the epoch. */
 	readonly now: number | null;
 	readonly startedAt: number | null;
+	/** What the container or its predecessor logged before the latest change. */
+	readonly earlier?: readonly LogEntry[];
 };
 
 /** Describes the latest errors of a series by the entries between and after them. */
@@ -60,21 +62,31 @@ function measureSeries(
 	};
 }
 
+/** A small share of errors counts too if an earlier log has none of them, although it is long enough to expect several. */
+function isFrequent(share: number, errors: readonly LogEntry[], earlier: readonly LogEntry[] = []): boolean {
+	const templates = new Set(errors.map(error => getTemplate(error)));
+	const comparable = earlier.filter(entry => !isRoutine(entry));
+	return (
+		share >= minErrorShare ||
+		(share * comparable.length >= minErrors && !comparable.some(entry => templates.has(getTemplate(entry))))
+	);
+}
+
 /** Silence does not end this trend, because clients may have given up. */
-function areRequestsFailing(requests: readonly LogEntry[], errors: readonly LogEntry[]): boolean {
+function areRequestsFailing(requests: readonly LogEntry[], errors: readonly LogEntry[], {earlier}: LogWindow): boolean {
 	if (errors.length < minFailedRequestsInARow) {
 		return false;
 	}
 
 	const {share, hasPaused} = measureSeries(requests, errors);
 	const areAllFailing = requests.slice(-minFailedRequestsInARow).every(request => isError(request));
-	return areAllFailing || (errors.length >= minErrors && share >= minErrorShare && !hasPaused);
+	return areAllFailing || (errors.length >= minErrors && isFrequent(share, errors, earlier) && !hasPaused);
 }
 
 function areErrorsSustained(
 	entries: readonly LogEntry[],
 	errors: readonly LogEntry[],
-	{now, startedAt}: LogWindow,
+	{now, startedAt, earlier}: LogWindow,
 ): boolean {
 	if (errors.length < minErrors) {
 		return false;
@@ -82,7 +94,7 @@ function areErrorsSustained(
 
 	const {share, trailing, hasPaused} = measureSeries(entries, errors);
 	if (
-		share < minErrorShare ||
+		!isFrequent(share, errors, earlier) ||
 		(hasPaused && (trailing.length >= 3 || trailing.some(entry => reportsSuccess(entry))))
 	) {
 		return false;
@@ -103,9 +115,9 @@ function areErrorsSustained(
 		.slice(1)
 		.map((time, index) => time - times[index]!)
 		.slice(-maxRecentErrors);
-	const isFrequent = times.at(-1)! - times.at(-minErrors)! <= (minErrors - 1) * maxMeanIntervalMs;
+	const isRegular = times.at(-1)! - times.at(-minErrors)! <= (minErrors - 1) * maxMeanIntervalMs;
 	const longestMs = Math.max(...intervals);
-	return isFrequent && silenceMs <= (hasPaused ? 2 * longestMs : 3 * longestMs + clockToleranceMs);
+	return isRegular && silenceMs <= (hasPaused ? 2 * longestMs : 3 * longestMs + clockToleranceMs);
 }
 
 /** Prefers the most frequent error, unless it says little and another one came just before it. */
@@ -131,7 +143,7 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const isLoggedError = (entry: LogEntry): boolean => entry.request === null && isApplicationError(entry);
 	const logged = entries.filter(entry => isLoggedError(entry));
 	const cause = logged.length === 0 ? null : findCause(relevant.filter(entry => isLoggedError(entry)));
-	const isFailing = areRequestsFailing(requests, failedRequests);
+	const isFailing = areRequestsFailing(requests, failedRequests, window);
 	const [series, errors] = isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, logged];
 	if (errors.length === 0) {
 		return null;

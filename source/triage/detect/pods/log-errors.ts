@@ -1,5 +1,5 @@
 /** Finds workloads whose pods are ready but do not work. */
-import {groupByTemplate} from '../../../health/logs/entries.ts';
+import {groupByTemplate, type LogEntry} from '../../../health/logs/entries.ts';
 import {continuesTrend, findErrorTrend, type ErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {getContainerStartTime, getName} from '../../../kubernetes/fields.ts';
@@ -18,43 +18,39 @@ const longStandingMs = 24 * 60 * 60_000;
 
 type Sample = {readonly log: ContainerLog; readonly trend: ErrorTrend; readonly isLongStanding: boolean};
 
-const findPod = ({pods}: Workload, {source}: ContainerLog) => pods?.find(pod => getName(pod) === source.pod) ?? {};
-
-/** Whether a log of the same container had the same errors a day ago, or from its start until the latest upgrade. */
-function isLongStanding(facts: Facts, workload: Workload, {source}: ContainerLog, trend: ErrorTrend): boolean {
+/** What each log of a container had before the latest upgrade, or a day ago if that is later. */
+function listEarlierLogs(facts: Facts, {logs = []}: Workload, container: string): ReadonlyArray<readonly LogEntry[]> {
 	const last = getLastRevision(facts.history);
-	// Errors that a rollback did not end, and failing requests, are an incident whenever they began.
-	const isOutage = trend.errors[0]!.request !== null && trend.errors.length > trend.total / 2;
+	// Errors that a rollback did not end are still an incident.
 	const changedAt = last === null || isRollback(last) ? null : parseTimestamp(last.created);
 	const cutoff = Math.max(changedAt ?? 0, (facts.now ?? 0) - longStandingMs);
-	return (
-		!isOutage &&
-		(workload.logs ?? [])
-			.filter(log => log.purpose !== 'failure' && log.source.container === source.container)
-			.some(log =>
-				continuesTrend(
-					trend,
-					getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff),
-				),
-			)
-	);
+	return logs
+		.filter(({purpose, source}) => purpose !== 'failure' && source.container === container)
+		.map(log => getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff));
+}
+
+function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sample | null {
+	const {pod, container} = log.source;
+	const startedAt = getContainerStartTime(workload.pods?.find(item => getName(item) === pod) ?? {}, container);
+	const earlierLogs = listEarlierLogs(facts, workload, container);
+	const trend = findErrorTrend(getLogEntries(facts, log), {now: facts.now, startedAt, earlier: earlierLogs.flat()});
+	if (trend === null) {
+		return null;
+	}
+
+	const isOutage = trend.errors[0]!.request !== null && trend.errors.length > trend.total / 2;
+	return {log, trend, isLongStanding: !isOutage && earlierLogs.some(earlier => continuesTrend(trend, earlier))};
 }
 
 function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
 	const samples = (workload.logs ?? [])
 		.filter(({purpose}) => purpose === 'sample')
-		.flatMap(log => {
-			const startedAt = getContainerStartTime(findPod(workload, log), log.source.container);
-			const trend = findErrorTrend(getLogEntries(facts, log), {now: facts.now, startedAt});
-			return trend === null
-				? []
-				: {log, trend, isLongStanding: trend.isSustained && isLongStanding(facts, workload, log, trend)};
-		});
+		.flatMap(log => evaluateSample(facts, workload, log) ?? []);
 	const sustained = samples.filter(({trend}) => trend.isSustained);
 	return sustained.find(sample => !sample.isLongStanding) ?? sustained[0] ?? samples[0];
 }
 
-function describeSample({trend: {errors, isSustained, total}, isLongStanding: isOld}: Sample): {
+function describeSample({trend: {errors, isSustained, total}, isLongStanding}: Sample): {
 	readonly symptom: string;
 	readonly impact: Cause['impact'];
 } {
@@ -71,7 +67,7 @@ function describeSample({trend: {errors, isSustained, total}, isLongStanding: is
 	}
 
 	const symptom = request === null ? 'keeps logging errors' : `answers HTTP ${request.status}`;
-	return isOld
+	return isLongStanding
 		? {
 				symptom: `${symptom}, as it did before`,
 				impact: {level: 'info', summary: `${rate}. They predate the latest revision or the last 24 hours.`},

@@ -47,6 +47,8 @@ type Observation = {
 	readonly pod: EvaluatedPod | null;
 	readonly failure: PodFailure;
 	readonly entries: readonly LogEntry[];
+	/** What the container logged just before its error, which often names the file or server. */
+	readonly preceding?: readonly LogEntry[];
 	readonly evidence: readonly Evidence[];
 };
 
@@ -213,7 +215,8 @@ function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observ
 		createEvidence(`pod ${pod.name}: ${pod.reason}`, formatResource(workload)),
 		...(log === undefined ? [] : quoteEntries(facts, log, quoted)),
 	];
-	return {pod, failure, entries, evidence};
+	const preceding = output.slice(0, Math.max(0, output.indexOf(entries[0]!))).slice(-2);
+	return {pod, failure, entries, preceding, evidence};
 }
 
 function listSymptoms({isHook}: Workload, {reason, code}: PodFailure): readonly RuleId[] {
@@ -232,7 +235,7 @@ function reportFailure(
 	observation: Observation,
 	failing: readonly EvaluatedPod[],
 ): Cause {
-	const {pod, failure, entries, evidence} = observation;
+	const {pod, failure, entries, preceding = [], evidence} = observation;
 	const {code, reason, message, isApplicationError: isApplication = false} = failure;
 	const {isHook} = workload;
 	const {name = null, container = null, survivedMs = null, problem} = pod ?? {};
@@ -241,7 +244,9 @@ function reportFailure(
 		...failing.filter(other => other.problem?.code === problem?.code).map(other => estimateFailureStart(other)),
 	);
 	const text =
-		entries.length > 0 ? joinEntries(entries) : facts.redactor.text(problem?.detail ?? failure.detail ?? '');
+		entries.length > 0
+			? joinEntries([...entries, ...preceding])
+			: facts.redactor.text(problem?.detail ?? failure.detail ?? '');
 	return createCause({
 		code,
 		rule: isHook ? 'hook-failed' : 'not-ready',
