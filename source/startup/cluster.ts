@@ -16,7 +16,7 @@ import type {SessionOptions} from '../shared/session-options.ts';
 import type {Backend, LocalServices} from './local.ts';
 
 /** Loads the Helm runner on first use, because reading releases does not need it. */
-const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
+const createLazyHelmRunner = (load: () => Promise<HelmRunner>): Required<HelmRunner> => {
 	let loaded: Promise<HelmRunner> | null = null;
 	const getRunner = async (): Promise<HelmRunner> => {
 		loaded ??= load();
@@ -39,6 +39,10 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
 		async render(request, signal) {
 			const runner = await getRunner();
 			return runner.render!(request, signal);
+		},
+		async template(request, signal) {
+			const runner = await getRunner();
+			return runner.template!(request, signal);
 		},
 		async fetchChart(request, signal) {
 			const runner = await getRunner();
