@@ -3,7 +3,8 @@
  * in FOLDER, by default two of the test charts. Each release is a Helm 4 client dry run, so it lacks subcharts as a record does.
  *
  * Valid values are the chart's `ci/*.yaml` files. A mistake is a default that has an effect when changed, supplied
- * under a wrong key that has none. Renders of the complete chart establish both.
+ * under a wrong key that has none. Renders of the complete chart establish both. The check runs without its
+ * time limit, so that accuracy does not depend on the machine.
  */
 import {globSync} from 'node:fs';
 import path from 'node:path';
@@ -17,7 +18,7 @@ import {parseReleaseJson} from '../source/release/record/decode-payload.ts';
 import {lookupField} from '../source/shared/field-path.ts';
 import {isJsonEqual, type Mapping} from '../source/shared/json.ts';
 import {checkValues} from '../source/values/collect.ts';
-import {limitRenderTime, perturb} from '../source/values/experiment.ts';
+import {perturb} from '../source/values/experiment.ts';
 import {formatField, joinManifests, listChangedFields} from '../source/values/fields.ts';
 import type {IgnoredValue} from '../source/values/ignored.ts';
 import {findValueMistakes} from '../source/values/mistakes.ts';
@@ -66,7 +67,7 @@ async function measure(release: Release): Promise<Measurement> {
 	const {ignored} = await checkValues(
 		{helm: {template}, redactor: createRedactor(new Uint8Array(32))},
 		subject,
-		limitRenderTime(signal),
+		signal,
 	);
 	const warnings = findValueMistakes(subject).map(({message}) => message);
 	return {ignored, warnings, renders, milliseconds: Math.round(performance.now() - start)};

@@ -91,7 +91,7 @@ export function attachChanges(
 	};
 }
 
-/** Judges a value that unavailable code may read: it resembles a known key, and has left no trace in the manifest. */
+/** Whether a value that unavailable code may read resembles a known key, and has left no trace in the manifest. */
 function looksIgnored(manifests: string, {path, value}: Assignment, intended: IntendedKey | null): boolean {
 	if (intended?.mistake === 'misspelled') {
 		return path.some((key, index) => key !== intended.path[index] && !mentionsValue(manifests, key));

@@ -44,7 +44,7 @@ function isAccepted({defaults, usage}: KnownKeys, path: ValuePath): boolean {
 const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|(?:s|count)$/gv, '');
 
 function findSimilarKey(key: string, candidates: readonly string[]): string | undefined {
-	const maxEdits = Math.min(2, Math.floor((key.length + 2) / 6));
+	const maxEdits = Math.min(2, Math.floor((key.length + 3) / 6));
 	return candidates
 		.map(candidate => ({
 			candidate,

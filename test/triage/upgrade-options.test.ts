@@ -10,7 +10,7 @@ import {collectFacts, run, waiting, type Situation} from './causes/situation.ts'
 type Values = Release['config'];
 
 async function collect(situation: Partial<Situation>): Promise<Facts> {
-	const revisions = (situation.revisions ?? [{}]).map(input => ({...input, templates: ['templates/all.yaml']}));
+	const revisions = (situation.revisions ?? [{}]).map(input => ({...input, template: '{{ toYaml .Values }}'}));
 	const facts = await collectFacts({live: [], ...situation, revisions});
 	return {...facts, target: {context: null, namespace: 'shop', flags: []}, connectionFlags: []};
 }

@@ -5,8 +5,6 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {formatValuePath, listLeaves} from '../../values/paths.ts';
 import type {PlannedValue} from '../plan/types.ts';
 
-export {parseAssignments} from '../../values/changes.ts';
-
 /** Lists are reported whole, because that is how a values file overrides them. */
 export const listValueChanges = (before: Mapping, after: Mapping, redactor: Redactor): readonly PlannedValue[] => {
 	const index = (values: Mapping): ReadonlyMap<string, {readonly value: JsonValue; readonly redacted: JsonValue}> => {

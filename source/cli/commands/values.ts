@@ -152,7 +152,7 @@ export const valuesCommand: Command = {
 				),
 			});
 		} else {
-			for (const row of lines.flatMap(line => wrapText(output.line(line), output.columns ?? Infinity))) {
+			for (const row of lines.flatMap(line => wrapText(output.text(line), output.columns ?? Infinity))) {
 				output.print(row);
 			}
 		}

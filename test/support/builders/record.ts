@@ -50,8 +50,9 @@ export type RecordInput = {
 	readonly config?: Readonly<Record<string, JsonValue>>;
 	/** The chart's default values. */
 	readonly chartValues?: Readonly<Record<string, JsonValue>>;
-	/** The paths of the chart's templates, which are empty. */
-	readonly templates?: readonly string[];
+	/** The text of the chart's only template. */
+	readonly template?: string;
+	readonly appVersion?: string;
 	readonly chartVersion?: string;
 	readonly rollbackRevision?: number;
 	/** Helm 4 stores this; Helm 3 omits it. */
@@ -115,10 +116,10 @@ export const releaseJson = (input: RecordInput): string =>
 			metadata: {
 				name: 'web',
 				version: input.chartVersion ?? '0.1.0',
-				appVersion: '1.0',
+				appVersion: input.appVersion ?? '1.0',
 				...(input.chartAnnotations && {annotations: input.chartAnnotations}),
 			},
-			templates: (input.templates ?? []).map(name => ({name, data: ''})),
+			templates: input.template === undefined ? [] : [{name: 'templates/all.yaml', data: btoa(input.template)}],
 			values: input.chartValues ?? {},
 		},
 		config: input.config ?? {},

@@ -1,7 +1,7 @@
 /** Helm accepts values that no template reads, so a misspelled, misplaced or renamed key silently has no effect. */
 import type {History} from '../../../release/history/types.ts';
 import {limitItems} from '../../../diff/condense.ts';
-import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
+import {lookupField} from '../../../shared/field-path.ts';
 import {isJsonEqual, isList} from '../../../shared/json.ts';
 import {describeFieldChange} from '../../../values/fields.ts';
 import {
@@ -13,9 +13,10 @@ import {
 } from '../../../values/ignored.ts';
 import {formatValuePath} from '../../../values/paths.ts';
 import {createValuesSubject} from '../../../values/revisions.ts';
+import {buildRollbackOption} from '../../recommend/options.ts';
 import {findTrial, getLatestRelease, offerAssignments} from '../../recommend/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
-import {buildChartFix, createCause, formatNames, formatResource, suspect} from '../cause.ts';
+import {buildChartFix, createCause, formatNames, formatResource} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
 import type {Cause, PodFailure} from '../types.ts';
 import {touchesFailure} from './fields.ts';
@@ -95,6 +96,9 @@ function explainsFailure(facts: Facts, ignored: IgnoredValue, failure: Cause): b
 		: touchesFailure(trial.fields, failure);
 }
 
+const offerFix = (facts: Facts, ignored: readonly IgnoredValue[]): Option =>
+	offerCorrection(facts, ignored) ?? buildChartFix(`Replace or remove ${formatKeys(ignored)}`);
+
 const createIgnoredCause = (facts: Facts, ignored: readonly IgnoredValue[], details: Partial<Cause>): Cause =>
 	createCause({
 		code: 'value-ignored',
@@ -107,7 +111,7 @@ const createIgnoredCause = (facts: Facts, ignored: readonly IgnoredValue[], deta
 			ignored.map(item => describeIgnoredValue(facts.redactor, item)),
 			maxListedValues,
 		).map(text => createEvidence(text, 'the stored chart')),
-		fixes: [offerCorrection(facts, ignored) ?? buildChartFix(`Correct or remove ${formatKeys(ignored)}`)],
+		fixes: [offerFix(facts, ignored)],
 		...details,
 	});
 
@@ -123,14 +127,12 @@ function reportLostEffects(facts: Facts, ignored: readonly IgnoredValue[], cause
 			level: 'blocked',
 			summary: `The chart's defaults replace settings that worked in revision ${previous!.version}.`,
 		},
-		suspects: changes.map(({kind, name, path, difference: {before}}) =>
-			suspect(
-				{kind, name, namespace: before?.namespace ?? release.namespace},
-				new RegExp(`^${formatFieldPath(path).replaceAll(/\W/gv, '.')}$`, 'v'),
-			),
-		),
 		explains: causes.filter(cause => touchesFailure(changes, cause)).map(({resource}) => resource),
-		prefersFix: true,
+		fixes: [
+			offerFix(facts, ignored),
+			buildRollbackOption(facts, {to: previous!.version!, warning: 'This also reverts the other changes.'}),
+		],
+		recommended: 'upgrade',
 	});
 }
 

@@ -158,7 +158,8 @@ export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): read
 	}
 
 	const {release} = subject;
-	const rejection = release.status === 'failed' ? (release.description?.split(' is invalid: ')[1] ?? '') : '';
+	const rejection = /(?: is invalid: |merge key: |omits key field ).*/sv.exec(release.description ?? '')?.[0] ?? '';
+	const rejectedWords = new Set<unknown>(rejection.match(/\w+/gv));
 	const errors = [rejection, ...causes.flatMap(({error}) => error?.text ?? [])];
 	const mistakes = [
 		...traceDroppedItems(subject, errors),
@@ -174,13 +175,11 @@ export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): read
 			);
 			const trial = findTrial(facts, fix.request?.arguments ?? []);
 			const fields = trial?.fields ?? [];
-			const isRejected =
-				release.status === 'failed' &&
-				fields.some(field =>
-					(release.description ?? '').includes(
-						`.${String(field.path.findLast(key => typeof key === 'string'))}`,
-					),
-				);
+			const isRejected = [
+				path,
+				...corrections.map(correction => correction.path),
+				...fields.map(field => field.path),
+			].some(keys => rejectedWords.has(keys.findLast(key => typeof key === 'string')));
 			// The mistake is harmless if its correction changes nothing, as under a disabled feature.
 			return trial?.error === null && fields.length === 0
 				? []
