@@ -1,7 +1,9 @@
 import {inject} from 'vitest';
+import type {Plan} from '../../../source/actions/plan/types.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {getAuditLogOffset} from './audit-log.ts';
 import {listHelmChanges, summarizeRequests, type AuditedChanges} from './audited-changes.ts';
+import {asPlanned} from './lost-claims.ts';
 import type {Major, Trial} from './trial.ts';
 
 const {signal} = new AbortController();
@@ -24,7 +26,7 @@ export const sortUnique = (addresses: readonly string[]): readonly string[] => [
 type Run = {
 	readonly major: Major;
 	readonly session: Session;
-	readonly plan: {readonly objects: ReadonlyArray<{readonly address: string}>; readonly hooks: readonly string[]};
+	readonly plan: Pick<Plan, 'objects' | 'hooks' | 'consequences'>;
 	readonly command: readonly string[];
 };
 
@@ -38,7 +40,8 @@ export const runPlannedCommand = async (
 	const {auditLog} = inject('cluster');
 	const discovery = await session.cluster!.discover(signal);
 	const position = await getAuditLogOffset(auditLog!);
-	const {exitCode, stderr} = await trial.helm(major, command.slice(1), {mayFail: true});
+	const named = (plan.consequences ?? []).filter(({isDeleted}) => isDeleted).map(({object}) => object);
+	const {exitCode, stderr} = await trial.helm(major, asPlanned(command.slice(1), named), {mayFail: true});
 	const planned = new Set(plan.objects.map(({address}) => address));
 	const hooks = plan.hooks.map(hook => hook.split(' ')[1]!);
 	const isHook = (address: string): boolean =>

@@ -1,4 +1,5 @@
 import {inject} from 'vitest';
+import {guardClaims} from './lost-claims.ts';
 import {openTrial, type Trial} from './trial.ts';
 
 /** Creates an isolated namespace and home directory for a test. */
@@ -7,7 +8,7 @@ export const startTrial = async (): Promise<Trial> => {
 		programs,
 		kubeconfigs: {admin},
 	} = inject('cluster');
-	return openTrial(programs, admin);
+	return guardClaims(await openTrial(programs, admin), programs.kubectl);
 };
 
 /** Whether the run uses the built-in, disposable cluster rather than an external one. */
