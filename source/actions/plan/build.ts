@@ -1,6 +1,9 @@
 import {createHash} from 'node:crypto';
-import {isProtectedTarget, type ProtectionConfig} from '../../config/protected.ts';
+import {getPolicyValues} from '../../config/policy.ts';
+import {isProtectedTarget} from '../../config/protected.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
+import type {CommandTarget} from '../../helm/command.ts';
+import type {PolicyValues} from '../../helm/options.ts';
 import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
@@ -8,10 +11,10 @@ import type {ManifestObject} from '../../manifest/objects.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
 import type {Session} from '../../session/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {compareText} from '../../shared/format.ts';
+import {compareText, joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
-import type {RollbackFacts} from '../rollback/facts.ts';
+import {validateHelmArguments, type HelmContext} from '../preflight/facts.ts';
 import {completeCommands} from './commands.ts';
 import {listLostData} from './consequences.ts';
 import {
@@ -155,12 +158,7 @@ export const listOwnersToConfirm = ({reasons}: Pick<Plan, 'reasons'>): readonly 
 ];
 
 /** The cluster, release history and session mode that a plan is built for. */
-export type PlanContext = {
-	readonly history: History;
-	readonly cluster: ClusterIdentity;
-	readonly protection: ProtectionConfig;
-	readonly backend: 'cluster' | 'folder' | 'demo';
-	readonly readOnly: boolean;
+export type PlanContext = Pick<HelmContext, 'history' | 'cluster' | 'protection' | 'backend' | 'readOnly'> & {
 	readonly clientDead?: string | null;
 };
 
@@ -284,10 +282,7 @@ export const summarizeLiveResource = (
 	live,
 });
 
-export const buildClientDeadNotes = ({
-	clientDead,
-	lock,
-}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] =>
+export const buildClientDeadNotes = ({clientDead, lock}: Pick<HelmContext, 'clientDead' | 'lock'>): readonly string[] =>
 	clientDead === null || lock === null || lock.verdict === 'held'
 		? []
 		: [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
@@ -299,7 +294,7 @@ export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly str
 export const buildClusterIdentityNotes = ({
 	cluster,
 	backend,
-}: Pick<RollbackFacts, 'cluster' | 'backend'>): readonly string[] =>
+}: Pick<HelmContext, 'cluster' | 'backend'>): readonly string[] =>
 	cluster.uid === null && backend === 'cluster'
 		? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.']
 		: [];
@@ -349,3 +344,35 @@ export const watchStep: PlanStep = {
 	effect: 'detects a late write by the Helm client that held the lock; can be skipped',
 	precondition: 'the check has completed',
 };
+
+/** Backs up, runs Helm, checks the result and, after a lock, watches for a late write. */
+export const buildHelmSteps = (
+	facts: HelmContext,
+	{
+		buildCommand,
+		...run
+	}: Pick<PlanStep, 'title' | 'effect' | 'reverse'> & {
+		readonly buildCommand: (target: CommandTarget & {readonly policy: PolicyValues}) => readonly string[];
+	},
+	check: string,
+	podSteps: readonly PlanStep[] = [],
+): readonly PlanStep[] => {
+	const {history, helm, cluster, release, helmFlags, policy, lock} = facts;
+	const target = {...cluster, helm, release: release.name, flags: helmFlags, policy: getPolicyValues(policy)};
+	return [
+		createHistoryBackupStep(history),
+		{
+			id: 'run',
+			...run,
+			command: validateHelmArguments(facts) === null ? buildCommand(target) : null,
+			patch: null,
+			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
+		},
+		...podSteps,
+		createCheckStep(check, 'Helm has exited'),
+		...(lock === null || lock.verdict === 'none' ? [] : [watchStep]),
+	];
+};
+
+export const formatTruncatedList = (items: readonly string[]): string =>
+	joinWithAnd(items.length <= 4 ? items : [...items.slice(0, 3), `${items.length - 3} more`]);

@@ -16,11 +16,6 @@ export const listHooksForEvents = (
 			.map(hook => ({event, hook})),
 	);
 
-export const listRollbackHooks = (
-	target: Release | null,
-): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
-	listHooksForEvents(target, ['pre-rollback', 'post-rollback']);
-
 /** `before-hook-creation` is also Helm's default for a hook without a delete policy. */
 export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boolean =>
 	policies.length === 0 || policies.includes('before-hook-creation');

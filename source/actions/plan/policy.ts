@@ -5,14 +5,13 @@ import {
 	type PolicyOperation,
 	type PolicySetting,
 	type PolicySettingName,
-	type ReleasePolicies,
 } from '../../config/policy.ts';
 import {hasConfiguredSettings} from '../../config/resolve-policy.ts';
 import type {HelmBinary} from '../../helm/types.ts';
-import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import {capitalize, joinWithAnd} from '../../shared/format.ts';
 import {formatDuration} from '../../shared/time.ts';
-import {toolDisplayNames, type ExternalOwner} from '../../triage/ownership/owner.ts';
+import {toolDisplayNames} from '../../triage/ownership/owner.ts';
+import type {HelmContext} from '../preflight/facts.ts';
 import type {Plan} from './types.ts';
 
 /** Appends the source of the setting unless it is the built-in default. */
@@ -79,20 +78,10 @@ export const formatPlanPolicy = (policy: Policy, {method, action}: Pick<Plan, 'm
 		.filter(label => label !== null)
 		.join(', ');
 
-/** The subset of a plan's facts needed to build its policy notes. */
-type PolicyFacts = {
-	readonly release: {readonly name: string};
-	readonly cluster: Pick<ClusterIdentity, 'context' | 'namespace'>;
-	readonly helm: HelmBinary | null;
-	readonly owners: readonly ExternalOwner[];
-	readonly policy: Policy;
-	readonly policies: ReleasePolicies;
-};
-
 /** Policies do not apply to releases managed by a tool such as Flux, which has its own Helm settings. */
 const describeSkippedPolicy = (
 	operation: PolicyOperation,
-	{release, cluster, owners, policies}: PolicyFacts,
+	{release, cluster, owners, policies}: HelmContext,
 ): readonly string[] => {
 	if (owners.length === 0 || !hasConfiguredSettings(operation, {...cluster, name: release.name}, policies)) {
 		return [];
@@ -131,7 +120,7 @@ const toOptionalSentence = (clause: string | null): readonly string[] =>
 	clause === null ? [] : [`${capitalize(clause)}.`];
 
 /** Warns about settings that do not apply, that Helm silently ignores, or that behave unexpectedly. */
-export const buildPolicyNotes = (operation: PolicyOperation, facts: PolicyFacts): readonly string[] => [
+export const buildPolicyNotes = (operation: PolicyOperation, facts: HelmContext): readonly string[] => [
 	...describeSkippedPolicy(operation, facts),
 	...toOptionalSentence(describeZeroTimeout(facts.policy, facts.helm)),
 	...describeHelm3WaitFallback(facts.policy, facts.helm),

@@ -3,9 +3,9 @@ import {predictConsequences} from '../../consequences/predict.ts';
 import {isRolloutKind, listWorkloadPods} from '../../kubernetes/workloads.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -15,15 +15,12 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, PlanTarget} from '../action.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
 import {toConsequenceBlockers, toConsequenceWarnings} from '../plan/consequences.ts';
-import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import type {Plan} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
-import {finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
 import {findStoredRevision} from '../rollback/facts.ts';
-import {createPatchWriteSource} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
-import {buildWritePlan} from '../writes/plan.ts';
+import {planWrites} from '../writes/collect.ts';
+import {createWriteExecutor} from '../writes/execute.ts';
+import {buildWritePlan, type WritePlanContext} from '../writes/plan.ts';
 import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
 
 type PodRequest<Kind = 'delete-pod' | 'restart'> = {readonly kind: Kind; readonly targets: readonly string[]};
@@ -85,26 +82,20 @@ async function* planPodAction(
 	}
 
 	const {history} = loaded.value;
-	const cluster = await identifyCluster(session, history.release.namespace ?? session.location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
 	yield createProgressStep('reading workloads and pods');
 	const workloads = await readWorkloads(
 		session,
 		history,
-		history.release.targetNamespace ?? cluster.value.namespace,
+		getTargetNamespace(history.release) ?? session.location.namespace,
 		signal,
 	);
 	if (!workloads.ok) {
 		return workloads;
 	}
 
-	const {backend, readOnly, config, clock} = session;
 	const changes =
 		kind === 'restart'
-			? planRestarts(workloads.value, targets, clock.now())
+			? planRestarts(workloads.value, targets, session.clock.now())
 			: planPodDeletions(workloads.value, targets);
 	if (!changes.ok) {
 		return changes;
@@ -113,42 +104,23 @@ async function* planPodAction(
 	const {steps, writes, blockers, warnings, rollouts} = changes.value;
 	const related = await collectRelated(session.cluster, lookup => predictConsequences(writes, lookup), signal);
 	const consequences = predictConsequences(writes, related);
-	const context = {history, cluster: cluster.value, protection: config.protection, backend, readOnly, acknowledge};
 	const check = {
 		...createCheckStep('wait for the new pods, then triage again', 'all writes have completed'),
 		effect: 'reads the workloads until their pods are ready',
 	};
-	const build = (denied: readonly Blocker[]): Plan => ({
+	const build = (context: WritePlanContext & {readonly denied: readonly Blocker[]}): Plan => ({
 		...buildWritePlan(kind, context, {
 			from: history.believed.last,
 			steps: [createHistoryBackupStep(history), ...steps, check],
-			blockers: [...toConsequenceBlockers(consequences), ...blockers, ...denied],
+			blockers: [...toConsequenceBlockers(consequences), ...blockers, ...context.denied],
 			notes: [],
+			consequences,
 		}),
-		consequences,
 		warnings: [...warnings, ...toConsequenceWarnings(consequences)],
 		rollouts,
 	});
-	return finishPlanning(await addPermissionBlockers(session, build([]), build, signal), signal);
+	return planWrites(session, {history, acknowledge}, build, signal);
 }
-
-const executePodAction = (
-	session: Session,
-	{plan, ...request}: PodRequest & {readonly plan: Plan},
-	signal: AbortSignal,
-): AsyncTask<WriteOutcome> => {
-	const {namespace, name} = plan.release;
-	const input = {...request, namespace, name, acknowledge: getAcknowledgedCodes(plan)};
-	return executeWrites(
-		session,
-		{
-			plan,
-			replan: replanSignal => planPodAction(session, input, replanSignal),
-			source: createPatchWriteSource(session.maxDecodedBytes),
-		},
-		signal,
-	);
-};
 
 const waitNote =
 	'Waits up to two minutes for the new pods, then runs triage again. --watch-for DURATION changes the limit.';
@@ -182,7 +154,7 @@ export const deletePod: Action<PodRequest<'delete-pod'>> = {
 			? fail('usage', 'delete-pod needs the name of a pod.', 'Example: helm-triage delete-pod shop/db db-0')
 			: ok({kind: 'delete-pod', targets: positionals}),
 	plan: planPodAction,
-	execute: executePodAction,
+	execute: createWriteExecutor(planPodAction),
 	describe({targets}) {
 		const pods = joinWithAnd(targets);
 		return {
@@ -224,7 +196,7 @@ export const restart: Action<PodRequest<'restart'>> = {
 			? fail('usage', 'restart needs a workload.', 'Example: helm-triage restart shop/web deployment/web')
 			: ok({kind: 'restart', targets: positionals}),
 	plan: planPodAction,
-	execute: executePodAction,
+	execute: createWriteExecutor(planPodAction),
 	describe({targets}) {
 		const workloads = joinWithAnd(targets);
 		return {

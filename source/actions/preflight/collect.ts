@@ -1,7 +1,12 @@
+import type {PolicyFlags, PolicyOperation} from '../../config/policy.ts';
+import {resolvePolicy} from '../../config/resolve-policy.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult, ResourceLookup} from '../../kubernetes/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import type {Redactor} from '../../redact/types.ts';
+import type {History} from '../../release/history/types.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import type {LoadedHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {mapConcurrently} from '../../shared/concurrency.ts';
 import type {JsonValue} from '../../shared/json.ts';
@@ -10,6 +15,7 @@ import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result
 import type {PlannedObject} from '../plan/types.ts';
 import {getRollbackApplyMethod, type RollbackFacts} from '../rollback/facts.ts';
 import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
+import type {HelmContext} from './facts.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
 
 /** A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue. */
@@ -24,6 +30,66 @@ export const findHelmForPlan = async (
 
 	return found.ok ? {helm: found.value, helmProblem: null} : {helm: null, helmProblem: found.problem};
 };
+
+export type ReleaseState = Pick<LoadedHistory, 'history' | 'serverTime'> & {
+	readonly facts: Pick<HelmContext, 'lock' | 'owners'>;
+};
+
+type HelmRequest = Pick<HelmContext, 'acknowledge'> & {
+	readonly operation: PolicyOperation;
+	readonly flags: PolicyFlags;
+};
+
+/** Identifies the cluster and Helm, and resolves the policy. */
+export const collectHelmContext = async (
+	session: Session,
+	{history, serverTime, facts: triageFacts}: ReleaseState,
+	{operation, acknowledge, flags}: HelmRequest,
+	signal: AbortSignal,
+): Promise<Result<HelmContext>> => {
+	const {release} = history;
+	const {backend, readOnly, clientDead, staleAfter, location} = session;
+	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	return ok({
+		release,
+		history,
+		lock: triageFacts.lock,
+		clientDead,
+		now: serverTime,
+		staleAfter,
+		acknowledge,
+		owners: triageFacts.owners,
+		...(await findHelmForPlan(session, signal)),
+		cluster: cluster.value,
+		helmFlags: location.helmFlags,
+		policy: resolvePolicy(
+			operation,
+			{
+				context: cluster.value.context,
+				namespace: cluster.value.namespace,
+				name: release.name,
+				isOwned: triageFacts.owners.length > 0,
+			},
+			session.config.policies,
+			flags,
+		),
+		policies: session.config.policies,
+		protection: session.config.protection,
+		backend,
+		readOnly,
+	});
+};
+
+export const failWithoutRecords = ({location}: Session, {release}: History, verb: string): ReturnType<typeof fail> =>
+	fail(
+		'not-found',
+		`Cannot ${verb} ${release.name}: it has no release records, only resources with its Helm ownership metadata.`,
+		`Run \`helm-triage triage ${release.namespace ?? location.namespace}/${release.name}\` for recovery options.`,
+	);
 
 export const planningInterruptedFailure = fail('interrupted', 'Planning was interrupted. Nothing was changed.');
 

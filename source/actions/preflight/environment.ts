@@ -8,6 +8,7 @@ import {
 	type RollbackFacts,
 } from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
+import type {HelmContext} from './facts.ts';
 
 const lockVerdictMessages = {
 	held: 'a Helm client may still be running',
@@ -90,12 +91,13 @@ export const checkUninstallInProgress = ({
  * Helm 3 drops `apply_method` from every record it rewrites, so the next Helm 4 upgrade uses client-side apply
  * (verified with 3.22.0 after 4.3.1).
  */
-export const checkApplyMethodPreserved: RollbackCheck = ({helm, history, to}) => {
-	const touched = [
-		findStoredRevision(history, history.believed.last),
-		findStoredRevision(history, history.believed.deployed),
-		findStoredRevision(history, to),
-	];
+export const checkApplyMethodPreserved = ({
+	helm,
+	history,
+	to,
+}: HelmContext & {readonly to?: number}): readonly Blocker[] => {
+	const {last, deployed} = history.believed;
+	const touched = [last, deployed, to ?? null].map(revision => findStoredRevision(history, revision));
 	const affected = touched.find(revision => revision !== null && revision.applyMethod !== null);
 	return helm?.major === 3 && affected
 		? [

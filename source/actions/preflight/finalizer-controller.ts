@@ -1,5 +1,8 @@
-import {getStringList} from '../../kubernetes/object-fields.ts';
-import {getObjectField, getStringField, isApiObject, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {getIntegerField, getResourceStatus, getStringList} from '../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {getDesiredPods} from '../../kubernetes/workloads.ts';
+import {getObjectField, isApiObject, type JsonValue} from '../../shared/json.ts';
 
 /** A workload that appears to handle a finalizer, with its ready and desired pod counts. */
 type ControllerCandidate = {readonly workload: string; readonly ready: number; readonly wanted: number};
@@ -55,18 +58,6 @@ const stripRegistryHost = (image: string): string => {
 	return rest.length > 0 && (host.includes('.') || host.includes(':')) ? rest.join('/') : image;
 };
 
-const listImageNames = (spec: JsonValue): readonly string[] =>
-	isMapping(spec) && isList(spec['containers'] ?? null)
-		? (spec['containers'] as readonly JsonValue[]).flatMap(container =>
-				isMapping(container) && typeof container['image'] === 'string'
-					? [stripRegistryHost(container['image'])]
-					: [],
-			)
-		: [];
-
-const getNumberOrZero = (value: Readonly<Record<string, unknown>>, key: string): number =>
-	typeof value[key] === 'number' ? value[key] : 0;
-
 /**
  * Matches the keywords against the name, namespace, labels and images of a Deployment, StatefulSet or DaemonSet.
  * Returns null if none match.
@@ -76,29 +67,14 @@ export const matchController = (live: JsonValue, keywords: readonly string[]): C
 		return null;
 	}
 
-	const metadata = getObjectField(live, 'metadata');
-	const spec = getObjectField(live, 'spec');
-	const status = getObjectField(live, 'status');
-	const pod = getObjectField(getObjectField(spec, 'template'), 'spec') as JsonValue;
-	const kind = getStringField(live, 'kind') ?? 'workload';
-	const searchText = [
-		getStringField(metadata, 'name'),
-		getStringField(metadata, 'namespace'),
-		...Object.values(getObjectField(metadata, 'labels')),
-		...listImageNames(pod),
-	]
-		.filter(text => typeof text === 'string')
-		.join(' ')
-		.toLowerCase();
+	const {kind, namespace, name} = getLiveObjectName(live);
+	const images = getContainers(getPodTemplate(live)).map(container =>
+		stripRegistryHost(textAt(container, 'image') ?? ''),
+	);
+	const searchText = [name, namespace, ...Object.values(getLabels(live)), ...images].join(' ').toLowerCase();
+	const ready = getIntegerField(getResourceStatus(live), kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas') ?? 0;
 	return keywords.some(keyword => searchText.includes(keyword))
-		? {
-				workload: `${kind}/${getStringField(metadata, 'namespace') ?? ''}/${getStringField(metadata, 'name') ?? ''}`,
-				ready: getNumberOrZero(status, kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas'),
-				wanted:
-					kind === 'DaemonSet'
-						? getNumberOrZero(status, 'desiredNumberScheduled')
-						: getNumberOrZero(spec, 'replicas'),
-			}
+		? {workload: `${kind}/${namespace ?? ''}/${name}`, ready, wanted: getDesiredPods(live)}
 		: null;
 };
 
@@ -119,16 +95,10 @@ const controlPlaneFinalizers: ReadonlySet<string> = new Set([
 export type ThirdPartyFinalizer = {readonly name: string; readonly writer: string | null};
 
 const findFinalizerManager = (metadata: Readonly<Record<string, unknown>>, name: string): string | null => {
-	const entries = Array.isArray(metadata['managedFields'])
-		? metadata['managedFields'].filter(entry => isApiObject(entry))
-		: [];
-	const entry = entries.find(candidate =>
-		Object.hasOwn(
-			getObjectField(getObjectField(getObjectField(candidate, 'fieldsV1'), 'f:metadata'), 'f:finalizers'),
-			`v:${JSON.stringify(name)}`,
-		),
+	const entry = listAt(metadata, 'managedFields').find(candidate =>
+		Object.hasOwn(objectAt(candidate, 'fieldsV1.f:metadata.f:finalizers'), `v:${JSON.stringify(name)}`),
 	);
-	return entry === undefined ? null : getStringField(entry, 'manager');
+	return textAt(entry, 'manager');
 };
 
 export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] => {

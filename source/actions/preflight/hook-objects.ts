@@ -1,12 +1,13 @@
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook} from '../../helm/types.ts';
-import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/detect/hooks/hook-runs.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
 import {getRollbackApplyMethod, isSequencedRollback, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
+import {resolveResources} from './facts.ts';
 
 /** A hook resource without the `before-hook-creation` policy, which Helm does not delete before running the hook. */
 export type RetainedHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};
@@ -14,21 +15,10 @@ export type RetainedHook = {readonly event: string; readonly hook: Hook; readonl
 /**
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
  */
-export const listRetainedRollbackHooks = ({
-	policy,
-	hooks,
-	served,
-	cluster,
-	...facts
-}: Pick<
-	RollbackFacts,
-	'rendered' | 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'
->): readonly RetainedHook[] => {
-	if (policy.noHooks.value) {
-		return [];
-	}
-
-	const objects = resolveManifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
+export const listRetainedRollbackHooks = (
+	facts: Pick<RollbackFacts, 'rendered' | 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>,
+): readonly RetainedHook[] => {
+	const objects = facts.policy.noHooks.value ? [] : resolveResources(facts, facts.hooks);
 	return listTargetHooks(facts)
 		.filter(({hook}) => !isDeletedBeforeCreation(hook))
 		.flatMap(({event, hook}) =>

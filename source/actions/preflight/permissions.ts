@@ -1,185 +1,110 @@
-import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
-import type {Plan, PlanStep} from '../plan/types.ts';
-import type {DeniedRollbackPermission, RollbackFacts} from '../rollback/facts.ts';
+import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {Blocker} from './blocker.ts';
+import type {DeniedPermission, HelmFacts} from './facts.ts';
 
-type MissingRightsServedKind = {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly plural: string;
-	readonly namespaced: boolean;
+/** Kinds that API discovery lacks cannot be checked and yield no query. */
+const buildResourceQueries = (
+	verb: string,
+	{apiVersion, kind, namespace}: Omit<ObjectName, 'name'>,
+	kinds: readonly ServedKind[],
+): readonly PermissionQuery[] => {
+	const group = getApiGroup(apiVersion);
+	const served = kinds.find(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
+	return served === undefined
+		? []
+		: [{verb, group, resource: served.plural, namespace: served.namespaced ? namespace : null}];
 };
 
-/** The access review attributes for one direct write, and the address of its target. */
-type WritePermission = {
-	readonly verb: string;
-	readonly group: string;
-	readonly resource: string;
-	readonly namespace: string | null;
-	readonly object: string;
-};
-
-/** Like Helm, helm-triage replaces the whole record, so a change needs `update` rather than `patch`. */
-const recordVerbs = {create: 'create', patch: 'update', delete: 'delete'} as const;
-
-const getPatchPermission = (
-	patch: PlannedPatch,
-	{driver, namespace}: {readonly driver: StorageDriver; readonly namespace: string},
-	kinds: readonly MissingRightsServedKind[],
-): WritePermission | null => {
-	if (patch.subject === 'record') {
-		return driver === 'sql'
-			? null
-			: {
-					verb: recordVerbs[patch.operation],
-					group: '',
-					resource: getStorageResource(driver),
-					namespace,
-					object: patch.object,
-				};
-	}
-
-	const {apiVersion, kind, namespace: targetNamespace}: ObjectName = patch.target;
-	const matchingKinds = kinds.filter(
-		entry => entry.kind === kind && getApiGroup(entry.apiVersion) === getApiGroup(apiVersion),
-	);
-	const found = matchingKinds.find(entry => entry.apiVersion === apiVersion) ?? matchingKinds[0];
-	return found === undefined
-		? null
-		: {
-				verb: patch.operation,
-				group: getApiGroup(apiVersion),
-				resource: found.plural,
-				namespace: found.namespaced ? targetNamespace : null,
-				object: patch.object,
-			};
-};
-
-/** Returns one permission per write. Kinds missing from `kinds` (API discovery) cannot be checked and are omitted. */
-const listWritePermissions = (
-	steps: readonly PlanStep[],
-	release: {readonly driver: StorageDriver; readonly namespace: string},
-	kinds: readonly MissingRightsServedKind[],
-): readonly WritePermission[] =>
-	steps
-		.flatMap(({patch}) => (patch === null ? [] : [getPatchPermission(patch, release, kinds)]))
-		.filter(permission => permission !== null)
-		// Planning only lists pods, but each one is read again before it is deleted.
-		.flatMap<WritePermission>(permission =>
-			permission.resource === 'pods' ? [permission, {...permission, verb: 'get'}] : [permission],
-		);
-
-const createPermissionBlocker = ({verb, group, resource, namespace, object}: WritePermission): Blocker => ({
-	code: 'may-not-write',
-	message:
-		`You lack permission to ${verb} ${resource}${group === '' ? '' : `.${group}`}` +
-		`${namespace === null ? '' : ` in ${namespace}`}, which this plan requires.`,
-	object,
-});
-
-/** A manifest or hook resource that Helm will create or delete. */
-export type ResourceOperation = {
-	readonly address: string;
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly verb: 'create' | 'delete';
-};
-
-/** The operations that Helm will perform on resources and on the release records in `namespace`. */
-type HelmOperations = {
-	readonly objects: readonly ResourceOperation[];
-	readonly records: ReadonlyArray<DeniedRollbackPermission['verb']>;
-	readonly driver: RollbackFacts['release']['driver'];
-	readonly namespace: string;
-};
-
-type HelmAccessCheck = DeniedRollbackPermission & {readonly right: PermissionQuery};
-
-const buildResourceAccessChecks = (
-	{address, apiVersion, kind, verb}: ResourceOperation,
-	served: readonly ServedKind[],
-): readonly HelmAccessCheck[] => {
-	const found = served.find(entry => entry.apiVersion === apiVersion && entry.kind === kind);
-	return found === undefined
+const buildRecordQueries = (
+	verb: string,
+	{release, cluster}: Pick<Plan, 'release' | 'cluster'>,
+): readonly PermissionQuery[] =>
+	release.driver === 'sql'
 		? []
 		: [
 				{
 					verb,
-					address,
-					right: {
-						verb,
-						group: getApiGroup(apiVersion),
-						resource: found.plural,
-						namespace: found.namespaced ? (address.split('/').at(-2) ?? '') : null,
-					},
+					group: '',
+					resource: getStorageResource(release.driver),
+					namespace: release.namespace ?? cluster.namespace,
 				},
 			];
+
+/** Reviews each distinct permission once. A failed review is not a denial: the write itself would report one. */
+const selectDenied = async <T extends {readonly query: PermissionQuery}>(
+	cluster: Cluster,
+	checks: readonly T[],
+	signal: AbortSignal,
+): Promise<readonly T[]> => {
+	const groups = [...Map.groupBy(checks, ({query}) => JSON.stringify(query)).values()];
+	const queries = groups.map(([first]) => first!.query);
+	const reviews = queries.length === 0 ? null : await cluster.checkAccess(queries, signal);
+	return groups.filter((_, index) => reviews?.ok === true && reviews.value[index] === false).flat();
 };
 
-const buildRecordAccessChecks = ({records, driver, namespace}: HelmOperations): readonly HelmAccessCheck[] =>
-	(driver === 'sql' ? [] : records).map(verb => ({
-		verb,
-		address: null,
-		right: {verb, group: '', resource: getStorageResource(driver), namespace},
-	}));
+type HelmOperations = {
+	readonly objects: ReadonlyArray<Pick<PlannedObject, 'address' | 'apiVersion' | 'kind' | 'change'>>;
+	readonly records: ReadonlyArray<DeniedPermission['verb']>;
+};
 
-/**
- * Returns the RBAC permissions that Helm needs and the user lacks. Each is checked once. A failed access review does
- * not count as a denial.
- */
+/** Checks records, creations and deletions. The dry runs already check the permission to patch. */
 export const findMissingHelmPermissions = async (
 	cluster: Cluster,
-	operations: HelmOperations,
-	served: RollbackFacts['served'],
+	facts: HelmFacts,
+	{objects, records}: HelmOperations,
 	signal: AbortSignal,
-): Promise<readonly DeniedRollbackPermission[]> => {
-	const kinds = served.known ? (served.value.kinds as readonly ServedKind[]) : [];
+): Promise<readonly DeniedPermission[]> => {
+	const kinds = facts.served.known ? (facts.served.value.kinds as readonly ServedKind[]) : [];
 	const checks = [
-		...buildRecordAccessChecks(operations),
-		...operations.objects.flatMap(object => buildResourceAccessChecks(object, kinds)),
+		...records.flatMap(verb => buildRecordQueries(verb, facts).map(query => ({verb, address: null, query}))),
+		...objects.flatMap(({address, apiVersion, kind, change: verb}) => {
+			const target = {apiVersion, kind, namespace: address.split('/').at(-2)!};
+			return verb === 'create' || verb === 'delete'
+				? buildResourceQueries(verb, target, kinds).map(query => ({verb, address, query}))
+				: [];
+		}),
 	];
-	const permissions = new Map(checks.map(({right: permission}) => [JSON.stringify(permission), permission]));
-	const reviews = await cluster.checkAccess(permissions.values().toArray(), signal);
-	if (!reviews.ok) {
-		return [];
-	}
-
-	const denied = new Set(permissions.keys().filter((_, index) => reviews.value[index] === false));
-	return checks
-		.filter(({right: permission}) => denied.has(JSON.stringify(permission)))
-		.map(({verb, address}) => ({verb, address}));
+	return selectDenied(cluster, checks, signal);
 };
 
-/**
- * Returns a blocker for each RBAC permission that the plan needs and the user lacks. If the access review fails,
- * nothing is blocked and the write itself reports any denial.
- */
+const buildPatchQueries = (
+	patch: PlannedPatch,
+	plan: Plan,
+	kinds: readonly ServedKind[],
+): readonly PermissionQuery[] => {
+	if (patch.subject === 'record') {
+		// Like Helm, helm-triage replaces the whole record.
+		return buildRecordQueries(patch.operation === 'patch' ? 'update' : patch.operation, plan);
+	}
+
+	// Planning only lists pods, but each one is read again before it is deleted.
+	const verbs = patch.target.kind === 'Pod' ? [patch.operation, 'get'] : [patch.operation];
+	return verbs.flatMap(verb => buildResourceQueries(verb, patch.target, kinds));
+};
+
 const findWritePermissionBlockers = async (
 	cluster: Cluster,
-	{steps, release, cluster: {namespace}}: Plan,
+	plan: Plan,
 	signal: AbortSignal,
 ): Promise<readonly Blocker[]> => {
 	const discovery = await cluster.discover(signal);
-	const permissions = listWritePermissions(
-		steps,
-		{driver: release.driver, namespace: release.namespace ?? namespace},
-		discovery.ok ? discovery.value.kinds : [],
+	const kinds = discovery.ok ? discovery.value.kinds : [];
+	const checks = plan.steps.flatMap(({patch}) =>
+		patch === null ? [] : buildPatchQueries(patch, plan, kinds).map(query => ({query, object: patch.object})),
 	);
-	if (permissions.length === 0) {
-		return [];
-	}
-
-	const reviews = await cluster.checkAccess(permissions, signal);
-	return reviews.ok
-		? permissions
-				.filter((_, index) => reviews.value[index] === false)
-				.map(permission => createPermissionBlocker(permission))
-		: [];
+	const denied = await selectDenied(cluster, checks, signal);
+	return denied.map(({query: {verb, group, resource, namespace}, object}) => ({
+		code: 'may-not-write',
+		message:
+			`You lack permission to ${verb} ${resource}${group === '' ? '' : `.${group}`}` +
+			`${namespace === null ? '' : ` in ${namespace}`}, which this plan requires.`,
+		object,
+	}));
 };
 
 /** Rebuilds the plan with blockers if any permissions are missing. Skipped for a dump, which has no user to check. */

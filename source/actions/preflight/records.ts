@@ -2,19 +2,15 @@ import {filterLocationMismatches, isMisplacedRecord} from '../../release/history
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {
-	findNewestRecord,
-	findStoredRevision,
-	validateRollbackArguments,
-	type RollbackFacts,
-} from '../rollback/facts.ts';
+import {findNewestRecord, findStoredRevision, type RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
+import {validateHelmArguments} from './facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
 export const checkRollbackArguments = (
 	facts: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>,
 ): readonly Blocker[] => {
-	const validationError = validateRollbackArguments(facts);
+	const validationError = validateHelmArguments(facts);
 	return validationError === null
 		? []
 		: [
@@ -66,41 +62,33 @@ export const checkRollbackTarget: RollbackCheck = ({history, to, release}) => {
 			];
 };
 
-/**
- * If Helm cannot decode the latest record, `helm rollback` fails with `release: already exists` (verified on Helm
- * 3.22.0 and 4.3.1).
- */
-export const checkLatestRecordDecodable = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] => {
+/** `effect` says what Helm does instead if it cannot decode the latest record. */
+export const checkLatestRecord = (history: History, effect: string): readonly Blocker[] => {
 	const newest = findNewestRecord(history);
 	if (newest === null || newest.record.decoded?.ok === true) {
 		return [];
 	}
 
-	const {
-		record: {object, decoded},
-		revision,
-	} = newest;
-	const {name} = object;
-	if (decoded === null) {
-		return [
-			{
-				code: 'record-unread',
-				message: `The latest release record, revision ${revision}, could not be read.`,
-				object: name,
-			},
-		];
-	}
-
-	const message =
-		`Helm cannot read the latest release record, revision ${revision}. ` +
-		'It would reuse that number and fail with "release: already exists". ' +
-		'Remove the record first with helm-triage repair --fix aside.';
-	return [{code: 'newest-undecodable', message, object: name}];
+	const object = newest.record.object.name;
+	const subject = `latest release record, revision ${newest.revision}`;
+	const message = `Helm cannot read the ${subject}. ${effect} Remove the record first with helm-triage repair --fix aside.`;
+	return newest.record.decoded === null
+		? [{code: 'record-unread', message: `The ${subject}, could not be read.`, object}]
+		: [{code: 'newest-undecodable', message, object}];
 };
 
-/** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. */
-export const checkRollbackRecordInfo = ({history, to}: Pick<RollbackFacts, 'history' | 'to'>): readonly Blocker[] => {
-	const touched = new Set([history.believed.last, history.believed.deployed, to]);
+export const checkLatestRecordDecodable = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] =>
+	checkLatestRecord(history, 'It would reuse that number and fail with "release: already exists".');
+
+/** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. An uninstall has no `to`. */
+export const checkRollbackRecordInfo = ({
+	history,
+	to,
+}: {
+	readonly history: History;
+	readonly to?: number;
+}): readonly Blocker[] => {
+	const touched = new Set([history.believed.last, ...(to === undefined ? [] : [history.believed.deployed, to])]);
 	return history.revisions
 		.filter(
 			({revision, record}) =>

@@ -1,5 +1,4 @@
 import type {PolicyFlags} from '../../config/policy.ts';
-import {resolvePolicy} from '../../config/resolve-policy.ts';
 import {collectRelated} from '../../consequences/collect.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
@@ -8,7 +7,6 @@ import type {Cluster} from '../../kubernetes/types.ts';
 import {readHookDocuments, type ManifestChanges} from '../../manifest/objects.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {createCachedSession} from '../../session/cache.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
@@ -19,13 +17,16 @@ import {triage} from '../../triage/evaluate.ts';
 import {addFluxSteps} from '../flux/rollback.ts';
 import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {
+	collectHelmContext,
 	dryRunResources,
-	findHelmForPlan,
+	failWithoutRecords,
 	finishPlanning,
 	readExistingHookResources,
 	readResourcesByAddress,
+	type ReleaseState,
 } from '../preflight/collect.ts';
-import {addPermissionBlockers, findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
+import type {HelmContext} from '../preflight/facts.ts';
+import {addPermissionBlockers, findMissingHelmPermissions} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
@@ -43,7 +44,6 @@ import {
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
-import type {LoadedHistory} from '../../session/load-history.ts';
 import {adaptWaitStrategy} from './wait.ts';
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
@@ -176,12 +176,6 @@ const selectDryRunResources = (objects: readonly PlannedObject[], facts: Rollbac
 			desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'),
 	);
 
-/** Lists creations and deletions. Patches are omitted because the dry runs already check that permission. */
-const listRollbackOperations = (objects: readonly PlannedObject[]): readonly ResourceOperation[] =>
-	objects.flatMap(({address, apiVersion, kind, change}) =>
-		change === 'create' || change === 'delete' ? [{address, apiVersion, kind, verb: change}] : [],
-	);
-
 /**
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
  * Returns null if aborted.
@@ -213,13 +207,8 @@ export async function* runPreflight<P extends Plan>(
 
 	const denied = findMissingHelmPermissions(
 		cluster,
-		{
-			objects: listRollbackOperations(predicted),
-			records: ['create', 'update'],
-			driver: facts.release.driver,
-			namespace: facts.cluster.namespace,
-		},
-		facts.served,
+		facts,
+		{objects: predicted, records: ['create', 'update']},
 		signal,
 	);
 	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
@@ -249,57 +238,19 @@ export async function* runPreflight<P extends Plan>(
 		: plan;
 }
 
-/** Identifies the cluster and Helm, and resolves the policy. */
 export const collectBaseFacts = async (
 	session: CachedSession,
-	{
-		history,
-		serverTime,
-		facts: triageFacts,
-	}: Pick<LoadedHistory, 'history' | 'serverTime'> & {readonly facts: Pick<RollbackFacts, 'lock' | 'owners'>},
-	{
-		flags,
-		...options
-	}: Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'acknowledge'> & {
-		readonly flags: PolicyFlags;
-	},
+	state: ReleaseState,
+	{flags, ...options}: Omit<BaseRollbackFacts, keyof HelmContext> & Pick<RollbackInput, 'acknowledge' | 'flags'>,
 	signal: AbortSignal,
 ): Promise<Result<BaseRollbackFacts>> => {
-	const {release} = history;
-	const {backend, readOnly, clientDead, staleAfter, location} = session;
-	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
-	}
-
-	return ok({
-		release,
-		history,
-		lock: triageFacts.lock,
-		clientDead,
-		now: serverTime,
-		staleAfter,
-		...options,
-		owners: triageFacts.owners,
-		...(await findHelmForPlan(session, signal)),
-		cluster: cluster.value,
-		helmFlags: location.helmFlags,
-		policy: resolvePolicy(
-			getOperation(options),
-			{
-				context: cluster.value.context,
-				namespace: cluster.value.namespace,
-				name: release.name,
-				isOwned: triageFacts.owners.length > 0,
-			},
-			session.config.policies,
-			flags,
-		),
-		policies: session.config.policies,
-		protection: session.config.protection,
-		backend,
-		readOnly,
-	});
+	const context = await collectHelmContext(
+		session,
+		state,
+		{...options, flags, operation: getOperation(options)},
+		signal,
+	);
+	return context.ok ? ok({...context.value, ...options}) : context;
 };
 
 /**
@@ -340,11 +291,7 @@ export async function* planRollbackFromFacts(
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	if (history.revisions.length === 0) {
-		return fail(
-			'not-found',
-			`Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`,
-			`Run \`helm-triage triage ${history.release.namespace ?? session.location.namespace}/${name}\` for recovery options.`,
-		);
+		return failWithoutRecords(session, history, 'roll back');
 	}
 
 	const recommendation =

@@ -1,9 +1,10 @@
 import {listHookChanges, listManifestChanges, toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {Consequence, ResourceChange} from '../../consequences/types.ts';
-import {resolveManifestObjects, type ManifestChanges} from '../../manifest/objects.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
 import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
+import {resolveResources} from '../preflight/facts.ts';
 import type {RollbackFacts} from './facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
 
@@ -23,10 +24,9 @@ export const predictApplyConsequences = (
 	{changed, same, dropped, before}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Consequence[] => {
-	const {live, policy, hooks, cluster, served, related} = facts;
+	const {live, policy, hooks, related} = facts;
 	const isUnread = ({address}: {readonly address: string}): boolean => live.get(address)?.known !== true;
 	const kept = [...changed, ...same].filter(object => isUnread(object));
-	const hookObjects = resolveManifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
 	return predictConsequences(
 		[
 			...objects.flatMap(object => toResourceChanges(object)),
@@ -38,7 +38,7 @@ export const predictApplyConsequences = (
 				kept.map(({address}) => before.get(address)!),
 				kept,
 			),
-			...(policy.noHooks.value ? [] : listHookChanges(hookObjects, related)),
+			...(policy.noHooks.value ? [] : listHookChanges(resolveResources(facts, hooks), related)),
 			...planRollbackPods(facts, objects).writes,
 		],
 		related,

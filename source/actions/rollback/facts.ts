@@ -1,43 +1,27 @@
-import type {Policy, ReleasePolicies} from '../../config/policy.ts';
-import type {ProtectionConfig} from '../../config/protected.ts';
-import type {RelatedLookup} from '../../consequences/types.ts';
 import type {DriftClusterContext} from '../../drift/normalize/types.ts';
 import {predictApplyMethods, type HelmApplyMethod} from '../../drift/predict/apply-method.ts';
-import {getPodSpecPath} from '../../drift/predict/documents.ts';
-import {isHelmAtLeast, validateCommandTarget} from '../../helm/command.ts';
-import type {HelmBinary, Release} from '../../helm/types.ts';
-import type {ClusterIdentity} from '../../kubernetes/types.ts';
-import type {KindScope} from '../../manifest/address.ts';
+import {isHelmAtLeast} from '../../helm/command.ts';
+import type {Release} from '../../helm/types.ts';
+import {getAllContainers, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
-import type {History, Lock, ReleaseReference, Revision} from '../../release/history/types.ts';
-import {lookupField, lookupSegment} from '../../shared/field-path.ts';
-import {isList, type JsonValue} from '../../shared/json.ts';
-import type {AppError, MaybeKnown} from '../../shared/result.ts';
-import {stripControlCharacters} from '../../shared/safe-text.ts';
-import type {ExternalOwner} from '../../triage/ownership/owner.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {isMapping, type JsonValue} from '../../shared/json.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlannedImage} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
+import type {HelmContext, HelmFacts} from '../preflight/facts.ts';
 
 /** Images used by a namespace's pods and ReplicaSets. */
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>};
 
 /** Includes init containers. */
-export const listWorkloadImages = (object: JsonValue): readonly string[] => {
-	const spec = getPodSpecPath(object);
-	return spec === null
-		? []
-		: ['initContainers', 'containers'].flatMap(list => {
-				const found = lookupField(object, [...spec, list])?.value ?? null;
-				return isList(found)
-					? found
-							.map(container => lookupSegment(container, 'image')?.value ?? null)
-							.filter(image => typeof image === 'string')
-					: [];
-			});
-};
+export const listWorkloadImages = (object: JsonValue): readonly string[] =>
+	getAllContainers(getPodTemplate(isMapping(object) ? object : null)).flatMap(
+		container => textAt(container, 'image') ?? [],
+	);
 
 /**
  * Reports whether each image of the target revision is still used in the namespace. Registries are not queried, so this
@@ -66,64 +50,29 @@ export const findImageUsage = (
 	}));
 };
 
-/** An RBAC permission that the user lacks. A null `address` refers to the release records. */
-export type DeniedRollbackPermission = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
-
 /** The inputs to a rollback plan. Data that could not be read is treated as unknown, never as absent. */
-export type RollbackFacts = {
-	readonly release: ReleaseReference;
-	readonly history: History;
-	readonly lock: Lock | null;
-	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
-	readonly clientDead: string | null;
-	/** Server time, milliseconds since the epoch. */
-	readonly now: number | null;
-	/** Age in seconds after which a lock counts as stale. */
-	readonly staleAfter: number;
+export type RollbackFacts = HelmFacts & {
 	readonly to: number;
 	/** Set if `to` is a new revision rendered from a chart instead of a stored one. */
 	readonly rendered?: {readonly operation: 'upgrade' | 'install'; readonly release: Release | null};
 	/** Why the target revision was chosen, or null if the user specified it. */
 	readonly recommendation: Recommendation | null;
-	readonly owners: readonly ExternalOwner[];
-	readonly helm: HelmBinary | null;
-	/** The error from locating the Helm binary. Null if it was found or not searched for. */
-	readonly helmProblem: AppError | null;
-	readonly cluster: ClusterIdentity;
-	/** Helm connection flags other than context and namespace. */
-	readonly helmFlags: readonly string[];
-	/** Uncached API discovery results. `unanswered` lists the group versions that did not respond. */
-	readonly served: MaybeKnown<{readonly kinds: readonly KindScope[]; readonly unavailableGroups: readonly string[]}>;
 	/** The manifest of the latest revision that Helm can read. */
 	readonly current: readonly ManifestDocument[];
 	readonly target: readonly ManifestDocument[];
 	/** The manifests of the target revision's rollback hooks. */
 	readonly hooks: readonly ManifestDocument[];
-	/** Live resources of both manifests, keyed by address. Null means that the resource does not exist. */
-	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
 	/** Server-side dry-run results, keyed by address. Empty if no dry run was made. */
 	readonly dryRunResult: ReadonlyMap<string, DryRunResult>;
 	/** Hook resources that an earlier run may have left behind, keyed by address. Empty if not checked. */
 	readonly hookObjects: ReadonlyMap<string, LiveHookResource>;
-	/** Permissions that the rollback needs and the API server denies. */
-	readonly denied: readonly DeniedRollbackPermission[];
 	readonly clusterContext: DriftClusterContext;
 	/** Container images in use in the release namespace. */
 	readonly running: MaybeKnown<RunningImages>;
-	/** Resources outside the manifests, such as pods, claims and the objects of a CRD. */
-	readonly related: RelatedLookup;
 	/** Leaves pod deletions and restarts out of the plan. */
 	readonly keepPods?: boolean;
 	/** The addresses of pods and workloads that the user may not delete or restart. */
 	readonly deniedPodWrites?: ReadonlyArray<string | null>;
-	readonly policy: Policy;
-	/** The config file settings from which `policy` was resolved. */
-	readonly policies: ReleasePolicies;
-	readonly acknowledge: readonly string[];
-	/** Determines which contexts and namespaces need an extra confirmation. */
-	readonly protection: ProtectionConfig;
-	readonly backend: 'cluster' | 'folder' | 'demo';
-	readonly readOnly: boolean;
 };
 
 /** If several records have this revision number, prefers the one that Helm would read. */
@@ -137,17 +86,6 @@ export const findNewestRecord = (history: History): Revision | null =>
 	history.revisions
 		.filter(({record}) => (record.decoded?.helm2 ?? null) === null)
 		.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1))[0] ?? null;
-
-/** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const validateRollbackArguments = ({
-	release,
-	cluster,
-	helmFlags,
-}: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>): string | null =>
-	validateCommandTarget({release: release.name, namespace: cluster.namespace, context: cluster.context}) ??
-	(helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag)
-		? 'a connection flag contains a control character'
-		: null);
 
 /**
  * Derives the apply method from the target revision and the installed Helm version. Without a Helm binary, assumes the
@@ -199,17 +137,4 @@ export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHo
 	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);
 
 /** The facts that are known before any manifest is read. */
-export type BaseRollbackFacts = Omit<
-	RollbackFacts,
-	| 'current'
-	| 'target'
-	| 'hooks'
-	| 'served'
-	| 'live'
-	| 'dryRunResult'
-	| 'hookObjects'
-	| 'denied'
-	| 'clusterContext'
-	| 'running'
-	| 'related'
->;
+export type BaseRollbackFacts = HelmContext & Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods'>;

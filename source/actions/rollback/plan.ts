@@ -1,4 +1,3 @@
-import {getPolicyValues} from '../../config/policy.ts';
 import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
@@ -10,10 +9,9 @@ import {
 	buildBasePlan,
 	buildClientDeadNotes,
 	buildClusterIdentityNotes,
+	buildHelmSteps,
 	buildResumeNotes,
-	createCheckStep,
-	createHistoryBackupStep,
-	watchStep,
+	formatTruncatedList,
 } from '../plan/build.ts';
 import {toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
@@ -27,16 +25,12 @@ import {
 	getOperation,
 	getRollbackApplyMethod,
 	listTargetHooks,
-	validateRollbackArguments,
 	type RollbackFacts,
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {planRollbackPods} from './pods.ts';
 import {findRollbackBlockers} from './preflight.ts';
 import {describeWaitStrategy} from './wait.ts';
-
-const formatTruncatedList = (items: readonly string[]): string =>
-	items.length <= 3 ? items.join(', ') : `${items.slice(0, 3).join(', ')} and ${items.length - 3} more`;
 
 /** Rollback revisions are skipped, because they copy the hook results of their target. */
 const listHooksSinceTarget = ({history, to}: RollbackFacts): readonly string[] =>
@@ -282,38 +276,19 @@ const buildRollbackSteps = (
 	sideEffects: SideEffectCounts,
 	podSteps: readonly PlanStep[],
 ): readonly PlanStep[] => {
-	const {release, history, to, helm, cluster, helmFlags, policy} = facts;
-	const last = history.believed.last ?? 0;
-	const next = last + 1;
-	return [
-		createHistoryBackupStep(history),
+	const {history, to} = facts;
+	const next = (history.believed.last ?? 0) + 1;
+	return buildHelmSteps(
+		facts,
 		{
-			id: 'run',
 			title: `roll back to revision ${to}`,
-			command:
-				validateRollbackArguments(facts) === null
-					? buildHelmRollbackCommand({
-							helm,
-							release: release.name,
-							namespace: cluster.namespace,
-							context: cluster.context,
-							to,
-							flags: helmFlags,
-							policy: getPolicyValues(policy),
-						})
-					: null,
-			patch: null,
+			buildCommand: target => buildHelmRollbackCommand({...target, to}),
 			effect: `Helm creates revision ${next}, ${describeRollbackEffect(objects, sideEffects)}`,
-			precondition: `the cluster and release records are unchanged since planning, and revision ${last} is the latest`,
 			reverse: 'none; run another upgrade or rollback instead',
 		},
-		...podSteps,
-		createCheckStep(
-			`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
-			'Helm has exited',
-		),
-		...(facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep]),
-	];
+		`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
+		podSteps,
+	);
 };
 
 /** Compares the manifests of the latest and target revisions. */

@@ -2,13 +2,12 @@ import {toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
-import {getStorageResource} from '../../release/record/storage-object.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
 import {checkRollbackNamespace} from '../flux/preflight.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
-import {formatHookLabel, listRollbackHooks} from '../plan/hooks.ts';
+import {listHooksForEvents} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
 import {
@@ -21,6 +20,7 @@ import {
 	checkUninstallInProgress,
 	checkWaitForJobs,
 } from '../preflight/environment.ts';
+import {getOwnerName, isDenied} from '../preflight/facts.ts';
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
 import {
@@ -32,6 +32,7 @@ import {
 	checkRollbackTarget,
 	checkTargetCompleted,
 } from '../preflight/records.ts';
+import {checkFailedHooks, checkRecordPermission, checkUnownedDeletions} from '../preflight/resources.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
@@ -91,29 +92,6 @@ const checkAbsentData: RollbackCheck = (facts, {dropped}) => {
 		}));
 };
 
-const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObject): boolean =>
-	owner === `${release.targetNamespace ?? cluster.namespace}/${release.name}`;
-
-/** A rollback deletes by name without checking ownership (verified on Helm 3.22.0 and 4.3.1). */
-const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) =>
-	objects
-		.filter(object => object.change === 'delete' && object.live !== null && !belongsToRelease(facts, object))
-		.map(({address, owner}): Blocker =>
-			owner === null
-				? {
-						code: 'deletes-unmarked',
-						message:
-							'Helm will delete this resource although it has no ownership metadata: ' +
-							`it was recreated outside Helm or never managed by it. ${liveKeepPolicyHint}`,
-						object: address,
-					}
-				: {
-						code: 'deletes-foreign',
-						message: `Helm will delete this resource although it now belongs to release ${owner}. ${liveKeepPolicyHint}`,
-						object: address,
-					},
-		);
-
 /**
  * A rollback overwrites and takes over existing resources without checking ownership (verified on Helm 3.22.0 and
  * 4.3.1). Resources in the latest revision are checked too, because another release may have adopted them.
@@ -121,7 +99,7 @@ const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) 
 export const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
 	const createdAddresses = new Set(created.map(({address}) => address));
 	return objects
-		.filter(object => object.change === 'patch' && object.live !== null && !belongsToRelease(facts, object))
+		.filter(object => object.change === 'patch' && object.live !== null && object.owner !== getOwnerName(facts))
 		.flatMap(({address, owner}): Blocker[] => {
 			if (owner !== null) {
 				return [
@@ -256,40 +234,17 @@ export const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _change
  * Helm creates its record first and updates it last. A user who can create but not update records applies everything
  * and leaves the release locked (verified on Helm 3.22.0 and 4.3.1).
  */
-const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => {
-	const isDenied = (verb: string): boolean =>
-		facts.denied.some(denied => denied.address === null && denied.verb === verb);
-	const resource = getStorageResource(facts.release.driver);
-	return [
-		...(isDenied('create')
-			? [
-					{
-						code: 'may-not-write' as const,
-						message:
-							`You lack permission to create ${resource} in ${facts.cluster.namespace}, so Helm ` +
-							'cannot write its release record and would change nothing.',
-						object: null,
-					},
-				]
-			: []),
-		...(isDenied('update')
-			? [
-					{
-						code: 'may-not-write' as const,
-						message:
-							`You lack permission to update ${resource} in ${facts.cluster.namespace}. ` +
-							`Helm would apply all resources and leave the release locked in pending-${getOperation(facts)}.`,
-						object: null,
-					},
-				]
-			: []),
-	];
-};
+const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => [
+	...checkRecordPermission(facts, 'create', 'Helm cannot write its release record and would change nothing.'),
+	...checkRecordPermission(
+		facts,
+		'update',
+		`Helm would apply all resources and leave the release locked in pending-${getOperation(facts)}.`,
+	),
+];
 
 const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
-	const isDenied = (verb: string): boolean =>
-		facts.denied.some(denied => denied.address === address && denied.verb === verb);
-	if (change === 'create' && refusal === null && isDenied('create')) {
+	if (change === 'create' && refusal === null && isDenied(facts, 'create', address)) {
 		return {
 			code: 'may-not-write',
 			message:
@@ -298,7 +253,7 @@ const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal
 		};
 	}
 
-	if (change !== 'delete' || !isDenied('delete')) {
+	if (change !== 'delete' || !isDenied(facts, 'delete', address)) {
 		return null;
 	}
 
@@ -322,27 +277,15 @@ const checkRollbackPermissions: RollbackCheck = (facts, _changes, objects) => [
 	...objects.map(object => checkResourcePermission(facts, object)).filter(blocker => blocker !== null),
 ];
 
-/**
- * Reports a hook at which the previous rollback to this target got stuck. It is likely to fail again and lock the
- * release.
- * Helm stores a rollback hook as `Running` before creating it and writes nothing when it fails (verified on Helm 3.22.0
- * and 4.3.1), so only the latest record shows this.
- */
 const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 	const last = findStoredRevision(history, history.believed.last);
-	if (last?.status !== 'pending-rollback' || getRollbackTarget(last) !== to || policy.noHooks.value) {
-		return [];
-	}
-
-	return listRollbackHooks(last.record.decoded?.release ?? null)
-		.filter(({hook}) => hook.lastRun.phase === 'Running' || hook.lastRun.phase === 'Failed')
-		.map(({event, hook}) => ({
-			code: 'hook-failed-before' as const,
-			message:
-				`The previous rollback to revision ${to} stopped at hook ${formatHookLabel(event, hook)}, which ` +
-				'will run again. If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.',
-			object: `${hook.kind}/${hook.name}`,
-		}));
+	return last?.status === 'pending-rollback' && getRollbackTarget(last) === to && !policy.noHooks.value
+		? checkFailedHooks(
+				listHooksForEvents(last.record.decoded?.release ?? null, ['pre-rollback', 'post-rollback']),
+				`rollback to revision ${to}`,
+				'If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.',
+			)
+		: [];
 };
 
 /** These apply to upgrades too. */
@@ -350,7 +293,7 @@ export const resourceChecks: readonly RollbackCheck[] = [
 	checkConsequences,
 	checkAbsentData,
 	checkCrdPruning,
-	checkUnownedRollbackDeletions,
+	(facts, _changes, objects) => checkUnownedDeletions(facts, objects, liveKeepPolicyHint),
 	checkForceConflictsSupported,
 	checkWaitForJobs,
 	checkWaitStrategy,

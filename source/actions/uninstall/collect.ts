@@ -1,10 +1,8 @@
 import type {PolicyFlags} from '../../config/policy.ts';
-import {resolvePolicy} from '../../config/resolve-policy.ts';
 import {findTransitiveDependents} from '../../config/types.ts';
 import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {findRelease, type ReleaseQuery} from '../../session/find-release.ts';
-import {identifyCluster} from '../../session/identity.ts';
 import {withCachedPayload} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {
@@ -14,9 +12,9 @@ import {
 	type AsyncTask,
 	type ProgressStep,
 } from '../../shared/progress.ts';
-import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
+import {notRequested, ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
-import {findHelmForPlan, finishPlanning} from '../preflight/collect.ts';
+import {collectHelmContext, failWithoutRecords, finishPlanning} from '../preflight/collect.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
 import {buildUninstallPlan} from './plan.ts';
@@ -80,63 +78,29 @@ async function* readUninstallFacts(
 		return read;
 	}
 
-	const {history, serverTime, facts: triageFacts} = read.value;
-	const {release} = history;
+	const {history, facts} = read.value;
 	if (history.revisions.length === 0) {
-		return fail(
-			'not-found',
-			`Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`,
-			`Run \`helm-triage triage ${release.namespace ?? session.location.namespace}/${name}\` for recovery options.`,
-		);
+		return failWithoutRecords(session, history, 'uninstall');
 	}
 
-	const {backend, readOnly, clientDead, staleAfter, location, config} = session;
 	yield createProgressStep('identifying the cluster');
-	const cluster = await identifyCluster(session, release.namespace ?? location.namespace, signal);
-	if (!cluster.ok) {
-		return cluster;
+	const context = await collectHelmContext(
+		cachedSession,
+		read.value,
+		{operation: 'uninstall', acknowledge, flags},
+		signal,
+	);
+	if (!context.ok) {
+		return context;
 	}
 
 	const dependentNames = findTransitiveDependents(
-		`${cluster.value.namespace}/${release.name}`,
-		config.dependencies,
+		`${context.value.cluster.namespace}/${history.release.name}`,
+		session.config.dependencies,
 	).difference(new Set(groupReleases));
-	return ok(
-		yield* collectUninstallFacts(
-			cachedSession,
-			{
-				history,
-				lock: triageFacts.lock,
-				clientDead,
-				now: serverTime,
-				staleAfter,
-				owners: triageFacts.owners,
-				...(await findHelmForPlan(cachedSession, signal)),
-				cluster: cluster.value,
-				helmFlags: location.helmFlags,
-				home: triageFacts.clusterContext.known ? triageFacts.clusterContext.value.namespace : notRequested,
-				keepHistory,
-				dependents: await findInstalledDependents(session, [...dependentNames].toSorted(), signal),
-				acknowledge,
-				policy: resolvePolicy(
-					'uninstall',
-					{
-						context: cluster.value.context,
-						namespace: cluster.value.namespace,
-						name: release.name,
-						isOwned: triageFacts.owners.length > 0,
-					},
-					config.policies,
-					flags,
-				),
-				policies: config.policies,
-				protection: config.protection,
-				backend,
-				readOnly,
-			},
-			signal,
-		),
-	);
+	const dependents = await findInstalledDependents(session, [...dependentNames].toSorted(), signal);
+	const home = facts.clusterContext.known ? facts.clusterContext.value.namespace : notRequested;
+	return ok(yield* collectUninstallFacts(cachedSession, {...context.value, home, keepHistory, dependents}, signal));
 }
 
 /**

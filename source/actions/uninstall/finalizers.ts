@@ -1,17 +1,12 @@
 import {isInHelmScheme} from '../../drift/predict/apply-method.ts';
-import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {isRolloutKind} from '../../kubernetes/workloads.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {listThirdPartyFinalizers, type ThirdPartyFinalizer} from '../preflight/finalizer-controller.ts';
+import {selectDeleted} from '../preflight/resources.ts';
 import {getFinalizerKey, type UninstallFacts} from './types.ts';
-
-const filterDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
-	objects.filter(({change}) => change === 'delete');
-
-const isWorkload = ({kind, apiVersion}: PlannedObject): boolean =>
-	getApiGroup(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 
 /** Omits the API group: `Deployment/NAMESPACE/NAME`. */
 const formatWorkloadAddress = ({kind, address}: PlannedObject): string =>
@@ -56,14 +51,14 @@ type StuckResource = {readonly object: PlannedObject; readonly open: readonly Th
 
 const listDeletedWorkloads = (objects: readonly PlannedObject[]): ReadonlySet<string> =>
 	new Set(
-		filterDeletedResources(objects)
-			.filter(object => isWorkload(object))
+		selectDeleted(objects)
+			.filter(object => isRolloutKind(object))
 			.map(object => formatWorkloadAddress(object)),
 	);
 
 const findStuckResources = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly StuckResource[] => {
 	const deletedWorkloads = listDeletedWorkloads(objects);
-	return filterDeletedResources(objects).flatMap(object => {
+	return selectDeleted(objects).flatMap(object => {
 		const unhandledFinalizers = listThirdPartyFinalizers(object.live).filter(
 			finalizer => findRunningControllers(facts, object, finalizer, deletedWorkloads).length === 0,
 		);
@@ -76,8 +71,8 @@ const findStuckResources = (facts: UninstallFacts, objects: readonly PlannedObje
  * 4.3.1).
  */
 const describeDeletedWorkloads = (objects: readonly PlannedObject[], {apiVersion, kind}: PlannedObject): string => {
-	const releaseWorkloads = filterDeletedResources(objects)
-		.filter(object => isWorkload(object))
+	const releaseWorkloads = selectDeleted(objects)
+		.filter(object => isRolloutKind(object))
 		.map(object => `${object.kind}/${object.address.split('/').at(-1)!}`);
 	return releaseWorkloads.length === 0
 		? ''
@@ -99,16 +94,23 @@ export const checkUnhandledFinalizers = (
 		const names = joinWithAnd(unhandledFinalizers.map(({name}) => name));
 		const managers = [...new Set(unhandledFinalizers.map(({writer}) => writer).filter(writer => writer !== null))];
 		const deletion = getPendingDeletion(object.live);
-		return {
-			code: 'finalizer-may-hang',
-			message: `The resource has finalizer${unhandledFinalizers.length === 1 ? '' : 's'} ${names}${managers.length === 0 ? '' : `, set by ${joinWithAnd(managers)}`}. ${deletion === null ? 'It will stay Terminating' : `It has been terminating since ${deletion.since} and will remain`} until a controller removes ${unhandledFinalizers.length === 1 ? 'the finalizer' : 'them'}.${unhandledFinalizers
-				.map(finalizer => describeMissingController(facts, object, finalizer, deletedWorkloads))
-				.filter((sentence, index, all) => all.indexOf(sentence) === index)
-				.join(
-					'',
-				)}${describeDeletedWorkloads(objects, object)} ${facts.keepHistory ? 'Helm still marks the release uninstalled' : 'Helm still deletes the release records'} and does not retry.`,
-			object: object.address,
-		};
+		const isOne = unhandledFinalizers.length === 1;
+		const message = [
+			`The resource has ${isOne ? 'finalizer' : 'finalizers'} ${names}`,
+			managers.length === 0 ? '. ' : `, set by ${joinWithAnd(managers)}. `,
+			deletion === null
+				? 'It will stay Terminating'
+				: `It has been terminating since ${deletion.since} and will remain`,
+			` until a controller removes ${isOne ? 'the finalizer' : 'them'}.`,
+			...new Set(
+				unhandledFinalizers.map(finalizer =>
+					describeMissingController(facts, object, finalizer, deletedWorkloads),
+				),
+			),
+			describeDeletedWorkloads(objects, object),
+			` Helm still ${facts.keepHistory ? 'marks the release uninstalled' : 'deletes the release records'} and does not retry.`,
+		].join('');
+		return {code: 'finalizer-may-hang', message, object: object.address};
 	});
 };
 
@@ -118,7 +120,7 @@ export const describeHandledFinalizers = (
 	objects: readonly PlannedObject[],
 ): readonly string[] => {
 	const deletedWorkloads = listDeletedWorkloads(objects);
-	return filterDeletedResources(objects).flatMap(object =>
+	return selectDeleted(objects).flatMap(object =>
 		listThirdPartyFinalizers(object.live).flatMap(finalizer => {
 			const running = findRunningControllers(facts, object, finalizer, deletedWorkloads);
 			return running.length === 0

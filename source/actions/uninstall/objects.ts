@@ -1,23 +1,18 @@
-import {Buffer} from 'node:buffer';
 import {listHookChanges, toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {Consequence} from '../../consequences/types.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook, Release} from '../../helm/types.ts';
-import type {KindScope} from '../../manifest/address.ts';
-import {
-	getUninstallPolicy,
-	isKeptAtUninstall,
-	resolveManifestObjects,
-	type ManifestObject,
-} from '../../manifest/objects.ts';
+import {getUninstallPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {readChartCrds} from '../../release/record/chart-files.ts';
+import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
 import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
+import {resolveResources} from '../preflight/facts.ts';
 import type {RetainedHook} from '../preflight/hook-objects.ts';
 import {
 	getReleaseToUninstall,
@@ -27,35 +22,17 @@ import {
 	type UninstallFacts,
 } from './types.ts';
 
-const getJsonProperty = (value: JsonValue, key: string): JsonValue => (isMapping(value) ? (value[key] ?? null) : null);
-
 /**
  * Returns the names of the CRDs in the stored chart's `crds/` directory. Helm installs them once and never upgrades or
  * deletes them.
  */
-export const listChartCrds = ({json}: Pick<Release, 'json'>): readonly string[] => {
-	// Avoid parsing a large record, since few charts have this directory.
-	if (!json.includes('"crds/')) {
-		return [];
-	}
-
-	const files = getJsonProperty(getJsonProperty(JSON.parse(json) as JsonValue, 'chart'), 'files');
-	return [
-		...new Set(
-			(isList(files) ? files : []).flatMap(file => {
-				const name = getJsonProperty(file, 'name');
-				const data = getJsonProperty(file, 'data');
-				return typeof name === 'string' && typeof data === 'string' && name.startsWith('crds/')
-					? splitManifest(Buffer.from(data, 'base64').toString()).flatMap(document =>
-							document.kind === 'CustomResourceDefinition' && document.name !== null
-								? [document.name]
-								: [],
-						)
-					: [];
-			}),
+export const listChartCrds = (release: Release): readonly string[] => [
+	...new Set(
+		splitManifest(readChartCrds(release)).flatMap(({kind, name}) =>
+			kind === 'CustomResourceDefinition' && name !== null ? [name] : [],
 		),
-	];
-};
+	),
+];
 
 const uninstallEvents = ['pre-delete', 'post-delete'] as const;
 
@@ -75,12 +52,11 @@ type ResolvedHook = {readonly hook: Hook; readonly objects: readonly ManifestObj
 export const resolveHookResources = (
 	facts: Pick<UninstallFacts, 'history' | 'hooks' | 'cluster' | 'served'>,
 ): readonly ResolvedHook[] => {
-	const kinds: readonly KindScope[] | null = facts.served.known ? facts.served.value.kinds : null;
 	const storedHooks = getReleaseToUninstall(facts)?.hooks ?? [];
 	return facts.hooks.flatMap(({index, documents}) =>
 		storedHooks[index] === undefined
 			? []
-			: [{hook: storedHooks[index], objects: resolveManifestObjects(documents, facts.cluster.namespace, kinds)}],
+			: [{hook: storedHooks[index], objects: resolveResources(facts, documents)}],
 	);
 };
 
@@ -114,14 +90,7 @@ type DeletionPrediction = Pick<PlannedObject, 'change' | 'why'>;
 /** Empty if the release is already uninstalled. */
 export const listUninstallResources = (
 	facts: Pick<UninstallFacts, 'documents' | 'cluster' | 'served' | 'history'>,
-): readonly ManifestObject[] =>
-	isAlreadyUninstalled(facts)
-		? []
-		: resolveManifestObjects(
-				facts.documents,
-				facts.cluster.namespace,
-				facts.served.known ? facts.served.value.kinds : null,
-			);
+): readonly ManifestObject[] => (isAlreadyUninstalled(facts) ? [] : resolveResources(facts, facts.documents));
 
 /**
  * Returns why an uninstall skips a stored document, or null if it deletes the resource.
@@ -201,14 +170,7 @@ const planResourceDeletion = (facts: UninstallFacts, object: ManifestObject): Pl
 	return createPlannedResource(object, {...predictDeletion(facts, object), ...liveSummary});
 };
 
-const uninstallChangeOrder: ReadonlyArray<PlannedObject['change']> = [
-	'delete',
-	'unknown',
-	'keep',
-	'same',
-	'create',
-	'patch',
-];
+const uninstallChangeOrder: ReadonlyArray<PlannedObject['change']> = ['delete', 'keep', 'same'];
 
 /**
  * Predicts the outcome for each distinct resource in the latest readable manifest, in the order deleted, kept, already

@@ -1,4 +1,3 @@
-import {getPolicyValues} from '../../config/policy.ts';
 import {buildHelmUninstallCommand} from '../../helm/command.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
@@ -6,16 +5,16 @@ import {
 	buildBasePlan,
 	buildClientDeadNotes,
 	buildClusterIdentityNotes,
+	buildHelmSteps,
 	buildResumeNotes,
-	createCheckStep,
-	createHistoryBackupStep,
-	watchStep,
+	formatTruncatedList,
 } from '../plan/build.ts';
 import {toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
+import {selectDeleted} from '../preflight/resources.ts';
 import {describeHandledFinalizers} from './finalizers.ts';
 import {
 	isUninstallHook,
@@ -25,16 +24,7 @@ import {
 	resolveHookResources,
 } from './objects.ts';
 import {findUninstallBlockers} from './preflight.ts';
-import {
-	getRevisionToUninstall,
-	isAlreadyUninstalled,
-	validateUninstallArguments,
-	type UninstallFacts,
-	type UninstallPlan,
-} from './types.ts';
-
-const formatTruncatedList = (items: readonly string[]): string =>
-	items.length <= 4 ? joinWithAnd(items) : `${items.slice(0, 4).join(', ')} and ${items.length - 4} more`;
+import {getRevisionToUninstall, isAlreadyUninstalled, type UninstallFacts, type UninstallPlan} from './types.ts';
 
 /** Explains how to recover the release, which depends on `--keep-history`. */
 const describeHistoryRetention = (facts: UninstallFacts): string => {
@@ -146,7 +136,7 @@ const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObj
 	...describeRemainingHooks(facts),
 	...describeSkippedHooks(facts),
 	...describeWaitBehavior(facts),
-	...buildPolicyNotes('uninstall', {...facts, release: facts.history.release}),
+	...buildPolicyNotes('uninstall', facts),
 	...describeUnreadableRecords(facts),
 	...buildClientDeadNotes(facts),
 	...buildClusterIdentityNotes(facts),
@@ -158,7 +148,7 @@ const describeUninstallEffect = (
 	objects: readonly PlannedObject[],
 	hookCount: number,
 ): string => {
-	const deletedCount = objects.filter(({change}) => change === 'delete').length;
+	const deletedCount = selectDeleted(objects).length;
 	const recordCount = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
 	return joinWithAnd([
 		...(isAlreadyUninstalled(facts)
@@ -188,42 +178,20 @@ const buildUninstallSteps = (
 	objects: readonly PlannedObject[],
 	hookCount: number,
 ): readonly PlanStep[] => {
-	const {history, helm, cluster, helmFlags, policy, keepHistory} = facts;
-	const deletedCount = objects.filter(({change}) => change === 'delete').length;
-	return [
-		createHistoryBackupStep(history),
+	const {release, keepHistory} = facts;
+	const deletedCount = selectDeleted(objects).length;
+	const records = keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted';
+	const resources = deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`;
+	return buildHelmSteps(
+		facts,
 		{
-			id: 'run',
-			title: isAlreadyUninstalled(facts)
-				? `delete the release records of ${history.release.name}`
-				: `uninstall ${history.release.name}`,
-			command:
-				validateUninstallArguments(facts) === null
-					? buildHelmUninstallCommand({
-							helm,
-							release: history.release.name,
-							namespace: cluster.namespace,
-							context: cluster.context,
-							flags: helmFlags,
-							policy: getPolicyValues(policy),
-							keepHistory,
-						})
-					: null,
-			patch: null,
+			title: `${isAlreadyUninstalled(facts) ? 'delete the release records of' : 'uninstall'} ${release.name}`,
+			buildCommand: target => buildHelmUninstallCommand({...target, keepHistory}),
 			effect: `Helm ${describeUninstallEffect(facts, objects, hookCount)}`,
-			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
 			reverse: describeUninstallRecovery(facts),
 		},
-		createCheckStep(
-			'check that ' +
-				(keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted') +
-				(deletedCount === 0
-					? ''
-					: ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`),
-			'Helm has exited',
-		),
-		...(facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep]),
-	];
+		`check that ${records}${deletedCount === 0 ? '' : ` and ${resources} gone`}`,
+	);
 };
 
 export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {

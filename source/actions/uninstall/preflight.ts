@@ -2,18 +2,24 @@ import {getUninstallPolicy} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {checkTargetNamespace} from '../flux/preflight.ts';
-import {formatHookLabel} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {
 	checkActiveLock,
+	checkApplyMethodPreserved,
 	checkHelmSupported,
 	checkManagedByOtherTool,
 	checkUninstallInProgress,
 } from '../preflight/environment.ts';
 import {checkExistingHookResource, type HookExecution} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
-import {checkMisplacedRecords} from '../preflight/records.ts';
+import {
+	checkLatestRecord,
+	checkMisplacedRecords,
+	checkRollbackArguments,
+	checkRollbackRecordInfo,
+} from '../preflight/records.ts';
+import {checkFailedHooks} from '../preflight/resources.ts';
 import {checkOrderPreserved} from '../preflight/sequencing.ts';
 import {findNewestRecord} from '../rollback/facts.ts';
 import {checkUnhandledFinalizers} from './finalizers.ts';
@@ -25,27 +31,7 @@ import {
 	checkUninstallResourcesReadable,
 	checkUnownedUninstallDeletions,
 } from './resource-checks.ts';
-import {
-	getReleaseToUninstall,
-	getRevisionToUninstall,
-	isAlreadyUninstalled,
-	validateUninstallArguments,
-	type UninstallFacts,
-} from './types.ts';
-
-/** Rejects names that Helm or a shell could misinterpret. */
-const checkUninstallArguments = (facts: UninstallFacts): readonly Blocker[] => {
-	const validationError = validateUninstallArguments(facts);
-	return validationError === null
-		? []
-		: [
-				{
-					code: 'bad-name',
-					message: `Cannot build a safe Helm command: ${validationError}.`,
-					object: facts.history.release.name,
-				},
-			];
-};
+import {getReleaseToUninstall, getRevisionToUninstall, isAlreadyUninstalled, type UninstallFacts} from './types.ts';
 
 /** If Helm cannot decode the latest record, it leaves that record and any resources that only that revision created. */
 const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Blocker[] => {
@@ -60,49 +46,14 @@ const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Block
 		];
 	}
 
-	if (newest.record.decoded?.ok === true) {
-		return [];
-	}
-
-	const {
-		record: {object, decoded},
-		revision,
-	} = newest;
-	if (decoded === null) {
-		return [
-			{
-				code: 'record-unread',
-				message: `The latest release record, revision ${revision}, could not be read, so the uninstall cannot be previewed.`,
-				object: object.name,
-			},
-		];
-	}
-
 	const {last} = history.believed;
-	return [
-		{
-			code: 'newest-undecodable',
-			message:
-				`Helm cannot read the latest release record, revision ${revision}. ` +
-				`${last === null ? 'It would find no release to uninstall.' : `It would delete the resources of revision ${last} and the readable records, but leave revision ${revision} and any resources that only it created.`} ` +
-				'Remove the record first with helm-triage repair --fix aside.',
-			object: object.name,
-		},
-	];
-};
-
-/** Helm 3.22.0 and 4.3.1 panic on a record without `info`. */
-const checkUninstallRecordInfo = (facts: UninstallFacts): readonly Blocker[] => {
-	const last = getRevisionToUninstall(facts);
-	return last?.record.decoded?.release?.hasInfo === false
-		? [
-				{
-					code: 'record-without-info',
-					message: `The release record of revision ${last.revision} has no "info" field, which crashes Helm.`,
-					object: last.record.object.name,
-				},
-			]
-		: [];
+	return checkLatestRecord(
+		history,
+		last === null
+			? 'It would find no release to uninstall.'
+			: `It would delete the resources of revision ${last} and the readable records, ` +
+					`but leave revision ${newest.revision} and any resources that only it created.`,
+	);
 };
 
 /**
@@ -119,34 +70,6 @@ const checkAlreadyUninstalled = (facts: UninstallFacts): readonly Blocker[] =>
 				},
 			]
 		: [];
-
-/**
- * Helm 3 drops `apply_method` from every record it rewrites, which matters only with `--keep-history` (verified with
- * 3.22.0 on records from 4.3.1).
- */
-const checkUninstallApplyMethodLoss = (facts: UninstallFacts): readonly Blocker[] => {
-	const {
-		helm,
-		history: {revisions},
-		keepHistory,
-	} = facts;
-	const helm4Revision = [
-		getRevisionToUninstall(facts),
-		...revisions.filter(({status}) => status === 'deployed'),
-	].find(revision => revision !== null && revision.applyMethod !== null);
-	return keepHistory && helm?.major === 3 && helm4Revision
-		? [
-				{
-					code: 'helm3-drops-apply-method',
-					message:
-						`Helm 4 wrote revision ${helm4Revision.revision} (apply_method ` +
-						`${helm4Revision.applyMethod}). Helm ${helm.version} would permanently drop that field ` +
-						'from the kept record. Use Helm 4 if you can.',
-					object: null,
-				},
-			]
-		: [];
-};
 
 const checkDependentReleases = ({dependents}: Pick<UninstallFacts, 'dependents'>): readonly Blocker[] => {
 	if (dependents.length === 0) {
@@ -227,24 +150,13 @@ const checkUninstallKinds = (facts: UninstallFacts): readonly Blocker[] =>
 const checkUninstallManifests = (facts: UninstallFacts): readonly Blocker[] =>
 	checkManifestSyntax(listUninstallManifests(facts));
 
-/**
- * Reports a hook at which the previous uninstall got stuck and which is likely to fail again.
- * Helm stores a hook as `Running` before creating it and writes nothing when it fails (verified on Helm 3.22.0 and
- * 4.3.1).
- */
 const checkFailedUninstallHooks = (facts: UninstallFacts): readonly Blocker[] =>
-	getRevisionToUninstall(facts)?.status === 'uninstalling'
-		? listUninstallHooks(facts)
-				.filter(({hook}) => hook.lastRun.phase === 'Running' || hook.lastRun.phase === 'Failed')
-				.map(({event, hook}) => ({
-					code: 'hook-failed-before',
-					message:
-						`The previous uninstall stopped at hook ${formatHookLabel(event, hook)}, which will run ` +
-						'again. If it fails, nothing is deleted and the release stays uninstalling. ' +
-						'--no-hooks skips hooks, including any backup or cleanup they perform.',
-					object: `${hook.kind}/${hook.name}`,
-				}))
-		: [];
+	checkFailedHooks(
+		getRevisionToUninstall(facts)?.status === 'uninstalling' ? listUninstallHooks(facts) : [],
+		'uninstall',
+		'If it fails, nothing is deleted and the release stays uninstalling. ' +
+			'--no-hooks skips hooks, including any backup or cleanup they perform.',
+	);
 
 /** Reports leftover hook resources that no delete policy removes before the hook runs. */
 const checkLeftoverUninstallHooks = (facts: UninstallFacts): readonly Blocker[] => {
@@ -270,11 +182,11 @@ type UninstallCheck = (facts: UninstallFacts, objects: readonly PlannedObject[])
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
 const uninstallChecks: readonly UninstallCheck[] = [
-	checkUninstallArguments,
+	checkRollbackArguments,
 	checkUninstallRecordReadable,
 	checkTargetNamespace,
 	checkMisplacedRecords,
-	checkUninstallRecordInfo,
+	checkRollbackRecordInfo,
 	checkAlreadyUninstalled,
 	checkActiveLock,
 	checkUninstallInProgress,
@@ -290,7 +202,7 @@ const uninstallChecks: readonly UninstallCheck[] = [
 	checkFailedUninstallHooks,
 	checkLeftoverUninstallHooks,
 	checkUninstallResourcesReadable,
-	checkUninstallApplyMethodLoss,
+	facts => (facts.keepHistory ? checkApplyMethodPreserved(facts) : []),
 	facts => checkOrderPreserved(facts, 'uninstall'),
 	checkHelmSupported,
 ];

@@ -1,6 +1,6 @@
 import {collectRelated} from '../../consequences/collect.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
-import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
 import {getRecordReleaseName} from '../../release/history/identity.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -9,7 +9,7 @@ import {createProgressStep, drainSteps, forwardProgress, type ProgressStep} from
 import {notRequested, toKnown, toUnknown} from '../../shared/result.ts';
 import {dryRunExistingHooks, readResourcesByAddress} from '../preflight/collect.ts';
 import {listThirdPartyFinalizers, type ControllerSearchResult} from '../preflight/finalizer-controller.ts';
-import {findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
+import {findMissingHelmPermissions} from '../preflight/permissions.ts';
 import {findFinalizerController} from '../repair/collect.ts';
 import {
 	getUninstallHookMethod,
@@ -19,6 +19,7 @@ import {
 	listUninstallResources,
 	planUninstallResources,
 	predictUninstallConsequences,
+	resolveHookResources,
 } from './objects.ts';
 import {getFinalizerKey, getReleaseToUninstall, type UninstallFacts} from './types.ts';
 
@@ -109,20 +110,6 @@ const readCascadeFacts = async (
 	};
 };
 
-type OperationTarget = Omit<ResourceOperation, 'verb'>;
-
-const listUninstallOperations = (
-	deletions: readonly OperationTarget[],
-	hookObjects: readonly OperationTarget[],
-): readonly ResourceOperation[] => {
-	const toOperations = (
-		objects: readonly OperationTarget[],
-		verb: ResourceOperation['verb'],
-	): readonly ResourceOperation[] =>
-		objects.map(({address, apiVersion, kind}) => ({address, apiVersion, kind, verb}));
-	return [...toOperations(deletions, 'delete'), ...toOperations(hookObjects, 'create')];
-};
-
 /**
  * Reads the manifest and hooks of the revision that Helm will uninstall, API discovery, the live resources and any
  * cascading deletions.
@@ -153,12 +140,10 @@ export async function* collectUninstallFacts(
 	yield createProgressStep('discovering API resources');
 	const discovery = await cluster.discover(signal);
 	const served: UninstallFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
-	const kinds = served.known ? served.value.kinds : null;
 	const manifestFacts: UninstallFacts = {...baseFacts, ...emptyUninstallClusterFacts, ...manifests, served};
 	const objects = listUninstallResources(manifestFacts);
-	const {namespace} = baseFacts.cluster;
-	const hookObjects = hooks.flatMap(({index, documents}) =>
-		resolveManifestObjects(documents, namespace, kinds).map(object => ({object, hook: releaseHooks[index]!})),
+	const hookObjects = resolveHookResources(manifestFacts).flatMap(({hook, objects: resolved}) =>
+		resolved.map(object => ({object, hook})),
 	);
 	yield createProgressStep(`reading ${formatCount(objects.length + hookObjects.length, 'live resource')}`);
 	const resourcesByAddress = new Map(
@@ -174,6 +159,9 @@ export async function* collectUninstallFacts(
 	}
 
 	const running = new Set(listUninstallHooks(liveFacts).map(({hook}) => hook));
+	const created = hookObjects
+		.filter(({hook}) => running.has(hook))
+		.map(({object}) => ({...object, change: 'create' as const}));
 	yield createProgressStep('checking permissions and cascading deletions');
 	const [cascadeFacts, hookDryRuns, denied] = await Promise.all([
 		readCascadeFacts(cachedSession, liveFacts, resourcesToDelete, signal),
@@ -187,16 +175,8 @@ export async function* collectUninstallFacts(
 			: emptyUninstallClusterFacts.hookDryRuns,
 		findMissingHelmPermissions(
 			cluster,
-			{
-				objects: listUninstallOperations(
-					deletions,
-					hookObjects.filter(({hook}) => running.has(hook)).map(({object}) => object),
-				),
-				records: ['update', 'delete'],
-				driver: liveFacts.history.release.driver,
-				namespace,
-			},
-			served,
+			liveFacts,
+			{objects: [...deletions, ...created], records: ['update', 'delete']},
 			signal,
 		),
 	]);

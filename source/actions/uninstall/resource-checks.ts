@@ -1,17 +1,15 @@
-import {getStorageResource} from '../../release/record/storage-object.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
+import {isDenied} from '../preflight/facts.ts';
+import {checkRecordPermission, checkUnownedDeletions, selectDeleted} from '../preflight/resources.ts';
 import {listUninstallHooks, predictUninstallConsequences} from './objects.ts';
 import {skipsUnownedResources, type UninstallFacts} from './types.ts';
 
 const storedKeepPolicyHint =
 	'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; ' +
 	'an uninstall ignores the live annotation.';
-
-const selectDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
-	objects.filter(({change}) => change === 'delete');
 
 const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: string): string => {
 	const lost = [
@@ -27,37 +25,10 @@ export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly 
 		return {code, message: `${message}${releases} ${storedKeepPolicyHint}`, object};
 	});
 
-/** Before 4.3, Helm deletes by name without checking ownership (verified on 3.22.0 and 4.3.1). */
 export const checkUnownedUninstallDeletions = (
 	facts: UninstallFacts,
 	objects: readonly PlannedObject[],
-): readonly Blocker[] =>
-	skipsUnownedResources(facts)
-		? []
-		: selectDeletedResources(objects)
-				.filter(
-					({live, owner}) =>
-						live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`,
-				)
-				.map(({address, owner}): Blocker =>
-					owner === null
-						? {
-								code: 'deletes-unmarked',
-								message:
-									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it has ` +
-									'no ownership metadata: it was recreated outside Helm or never managed by it. ' +
-									storedKeepPolicyHint,
-								object: address,
-							}
-						: {
-								code: 'deletes-foreign',
-								message:
-									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it now ` +
-									`belongs to release ${owner}. Helm 4.3 and later leave it. ` +
-									storedKeepPolicyHint,
-								object: address,
-							},
-				);
+): readonly Blocker[] => checkUnownedDeletions(facts, objects, `Helm 4.3 and later leave it. ${storedKeepPolicyHint}`);
 
 /** Helm 4.3 reads each resource first and skips those it cannot read. Older versions delete by name. */
 export const checkUninstallResourcesReadable = (
@@ -66,7 +37,7 @@ export const checkUninstallResourcesReadable = (
 ): readonly Blocker[] =>
 	facts.backend === 'folder'
 		? []
-		: selectDeletedResources(objects).flatMap(({address}): Blocker[] => {
+		: selectDeleted(objects).flatMap(({address}): Blocker[] => {
 				const found = facts.live.get(address);
 				if (found === undefined || found.known) {
 					return [];
@@ -86,36 +57,18 @@ export const checkUninstallResourcesReadable = (
 				];
 			});
 
-const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocker[] => {
-	const isDenied = (verb: string): boolean =>
-		facts.denied.some(denied => denied.address === null && denied.verb === verb);
-	const resource = getStorageResource(facts.history.release.driver);
-	const {namespace} = facts.cluster;
-	return [
-		...(!facts.keepHistory && isDenied('delete')
-			? [
-					{
-						code: 'may-not-write' as const,
-						message:
-							`You lack permission to delete ${resource} in ${namespace}. ` +
-							'Helm would delete all resources, then fail and leave the release records behind.',
-						object: null,
-					},
-				]
-			: []),
-		...(facts.keepHistory && isDenied('update')
-			? [
-					{
-						code: 'may-not-write' as const,
-						message:
-							`You lack permission to update ${resource} in ${namespace}. ` +
-							'Helm would delete all resources, but the release would still appear installed.',
-						object: null,
-					},
-				]
-			: []),
-	];
-};
+const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocker[] =>
+	facts.keepHistory
+		? checkRecordPermission(
+				facts,
+				'update',
+				'Helm would delete all resources, but the release would still appear installed.',
+			)
+		: checkRecordPermission(
+				facts,
+				'delete',
+				'Helm would delete all resources, then fail and leave the release records behind.',
+			);
 
 /**
  * Reports permissions that are known to be missing. Helm would delete the other resources and then fail with `failed to
@@ -125,13 +78,11 @@ export const checkUninstallPermissions = (
 	facts: UninstallFacts,
 	objects: readonly PlannedObject[],
 ): readonly Blocker[] => {
-	const isDenied = (address: string, verb: string): boolean =>
-		facts.denied.some(denied => denied.address === address && denied.verb === verb);
 	const manifestAddresses = new Set(objects.map(({address}) => address));
 	return [
 		...checkUninstallRecordPermissions(facts),
 		...objects
-			.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete'))
+			.filter(({change, address}) => change === 'delete' && isDenied(facts, 'delete', address))
 			.map(({address}): Blocker => ({
 				code: 'may-not-write',
 				message:

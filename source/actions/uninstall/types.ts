@@ -1,57 +1,30 @@
-import type {Policy, ReleasePolicies} from '../../config/policy.ts';
-import type {RelatedLookup} from '../../consequences/types.ts';
-import {validateCommandTarget} from '../../helm/command.ts';
-import type {HelmBinary, Release} from '../../helm/types.ts';
-import type {KindScope} from '../../manifest/address.ts';
+import type {Policy} from '../../config/policy.ts';
+import {isHelmAtLeast} from '../../helm/command.ts';
+import type {Release} from '../../helm/types.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import type {Lock, Revision} from '../../release/history/types.ts';
-import type {JsonValue} from '../../shared/json.ts';
-import type {AppError, MaybeKnown} from '../../shared/result.ts';
-import {stripControlCharacters} from '../../shared/safe-text.ts';
+import type {Revision} from '../../release/history/types.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
 import type {NamespaceState} from '../../triage/collect/cluster-conditions.ts';
-import type {ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
-import type {PlanContext} from '../plan/build.ts';
 import type {Plan} from '../plan/types.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';
+import type {HelmFacts} from '../preflight/facts.ts';
 import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 
-/** An RBAC permission that the user lacks. A null `address` refers to the release records. */
-type DeniedUninstallPermission = {readonly verb: 'create' | 'update' | 'delete'; readonly address: string | null};
-
 /** The inputs to an uninstall plan. Data that could not be read is treated as unknown, never as absent. */
-export type UninstallFacts = PlanContext & {
-	readonly lock: Lock | null;
-	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
-	readonly clientDead: string | null;
-	/** Server time, milliseconds since the epoch. */
-	readonly now: number | null;
-	/** Age in seconds after which a lock counts as stale. */
-	readonly staleAfter: number;
-	readonly owners: readonly ExternalOwner[];
-	readonly helm: HelmBinary | null;
-	/** The error from locating the Helm binary. Null if it was found or not searched for. */
-	readonly helmProblem: AppError | null;
-	/** Helm connection flags other than context and namespace. */
-	readonly helmFlags: readonly string[];
-	/** Uncached API discovery results. `unanswered` lists the group versions that did not respond. */
-	readonly served: MaybeKnown<{readonly kinds: readonly KindScope[]; readonly unavailableGroups: readonly string[]}>;
+export type UninstallFacts = HelmFacts & {
 	/** The manifest of the latest revision that Helm can read. */
 	readonly documents: readonly ManifestDocument[];
 	/** That revision's hook manifests, each with its index in the record. */
 	readonly hooks: ReadonlyArray<{readonly index: number; readonly documents: readonly ManifestDocument[]}>;
 	/** Names of the CRDs in the chart's `crds/` directory, which an uninstall never deletes. */
 	readonly crds: readonly string[];
-	/** Live manifest and hook resources, keyed by address. Null means that the resource does not exist. */
-	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
 	/**
 	 * Dry-run results for hooks whose resources already exist, keyed by address. Empty unless Helm uses server-side
 	 * apply.
 	 */
 	readonly hookDryRuns: ReadonlyMap<string, DryRunResult>;
-	/** Resources outside the manifest, such as claims and the objects of a CRD. */
-	readonly related: RelatedLookup;
 	/** Other releases in each namespace to be deleted, keyed by namespace. */
 	readonly releasesIn: ReadonlyMap<string, readonly string[]>;
 	/** Likely controllers for the third-party finalizers on resources to be deleted, keyed by `getFinalizerKey`. */
@@ -60,13 +33,7 @@ export type UninstallFacts = PlanContext & {
 	readonly home: MaybeKnown<NamespaceState | null>;
 	/** Releases that depend on this one according to the config file and will stay installed. */
 	readonly dependents: readonly DependentRelease[];
-	/** Permissions that the uninstall needs and the API server denies. */
-	readonly denied: readonly DeniedUninstallPermission[];
-	readonly policy: Policy;
-	/** The config file settings from which `policy` was resolved. */
-	readonly policies: ReleasePolicies;
 	readonly keepHistory: boolean;
-	readonly acknowledge: readonly string[];
 };
 
 /** `seen` is false if the release's existence could not be verified. */
@@ -93,19 +60,7 @@ export const isAlreadyUninstalled = (facts: Pick<UninstallFacts, 'history'>): bo
  * Helm 4.3 and later check ownership before deleting a resource (verified on 4.3.1; 3.22.0 deletes by name). Without a
  * Helm binary, assumes the older, more destructive behavior.
  */
-export const skipsUnownedResources = ({helm}: Pick<UninstallFacts, 'helm'>): boolean =>
-	helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
-
-/** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const validateUninstallArguments = ({
-	history,
-	cluster,
-	helmFlags,
-}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null =>
-	validateCommandTarget({release: history.release.name, namespace: cluster.namespace, context: cluster.context}) ??
-	(helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag)
-		? 'a connection flag contains a control character'
-		: null);
+export const skipsUnownedResources = ({helm}: Pick<UninstallFacts, 'helm'>): boolean => isHelmAtLeast(helm, 4, 3);
 
 /** A plan in which Helm deletes the resources of the latest readable revision and the release records. */
 export type UninstallPlan = Plan & {

@@ -42,6 +42,7 @@ export const buildUninstallFacts = (history: History, changes: UninstallFactOver
 	const clientDead = changes.clientDead ?? null;
 	const release = getReleaseToUninstall({history});
 	return {
+		release: history.release,
 		history,
 		lock: evaluateLock(history, {now, nowIsFloor: false, staleAfter: 900, clientDead}),
 		clientDead,

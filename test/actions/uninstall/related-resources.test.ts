@@ -2,11 +2,12 @@ import {Buffer} from 'node:buffer';
 import {describe, expect, it} from 'vitest';
 import {listThirdPartyFinalizers} from '../../../source/actions/preflight/finalizer-controller.ts';
 import {listChartCrds} from '../../../source/actions/uninstall/objects.ts';
+import type {Release} from '../../../source/helm/types.ts';
 
 const crdManifest = (name: string): string =>
 	`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: ${name}\n`;
 const buildChartFile = (name: string, text: string) => ({name, data: Buffer.from(text).toString('base64')});
-const buildRelease = (chart: unknown) => ({json: JSON.stringify({name: 'web', chart})});
+const buildRelease = (chart: unknown) => ({json: JSON.stringify({name: 'web', chart})}) as Release;
 
 describe('listChartCrds', () => {
 	it('lists each CRD under crds/ once, including multi-document files', () => {
