@@ -42,10 +42,9 @@ function toRollbackCheck(
 		return {revision, blockers: [], unchecked: plan.problem.message, lacksPermissions: false, replacesPods: false};
 	}
 
-	const {reasons, notes, steps, policy} = plan.value;
+	const {reasons, steps, policy} = plan.value;
 	const gaps = reasons.filter(({code}) => permissionCodes.has(code) || inconclusiveCodes.has(code));
-	const skippedDryRuns =
-		backend === 'cluster' ? notes.find(note => note.includes('without a server-side dry run')) : undefined;
+	const skippedDryRuns = backend === 'cluster' ? plan.value.skippedDryRuns[0] : undefined;
 	return {
 		revision,
 		blockers: reasons

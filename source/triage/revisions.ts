@@ -139,13 +139,5 @@ export const hasSameUserValues = (release: Release, other: Release): boolean => 
 	return isSame;
 };
 
-const maxSummarizedChanges = 3;
-
-/** Lists the first changes that a finding blames. One value is often rendered into several fields. */
-export const summarizeChanges = ({changes = []}: Finding): readonly string[] => {
-	const lines = [...new Set(changes.map(({summary}) => summary))];
-	const kept = maxSummarizedChanges - 1;
-	return lines.length > maxSummarizedChanges
-		? [...lines.slice(0, kept), `${lines.length - kept} more changes`]
-		: lines;
-};
+export const summarizeChanges = ({changes = []}: Finding): readonly string[] =>
+	[...new Set(changes.map(({summary}) => summary))].slice(0, 3);

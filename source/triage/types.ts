@@ -238,35 +238,17 @@ export type Finding = {
 		readonly summary: string;
 		readonly resource: ResourceReference;
 	};
-	/** Set together with `cause`. `getImpact` covers the other findings. */
-	readonly impact?: Impact;
+	readonly impact: Impact;
 	readonly changes?: readonly Change[];
 	/** The code of a cause that explains this finding and is reported by another one. */
 	readonly symptomOf?: string;
 
+	/** A remark that does not keep the release from being healthy. */
+	readonly isNote?: boolean;
 	/** The other release that is at fault. */
 	readonly upstream?: ReleaseAddress;
 	/** How long the failing container ran before it last failed. */
 	readonly survivedMs?: number | null;
-};
-
-/** A rule's page in the runbook. */
-type RulePage = {
-	readonly meaning: string;
-	readonly impact: string;
-	readonly evidence: string;
-	readonly safe: string;
-	readonly dangerous: string;
-	readonly sources: readonly string[];
-};
-
-/** A runbook rule: its ID, its page and a pure function that evaluates it. */
-export type Rule = {
-	readonly id: RuleId;
-	readonly title: string;
-	readonly severity: Severity;
-	readonly page: RulePage;
-	readonly evaluate?: (facts: Facts) => Finding | null;
 };
 
 type RevisionMatch = Omit<MatchScore, 'images'> & {

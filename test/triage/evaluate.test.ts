@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import {formatLiveSummary} from '../../source/triage/detect/live-state.ts';
+import {formatLiveSummary} from '../../source/triage/render/view.ts';
 import type {Facts, Triage} from '../../source/triage/types.ts';
 import {buildFacts, helm3} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';

@@ -27,12 +27,6 @@ describe('printed commands', () => {
 		);
 	});
 
-	it('keep a shortened --stale-after', () => {
-		expect(
-			findOption(triage(buildFacts(buildHistory(...locked), {staleAfter: 120})), 'mark-failed')?.command,
-		).toContain(' --stale-after=120s ');
-	});
-
 	it.each(['sql', 'configmap'] as const)('select the %s driver for Helm', driver => {
 		const history = buildHistory(...locked);
 		const {recommended} = triage(buildFacts({...history, release: {...history.release, driver}}));

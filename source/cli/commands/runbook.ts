@@ -1,11 +1,11 @@
 import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../config/types.ts';
+import {listRuleSections, runbookRules} from '../../explain/catalog/runbook.ts';
+import type {Rule} from '../../explain/catalog/types.ts';
 import {fail, type ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {wrapText} from '../../shared/text-layout.ts';
 import {formatRuleIndexMarkdown, formatRuleMarkdown} from '../../triage/render/markdown.ts';
-import {runbookRules} from '../../explain/catalog/runbook.ts';
-import type {Rule} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTeamNote, serializeTeamNote} from '../output/findings.ts';
 import type {Output} from '../output/output.ts';
@@ -125,11 +125,8 @@ const printRule = (id: string, {output, format}: CommandContext, notes: TeamNote
 	return 0;
 };
 
-const formatRunbookPage = (
-	{id, title, severity, page: content}: Rule,
-	note: TeamNote | null,
-	output: Output,
-): SafeText => {
+const formatRunbookPage = (rule: Rule, note: TeamNote | null, output: Output): SafeText => {
+	const {id, title, severity, page} = rule;
 	const formatSection = (header: SafeText, text: string): SafeText =>
 		joinSafeText(
 			[header, ...wrapText(output.text(text), (output.columns ?? 80) - 2).map(line => safeText`  ${line}`)],
@@ -139,12 +136,8 @@ const formatRunbookPage = (
 		[
 			safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`,
 			...(note === null ? [] : [formatTeamNote(note, output, output.columns ?? 80)]),
-			formatSection(safeLiteral('Meaning'), content.meaning),
-			formatSection(safeLiteral('Impact'), content.impact),
-			formatSection(safeLiteral('Diagnosis'), content.evidence),
-			formatSection(safeLiteral('Mitigation'), content.safe),
-			formatSection(safeLiteral('Avoid'), content.dangerous),
-			formatSection(safeLiteral('Sources'), content.sources.join('\n')),
+			...listRuleSections(rule).map(([label, text]) => formatSection(output.name(label), text)),
+			formatSection(safeLiteral('Sources'), page.sources.join('\n')),
 		],
 		safeLiteral('\n\n'),
 	);

@@ -1,10 +1,16 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
-import type {Confidence} from '../../explain/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
-import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {compareImages, formatLiveSummary} from '../../triage/detect/live-state.ts';
-import {getImpact} from '../../triage/link/rank.ts';
+import {
+	confidenceLabels,
+	describeChecks,
+	formatUnchecked,
+	getHealthVerdict,
+	listFindingSections,
+	listOptions,
+	type OptionView,
+} from '../../triage/render/view.ts';
 import type {Finding, Option, ResourceReference, Severity, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, type Tone} from './color.ts';
 import {serializeLock} from './history.ts';
@@ -36,28 +42,18 @@ const serializeRevisionMatches = (match: Triage['match'], output: Output): SafeJ
 	}));
 
 /** Formats one line per revision, or nothing if only one revision was compared with live state. */
-const formatRevisionMatches = (match: Triage['match'], output: Output): readonly SafeText[] =>
-	match.length < 2
-		? []
-		: match.map(score => {
-				const {revision, status, objects, equal, differs, missing, unknown, ready, images} = score;
-				const counts: ReadonlyArray<readonly [number, SafeText]> = [
-					[differs, safeLiteral('differ')],
-					[missing, safeLiteral('missing')],
-					[unknown, safeLiteral('unknown')],
-				];
-				return joinSafeText(
-					[
-						safeText`revision ${revision} (${sanitizeReleaseStatus(status, output) ?? safeLiteral('no status')}): ${equal} of ${objects} resources match`,
-						...counts.filter(([count]) => count > 0).map(([count, label]) => safeText`${count} ${label}`),
-						safeText`${ready} ready`,
-						...(compareImages(match).length === 0
-							? []
-							: [safeText`${countMatchingImages(score)} of ${images.length} images match`]),
-					],
-					safeLiteral(', '),
-				);
-			});
+const formatRevisionMatches = (match: Triage['match']): readonly string[] =>
+	(match.length < 2 ? [] : match).map(score => {
+		const {revision, status, objects, equal, differs, missing, unknown, ready, images} = score;
+		return [
+			`revision ${revision} (${status ?? 'no status'}): ${equal} of ${objects} resources match`,
+			...Object.entries({differ: differs, missing, unknown})
+				.filter(([, count]) => count > 0)
+				.map(([label, count]) => `${count} ${label}`),
+			`${ready} ready`,
+			...(images.length === 0 ? [] : [`${countMatchingImages(score)} of ${images.length} images match`]),
+		].join(', ');
+	});
 
 const serializeRollbackTarget = ({revision, why, passedOver}: Recommendation, output: Output): SafeJson => ({
 	revision,
@@ -69,19 +65,12 @@ const serializeRollbackTarget = ({revision, why, passedOver}: Recommendation, ou
 });
 
 /** Explains the rollback target, but only if a rollback is offered and a newer revision was skipped. */
-const formatRollbackTargetLines = (
-	{findings, target}: Pick<Triage, 'findings' | 'target'>,
-	output: Output,
-): readonly SafeText[] =>
+const formatRollbackTarget = ({findings, target}: Triage): readonly string[] =>
 	target.passedOver.length === 0 || findings.every(({options}) => options.every(({id}) => id !== 'rollback'))
 		? []
 		: [
-				target.revision === null
-					? safeText`none: ${output.text(target.why)}`
-					: safeText`revision ${target.revision}: ${output.text(target.why)}`,
-				...target.passedOver.map(
-					({revision, why}) => safeText`skipped revision ${revision}: ${output.text(why)}`,
-				),
+				`${target.revision === null ? 'none' : `revision ${target.revision}`}: ${target.why}`,
+				...target.passedOver.map(({revision, why}) => `skipped revision ${revision}: ${why}`),
 			];
 
 export const serializeTeamNote = (note: TeamNote | null, output: Output): SafeJson =>
@@ -110,7 +99,7 @@ export const formatTeamNote = ({note, links, commands}: TeamNote, output: Output
  * compares recent revisions with live resources, and is empty if those were not read.
  */
 export const serializeTriage = (
-	{release, verdict, lock, findings, recommended, target, match, unknown}: Triage,
+	{release, verdict, lock, findings, recommended, target, match, checked, unknown}: Triage,
 	output: Output,
 	notes: TeamNotes,
 ): SafeJson => ({
@@ -122,6 +111,7 @@ export const serializeTriage = (
 	lock: serializeLock(lock, output),
 	target: serializeRollbackTarget(target, output),
 	match: serializeRevisionMatches(match, output),
+	checked: checked.map(text => output.text(text)),
 });
 
 const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
@@ -131,22 +121,10 @@ const serializeResource = ({kind, namespace, name}: ResourceReference, output: O
 });
 
 const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
-	const {
-		row: ruleId,
-		severity,
-		confidence,
-		title,
-		cause,
-		changes = [],
-		symptomOf = null,
-		evidence,
-		options,
-		avoid,
-	} = finding;
-	const impact = getImpact(finding);
-	const optional = (text: string | null): SafeText | null => (text === null ? null : output.text(text));
+	const {row, severity, confidence, title, cause, impact, changes = [], upstream, evidence, options, avoid} = finding;
+	const optional = (text: string | null = null): SafeText | null => (text === null ? null : output.text(text));
 	return {
-		row: output.name(ruleId),
+		row: output.name(row),
 		severity: safeLiteral(severity),
 		confidence: safeLiteral(confidence),
 		title: output.text(title),
@@ -170,8 +148,11 @@ const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote
 			before: optional(change.before),
 			after: optional(change.after),
 			summary: output.text(change.summary),
+			confidence: safeLiteral(change.confidence ?? 'likely'),
+			reason: optional(change.reason),
 		})),
-		symptomOf: optional(symptomOf),
+		symptomOf: optional(finding.symptomOf),
+		upstream: upstream ? {namespace: output.name(upstream.namespace), name: output.name(upstream.name)} : null,
 		evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
 		options: options.map(option => serializeTriageOption(option, output)),
 		avoid: avoid.map(output.text),
@@ -189,133 +170,43 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	undo: output.text(undo),
 });
 
-const confidenceLabels: Readonly<Record<Confidence, SafeText>> = {
-	certain: safeLiteral('certain'),
-	likely: safeLiteral('likely'),
-	'cannot-tell': safeLiteral('uncertain'),
-};
-
 const severityTones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
 
-const newline = safeLiteral('\n');
-const recommendedSuffix = safeLiteral(', recommended');
-const emptyText = safeLiteral('');
-const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
+type Lines = readonly SafeText[];
 
-/**
- * Formats each finding with its evidence, options and team notes. Commands are never wrapped, so they can be pasted.
- */
-export const formatTriage = (triage: Triage, output: Output, notes: TeamNotes): SafeText => {
-	const {release, findings, unknown} = triage;
+const getTextWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
+
+/** `margin` is the number of columns that the caller needs for indentation. */
+export const wrapLine = (text: string, output: Output, margin = 0): Lines =>
+	wrapText(output.text(text), getTextWidth(output) - margin);
+
+/** Puts the release above the blocks, and blank lines between them. */
+export function formatBlocks({release}: Triage, blocks: readonly Lines[], output: Output): SafeText {
 	const name = formatReleaseReference(release, output);
 	return joinSafeText(
 		[
 			release.revision === null ? name : safeText`${name}, latest revision ${release.revision}`,
-			...(findings.length === 0
-				? [formatHealthySummary(triage, output)]
-				: findings.map(finding =>
-						joinSafeText(
-							[
-								formatTriageFinding(finding, triage.recommended, output),
-								...formatFindingTeamNote(finding, notes, output),
-							],
-							newline,
-						),
-					)),
-			...formatOptionalTriageSection(
-				safeLiteral('Revisions compared with live state'),
-				formatRevisionMatches(triage.match, output),
-				output,
-			),
-			...formatOptionalTriageSection(
-				safeLiteral('Rollback target'),
-				formatRollbackTargetLines(triage, output),
-				output,
-			),
-			...(unknown.length === 0
-				? []
-				: [
-						formatTriageSection(
-							safeLiteral('Could not determine'),
-							unknown.map(({what, verb}) =>
-								verb === null
-									? output.text(what)
-									: safeText`${output.text(what)} (${output.text(verb)})`,
-							),
-							output,
-						),
-					]),
+			...blocks.filter(lines => lines.length > 0).map(lines => joinSafeText(lines, safeLiteral('\n'))),
 		],
 		safeLiteral('\n\n'),
 	);
-};
+}
 
-const formatHealthySummary = (triage: Triage, output: Output): SafeText => {
-	const live = formatLiveSummary(triage);
-	return live === null
-		? safeLiteral('Nothing to do, based on the release records.')
-		: safeText`Nothing to do: ${output.text(live)}.`;
-};
+export const formatSection = (label: string, lines: readonly string[], output: Output): Lines =>
+	lines.length === 0 ? [] : [output.name(label), ...indentLines(lines.flatMap(line => wrapLine(line, output, 2)))];
 
-export const getTextWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
+export function formatHealth(triage: Triage, output: Output): Lines {
+	const [verdict, checks] = [getHealthVerdict(triage), describeChecks(triage)];
+	const basis = checks === null ? ', based on the release records' : `: ${checks}`;
+	return verdict === null ? [] : wrapLine(`${verdict}${basis}.`, output);
+}
 
-const wrapParagraph = (text: SafeText, output: Output): SafeText =>
-	joinSafeText(wrapText(text, getTextWidth(output)), newline);
-
-const formatTriageSection = (title: SafeText, lines: readonly SafeText[], output: Output): SafeText =>
-	joinSafeText([title, ...lines.flatMap(line => indentLines(wrapText(line, getTextWidth(output) - 2)))], newline);
-
-const formatOptionalTriageSection = (
-	title: SafeText,
-	lines: readonly SafeText[],
-	output: Output,
-): readonly SafeText[] => (lines.length === 0 ? [] : [formatTriageSection(title, lines, output)]);
-
-export const formatFindingHeading = ({row: ruleId, severity, confidence, title}: Finding, output: Output): SafeText => {
-	const heading = wrapParagraph(
-		safeText`${output.text(title)} (${safeLiteral(severity)}, ${confidenceLabels[confidence]}, ${output.name(ruleId)})`,
-		output,
+export function formatFindingHeading({row, severity, confidence, title}: Finding, output: Output): Lines {
+	const heading = safeText`${output.text(title)} (${safeLiteral(severity)}, ${safeLiteral(confidenceLabels[confidence])}, ${output.name(row)})`;
+	return wrapText(heading, getTextWidth(output)).map(line =>
+		output.color ? colorize(line, severityTones[severity]) : line,
 	);
-	return output.color ? colorize(heading, severityTones[severity]) : heading;
-};
-
-const formatTriageFinding = (finding: Finding, recommended: Option | null, output: Output): SafeText => {
-	const {meaning, changes = [], evidence, options, avoid} = finding;
-	const seen = evidence.filter(({seen: wasSeen}) => wasSeen);
-	const unchecked = evidence.filter(({seen: wasSeen}) => !wasSeen);
-	const line = ({what, where}: {readonly what: string; readonly where: string}): SafeText =>
-		safeText`${output.text(what)} (${output.text(where)})`;
-	return joinSafeText(
-		[
-			formatFindingHeading(finding, output),
-			wrapParagraph(output.text(meaning), output),
-			...formatOptionalTriageSection(
-				safeLiteral('Changed'),
-				changes.map(({summary}) => output.text(summary)),
-				output,
-			),
-			...(seen.length === 0 ? [] : [formatTriageSection(safeLiteral('Evidence'), seen.map(line), output)]),
-			...(unchecked.length === 0
-				? []
-				: [formatTriageSection(safeLiteral('Not checked'), unchecked.map(line), output)]),
-			...(options.length === 0
-				? []
-				: [
-						joinSafeText(
-							[
-								safeLiteral('Options'),
-								...options.map(option =>
-									formatTriageOption(option, isRecommendedOption(option, recommended), output),
-								),
-							],
-							newline,
-						),
-					]),
-			...(avoid.length === 0 ? [] : [formatTriageSection(safeLiteral('Avoid'), avoid.map(output.text), output)]),
-		],
-		newline,
-	);
-};
+}
 
 export const formatFindingTeamNote = (
 	{row: ruleId}: Finding,
@@ -326,24 +217,51 @@ export const formatFindingTeamNote = (
 	return note === undefined ? [] : [formatTeamNote(note, output, getTextWidth(output))];
 };
 
-const isRecommendedOption = (option: Option, recommended: Option | null): boolean =>
-	recommended !== null && option.id === recommended.id && option.command === recommended.command;
-
-const formatTriageOption = (
-	{title, risk, command, needs, effect, undo}: Option,
-	isRecommended: boolean,
+/** Commands are never wrapped, so they can be pasted. */
+export function formatOptions(
+	options: readonly OptionView[],
+	describe: (option: Option, index: number) => readonly string[],
 	output: Output,
-): SafeText => {
-	const line = (text: SafeText): readonly SafeText[] =>
-		indentLines(wrapText(text, getTextWidth(output) - 4), fourSpaces);
-	return joinSafeText(
+): Lines {
+	const lines = options.flatMap((option, index) => [
+		...wrapLine(option.heading, output, 4),
+		...indentLines([
+			...(option.command === null ? [] : [output.command(option.command)]),
+			...describe(option, index).flatMap(text => wrapLine(text, output, 4)),
+		]),
+	]);
+	return lines.length === 0 ? [] : [safeLiteral('Options'), ...indentLines(lines)];
+}
+
+const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
+	...(needs === null ? [] : [`requires: ${needs}`]),
+	effect,
+	`undo: ${undo}`,
+];
+
+/** Formats each finding with all of its evidence and options. */
+export function formatTriage(triage: Triage, output: Output, notes: TeamNotes): SafeText {
+	const findings = triage.findings.map((finding, index) => [
+		...formatFindingHeading(finding, output),
+		...wrapLine(finding.meaning, output),
+		...listFindingSections(finding).flatMap(({label, lines}) => formatSection(label, lines, output)),
+		...formatOptions(
+			listOptions({...finding, recommended: index === 0 ? (triage.recommended?.id ?? null) : null}),
+			describeInFull,
+			output,
+		),
+		...formatSection('Avoid', finding.avoid, output),
+		...formatFindingTeamNote(finding, notes, output),
+	]);
+	return formatBlocks(
+		triage,
 		[
-			safeText`  ${output.text(title)} (risk ${safeLiteral(risk)}${isRecommended ? recommendedSuffix : emptyText})`,
-			...(command === null ? [] : [safeText`    ${output.command(command)}`]),
-			...(needs === null ? [] : line(safeText`requires: ${output.text(needs)}`)),
-			...line(output.text(effect)),
-			...line(safeText`undo: ${output.text(undo)}`),
+			formatHealth(triage, output),
+			...findings,
+			formatSection('Revisions compared with live state', formatRevisionMatches(triage.match), output),
+			formatSection('Rollback target', formatRollbackTarget(triage), output),
+			formatSection('Not checked', formatUnchecked(triage), output),
 		],
-		newline,
+		output,
 	);
-};
+}

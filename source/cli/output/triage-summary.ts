@@ -1,21 +1,27 @@
 import type {TeamNotes} from '../../config/types.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {fitToWidth, indentLines, wrapText} from '../../shared/text-layout.ts';
-import {summarizeChanges} from '../../triage/revisions.ts';
-import {supportingRuleIds} from '../../triage/link/rank.ts';
-import type {Finding, Triage} from '../../triage/types.ts';
-import {formatFindingHeading, formatFindingTeamNote, formatTriage, getTextWidth} from './findings.ts';
-import {formatReleaseReference} from './json.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, indentLines} from '../../shared/text-layout.ts';
+import {describeChanges, describeChecks, formatUnchecked, isListed, listOptions} from '../../triage/render/view.ts';
+import type {Finding, Option, Triage} from '../../triage/types.ts';
+import {
+	formatBlocks,
+	formatFindingHeading,
+	formatFindingTeamNote,
+	formatHealth,
+	formatOptions,
+	formatSection,
+	wrapLine,
+} from './findings.ts';
 import type {Output} from './output.ts';
 
 const labelWidth = 13;
 const emptyLine = safeLiteral('');
 
 /** Lists whole items up to `maxLines` and counts the rest. The first item is never dropped or cut. */
-function formatRow(label: SafeText, items: readonly string[], maxLines: number, output: Output): readonly SafeText[] {
+function formatRow(label: string, items: readonly string[], maxLines: number, output: Output): readonly SafeText[] {
 	const lines: SafeText[] = [];
 	for (const [index, item] of items.entries()) {
-		const [first = emptyLine, ...rest] = wrapText(output.text(item), getTextWidth(output) - labelWidth - 2);
+		const [first = emptyLine, ...rest] = wrapLine(item, output, labelWidth + 2);
 		const remaining = items.length - index;
 		if (index > 0 && lines.length + rest.length + Math.min(remaining, 2) > maxLines) {
 			lines.push(safeText`(${remaining} more)`);
@@ -25,69 +31,58 @@ function formatRow(label: SafeText, items: readonly string[], maxLines: number, 
 		lines.push(first, ...indentLines(rest));
 	}
 
-	return lines.map((line, index) => safeText`${fitToWidth(index === 0 ? label : emptyLine, labelWidth)}${line}`);
+	return lines.map(
+		(line, index) => safeText`${fitToWidth(index === 0 ? output.name(label) : emptyLine, labelWidth)}${line}`,
+	);
 }
 
-/** Explains the recommended option, or else the first. Every command keeps its prerequisites and high-risk warning. */
-function formatOptions({options, recommended}: Finding, output: Output): readonly SafeText[] {
-	const wrap = (text: string): readonly SafeText[] => wrapText(output.text(text), getTextWidth(output) - 4);
-	const lines = options
-		.toSorted((a, b) => Number(b.id === recommended) - Number(a.id === recommended))
-		.flatMap(({id, title, risk, command, needs, effect}, index) => [
-			...wrap(`${title} (risk ${risk}${id === recommended ? ', recommended' : ''})`),
-			...indentLines([
-				...(command === null ? [] : [output.command(command)]),
-				...(needs !== null && (index === 0 || command !== null) ? wrap(`requires: ${needs}`) : []),
-				...(index === 0 || (risk === 'high' && command !== null) ? wrap(effect) : []),
-			]),
-		]);
-	return lines.length === 0 ? [] : [safeLiteral('Options'), ...indentLines(lines)];
-}
+/** Explains the first option. Every command keeps its prerequisites and high-risk warning. */
+const describeBriefly = ({risk, command, needs, effect}: Option, index: number): readonly string[] => [
+	...(needs !== null && (index === 0 || command !== null) ? [`requires: ${needs}`] : []),
+	...(index === 0 || (risk === 'high' && command !== null) ? [effect] : []),
+];
+
+const listTitles = (findings: readonly Finding[]): readonly string[] =>
+	findings.filter(finding => isListed(finding)).map(({title, row}) => `${title} (${row})`);
 
 /** Fits the most important finding on one screen, and lists the others by title. */
 export function formatTriageSummary(triage: Triage, output: Output, notes: TeamNotes): SafeText {
-	const {
-		release,
-		findings: [finding, ...others],
-		unknown,
-	} = triage;
-	if (finding === undefined) {
-		return formatTriage(triage, output, notes);
+	const [finding, ...others] = triage.findings;
+	const health = formatHealth(triage, output);
+	const unchecked = formatUnchecked(triage);
+	if (finding === undefined || health.length > 0) {
+		return formatBlocks(
+			triage,
+			[
+				health,
+				formatSection('Notes (--full has details)', listTitles(triage.findings), output),
+				formatSection('Not checked', unchecked, output),
+			],
+			output,
+		);
 	}
 
-	const name = formatReleaseReference(release, output);
-	const otherTitles = others
-		.filter(({row, symptomOf}) => symptomOf === undefined && !supportingRuleIds.includes(row))
-		.map(({title, row}) => `${title} (${row})`);
-	const unchecked = [
-		...unknown.map(({what, verb}) => (verb === null ? what : `${what} (${verb})`)),
-		...finding.evidence.filter(({seen}) => !seen).map(({what}) => what),
-	];
+	const {seen = [], unseen = []} = Object.groupBy(finding.evidence, item => (item.seen ? 'seen' : 'unseen'));
+	const evidence = seen.map(({what, where, revision}) => (revision === null ? what : `${where}: ${what}`));
+	const checked = finding.severity === 'info' && triage.lock === null ? describeChecks(triage) : null;
 	const blocks = [
-		[release.revision === null ? name : safeText`${name}, latest revision ${release.revision}`],
 		[
-			formatFindingHeading(finding, output),
-			...formatRow(safeLiteral('Impact'), [finding.meaning], 2, output),
-			...formatRow(safeLiteral('Changed'), summarizeChanges(finding), 4, output),
-			...formatRow(
-				safeLiteral('Evidence'),
-				finding.evidence
-					.filter(({seen}) => seen)
-					.map(({what, where, revision}) => (revision === null ? what : `${where}: ${what}`)),
-				6,
-				output,
-			),
-			...formatRow(safeLiteral('Not checked'), unchecked, 2, output),
+			...formatFindingHeading(finding, output),
+			...formatRow('Impact', [finding.meaning], 2, output),
+			...formatRow('Changed', describeChanges(finding), 5, output),
+			...formatRow('Evidence', evidence, 6, output),
+			...formatRow('Checked', checked === null ? [] : [checked], 2, output),
+			...formatRow('Not checked', [...unchecked, ...unseen.map(({what}) => what)], 2, output),
 		],
-		[...formatOptions(finding, output), ...formatFindingTeamNote(finding, notes, output)],
 		[
-			...formatRow(safeLiteral('Avoid'), finding.avoid.slice(0, 1), 2, output),
-			...formatRow(safeLiteral('Also'), otherTitles, 4, output),
+			...formatOptions(listOptions(finding), describeBriefly, output),
+			...formatFindingTeamNote(finding, notes, output),
+		],
+		[
+			...formatRow('Avoid', finding.avoid.slice(0, 1), 2, output),
+			...formatRow('Also', listTitles(others), 4, output),
 			safeLiteral('Use --full for all findings, evidence and options.'),
 		],
 	];
-	return joinSafeText(
-		blocks.filter(lines => lines.length > 0).map(lines => joinSafeText(lines, safeLiteral('\n'))),
-		safeLiteral('\n\n'),
-	);
+	return formatBlocks(triage, blocks, output);
 }

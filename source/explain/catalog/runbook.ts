@@ -15,3 +15,12 @@ export function getRule(id: Rule['id']): Rule {
 }
 
 export const runbookRules: readonly Rule[] = ruleIds.map(id => getRule(id));
+
+/** The headings and paragraphs of a runbook page, without its sources. */
+export const listRuleSections = ({page}: Rule): ReadonlyArray<readonly [label: string, text: string]> => [
+	['Meaning', page.meaning],
+	['Impact', page.impact],
+	['Diagnosis', page.evidence],
+	['Mitigation', page.safe],
+	['Avoid', page.dangerous],
+];

@@ -214,7 +214,9 @@ async function* readClusterFacts(
 		collectSubjectFacts(session, loaded.history, signal),
 		drainSteps(readRunners(session, loaded.history, signal)),
 	]);
-	const live = yield* forwardProgress(readLiveFacts(session, loaded, query.sampleLogs ?? true, signal));
+	// Pods are judged by the server's clock, as in the detectors.
+	const clock = {...session.clock, now: () => loaded.serverTime ?? session.clock.now()};
+	const live = yield* forwardProgress(readLiveFacts({...session, clock}, loaded, query.sampleLogs ?? true, signal));
 	const [context, subjectFacts, runners] = await others;
 	return {...(live.ok && live.value), ...context, ...subjectFacts, ...(runners.ok && {runners: runners.value})};
 }

@@ -6,7 +6,7 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import type {Evidence, Facts, LiveHealth, Triage} from '../types.ts';
+import type {Evidence, Facts, LiveHealth} from '../types.ts';
 import {createEvidence, createUncheckedEvidence, limitEvidence} from './evidence.ts';
 import {getPendingOperation, getPostHookStatus} from './hooks/hook-runs.ts';
 import {listRunningImages} from './pods/workloads.ts';
@@ -22,7 +22,7 @@ type ImageComparison = {
 };
 
 /** Returns one comparison for each container that appears in any of the revisions. */
-export const compareImages = (scores: readonly MatchScore[]): readonly ImageComparison[] => {
+const compareImages = (scores: readonly MatchScore[]): readonly ImageComparison[] => {
 	const all = scores.flatMap(({revision, images}) => images.map(image => ({...image, revision})));
 	return Map.groupBy(all, ({address, container}) => JSON.stringify([address, container]))
 		.values()
@@ -274,19 +274,4 @@ export const checkFullyApplied = (
 						'Check manually whether they ran.',
 				}
 			: createUnreadableResult(last.revision, {drift, health});
-};
-
-/** Summarizes live state for the one-line output of a healthy release. Returns null if live resources were not read. */
-export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null => {
-	if (live === null || live.objects === 0) {
-		return null;
-	}
-
-	const {objects, ready, differs, folded, added} = live;
-	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
-	return (
-		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
-		(differs === 0 ? `no drift${defaults}` : `${differs} drifted`) +
-		(added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`)
-	);
 };

@@ -23,8 +23,6 @@ export type Suspect = {
 	readonly path?: RegExp;
 	/** The new value must contain this resource name. */
 	readonly mentions?: string;
-	/** Blamed only if the revision changed no other suspect. */
-	readonly isFallback?: boolean;
 };
 
 /** A root cause as reported by a detector. The blamed changes and the rollback option are derived from it. */

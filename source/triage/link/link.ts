@@ -1,7 +1,7 @@
 import type {RuleId} from '../../explain/types.ts';
 import type {Cause} from '../detect/types.ts';
 import type {Facts} from '../types.ts';
-import {getSeverity, lockRuleIds, supportingRuleIds} from './rank.ts';
+import {getSeverity, isNote, lockRuleIds, supportingRuleIds} from './rank.ts';
 import {createProblem, findRoots} from './roots.ts';
 import {linkStates, type ConfirmedState} from './states.ts';
 import type {Problem} from './types.ts';
@@ -78,6 +78,8 @@ export function linkCauses(
 		}),
 		...standalone,
 	];
-	const needsContext = problems.some(({rule, severity}) => severity !== 'info' || unsettledRuleIds.has(rule));
+	const needsContext = problems.some(
+		problem => problem.severity !== 'info' || (unsettledRuleIds.has(problem.rule) && !isNote(problem)),
+	);
 	return problems.filter(({rule}) => needsContext || !supportingRuleIds.includes(rule));
 }

@@ -50,6 +50,11 @@ const prerequisiteRuleIds: readonly RuleId[] = [
 	'stolen-object',
 ];
 
+const noteRuleIds: ReadonlySet<RuleId> = new Set(['log-errors', 'resource-misconfigured', 'values-ineffective']);
+
+export const isNote = ({rule, severity, root}: Problem): boolean =>
+	severity === 'info' && (noteRuleIds.has(rule) || root.code === 'recent-restart');
+
 export const hasMisplacedRecords = ({history}: Facts): boolean =>
 	history.anomalies.some(({code}) => code === 'elsewhere');
 
@@ -64,7 +69,7 @@ function getPriority(facts: Facts, problem: Problem): number {
 		return -1;
 	}
 
-	return symptomOf !== undefined || supportingRuleIds.includes(rule)
+	return symptomOf !== undefined || isNote(problem) || supportingRuleIds.includes(rule)
 		? severitiesDescending.length
 		: rankSeverity(problem);
 }
@@ -84,4 +89,4 @@ export const rankDiagnoses = (facts: Facts, diagnoses: readonly Diagnosis[]): re
 		),
 	);
 
-export const getImpact = ({impact, meaning}: Finding): Impact => impact ?? {level: 'info', summary: meaning};
+export const getImpact = ({impact}: Finding): Impact => impact;

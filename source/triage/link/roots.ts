@@ -49,10 +49,6 @@ function findEffects(facts: Facts, causes: readonly Cause[]): (cause: Cause) => 
 	return listEffects;
 }
 
-/** One problem can have several reasons: pods alternate between ErrImagePull and ImagePullBackOff, for example. */
-const getGroupKey = ({code, groupKey, reason}: Cause): string | undefined =>
-	code === 'image-pull' || code.startsWith('missing-') ? groupKey?.replace(` (${reason})`, '') : groupKey;
-
 export function createProblem(root: Cause, effects: readonly Cause[] = [], duplicateCount = 0): Problem {
 	const worst = [root, ...effects].toSorted(compareImpact)[0]!;
 	return {
@@ -82,7 +78,7 @@ export function findRoots(facts: Facts, detected: readonly Cause[]): readonly Pr
 	const explained = new Set(causes.flatMap(cause => listEffects(cause)));
 	const groups = Map.groupBy(
 		causes.filter(cause => !explained.has(cause)),
-		cause => getGroupKey(cause) ?? cause,
+		cause => cause.groupKey ?? cause,
 	);
 	return Array.from(groups.values(), group => {
 		const [root, ...duplicates] = group.toSorted(compareImpact);

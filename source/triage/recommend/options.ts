@@ -15,7 +15,6 @@ import {
 	getRevisionByNumber,
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
-import {getStaleThresholdSeconds} from '../../release/history/timeout.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
@@ -181,18 +180,11 @@ export const buildWaitOption = (needs: string, effect: string): Option => ({
 	revision: null,
 });
 
-/** Without these flags, the next command would take the lock for an active one. */
-const listLockFlags = ({clientDead, staleAfter, lock, history}: Facts): readonly string[] => {
-	if (lock === null && getLastRevision(history)?.status !== 'uninstalling') {
-		return [];
-	}
-
-	if (clientDead !== null) {
-		return [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gv, ' ')}`];
-	}
-
-	return staleAfter < getStaleThresholdSeconds(0) ? [`--stale-after=${staleAfter}s`] : [];
-};
+/** Without this flag, the next command would take the lock for an active one. */
+function listLockFlags({clientDead, lock, history}: Facts): readonly string[] {
+	const isUnfinished = lock !== null || getLastRevision(history)?.status === 'uninstalling';
+	return isUnfinished && clientDead !== null ? [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gv, ' ')}`] : [];
+}
 
 /** Builds a helm-triage command for the diagnosed release, or for `other`. */
 export function buildTriageCommand(

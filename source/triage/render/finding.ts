@@ -4,7 +4,7 @@ import {toReference} from '../detect/cause.ts';
 import {createEvidence} from '../detect/evidence.ts';
 import {quoteLogError} from '../detect/operations/log-errors.ts';
 import type {Cause} from '../detect/types.ts';
-import {lockRuleIds, supportingRuleIds} from '../link/rank.ts';
+import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
 import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
@@ -74,6 +74,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		...(hasCode && {cause: {code, reason, summary, resource: toReference(resource)}}),
 		...(symptomOf !== undefined && {symptomOf}),
 		...(upstream && {upstream}),
+		...(isNote(diagnosis) && {isNote: true}),
 		...(runTimes.length > 0 && {survivedMs: Math.max(...runTimes)}),
 		...(supportingRuleIds.includes(rule) && describeContext(facts, all)),
 	};

@@ -1,5 +1,6 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
-import type {Rule} from '../types.ts';
+import {listRuleSections} from '../../explain/catalog/runbook.ts';
+import type {CauseEntries, Rule} from '../../explain/catalog/types.ts';
 
 const escapeTableCell = (text: string): string =>
 	text
@@ -49,21 +50,24 @@ const formatTeamNoteMarkdown = ({note, links, commands}: TeamNote): readonly str
 ];
 
 /** Formats a rule's runbook page, including the team's notes. */
-export const formatRuleMarkdown = ({id, severity, title, page}: Rule, note: TeamNote | null): string =>
+export const formatRuleMarkdown = (rule: Rule, note: TeamNote | null): string =>
 	[
-		`# ${title}`,
-		`\`${id}\`, ${severity}`,
+		`# ${rule.title}`,
+		`\`${rule.id}\`, ${rule.severity}`,
 		...(note === null ? [] : formatTeamNoteMarkdown(note)),
-		'## Meaning',
-		page.meaning,
-		'## Impact',
-		page.impact,
-		'## Diagnosis',
-		page.evidence,
-		'## Mitigation',
-		page.safe,
-		'## Avoid',
-		page.dangerous,
+		...listRuleSections(rule).flatMap(([label, text]) => [`## ${label}`, text]),
 		'## Sources',
-		page.sources.map(source => `- ${source}`).join('\n'),
+		rule.page.sources.map(source => `- ${source}`).join('\n'),
 	].join('\n\n');
+
+/** Formats the catalogue of causes for the reference page, one table for each subject. */
+export const formatCauseIndexMarkdown = (catalog: Readonly<Record<string, CauseEntries>>): string =>
+	Object.entries(catalog)
+		.flatMap(([subject, entries]) => [
+			`### ${subject}`,
+			formatMarkdownTable(
+				['code', 'situation', 'fix'],
+				Object.entries(entries).map(([code, {title, fix}]) => [`\`${code}\``, title, fix]),
+			),
+		])
+		.join('\n\n');

@@ -7,7 +7,7 @@ import type {ReleaseReference, Revision} from '../../../release/history/types.ts
 import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../recommend/options.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {formatOperation} from '../../revisions.ts';
-import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../../types.ts';
+import type {Evidence, Facts, LogFacts, Option, OptionId} from '../../types.ts';
 import {createReleaseCause} from '../cause.ts';
 import {
 	buildDeployedEvidence,
@@ -191,7 +191,8 @@ export const formatFailedOperation = ({revision, parsed}: Pick<OperationFailure,
 
 /** The rule-specific parts of a finding about a failed operation. */
 export type FailureDetails = {
-	readonly title: string;
+	/** Follows `Upgrade to revision 2 failed: `. */
+	readonly problem: string;
 	readonly meaning: string;
 	/** What must be fixed before the upgrade is retried. */
 	readonly needs: string;
@@ -266,11 +267,7 @@ export const linkFailure = ({revision, parsed}: OperationFailure): Pick<Cause, '
 	revision === null ? {logError: parsed} : {symptoms: failedStates};
 
 /** Reports a failed operation, with an option to retry the upgrade once the cause is fixed. */
-export function createFailureCause(
-	facts: Facts,
-	failure: OperationFailure,
-	input: Omit<FailureDetails, 'title'> & {readonly problem: string},
-): Cause {
+export function createFailureCause(facts: Facts, failure: OperationFailure, input: FailureDetails): Cause {
 	const {row, confidence, parsed, revision} = failure;
 	const known = findErrorCause(parsed);
 	const resource = formatResourceForTitle(parsed.object, '');
@@ -315,34 +312,6 @@ export function createFailureCause(
 		recommended: confidence === 'cannot-tell' ? null : recommended,
 		avoid,
 	});
-}
-
-export function buildFailureFinding(facts: Facts, failure: OperationFailure, details: FailureDetails): Finding {
-	const {
-		rule,
-		summary,
-		fixes,
-		impact,
-		confidence,
-		evidence,
-		recommended = null,
-		avoid = [],
-	} = createFailureCause(facts, failure, {
-		...details,
-		problem: details.title.replace(/^.*? failed: /v, '').slice(0, -1),
-	});
-	return {
-		...linkFailure(failure),
-		row: rule,
-		severity: 'warning',
-		title: summary,
-		meaning: impact.summary,
-		options: fixes,
-		confidence,
-		evidence,
-		recommended,
-		avoid,
-	};
 }
 
 /** An error that no rule recognizes is still the best description of the failure. Returns the end of a summary. */

@@ -6,7 +6,7 @@ import {offerRecreation} from '../../recommend/recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../recommend/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Cause} from '../types.ts';
-import {createFailureCause, formatResourceForTitle, type OperationFailure} from './failure.ts';
+import {createFailureCause, formatResourceForTitle, type FailureDetails, type OperationFailure} from './failure.ts';
 import {detectRejection, findRejectedResource} from './rejection.ts';
 
 /** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */
@@ -33,7 +33,7 @@ function createFieldCause(
 	facts: Facts,
 	failure: OperationFailure,
 	blame: Blame | null,
-	details: Parameters<typeof createFailureCause>[2],
+	details: FailureDetails,
 ): Cause {
 	if (blame === null || failure.revision === null) {
 		return createFailureCause(facts, failure, details);

@@ -1,6 +1,6 @@
 import {getTeamNoteLines, type TeamNotes} from '../../../config/types.ts';
 import {runbookRules} from '../../../explain/catalog/runbook.ts';
-import type {Rule} from '../../../triage/types.ts';
+import type {Rule} from '../../../explain/catalog/types.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Tone} from '../../state/model.ts';

@@ -1,6 +1,7 @@
 import {getTeamNoteLines, type TeamNote} from '../../../config/types.ts';
+import {getRule, listRuleSections} from '../../../explain/catalog/runbook.ts';
 import type {RuleId} from '../../../explain/types.ts';
-import {runbookRules} from '../../../explain/catalog/runbook.ts';
+import {describeOption, listFindingSections, listOptions} from '../../../triage/render/view.ts';
 import type {Finding} from '../../../triage/types.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
@@ -20,46 +21,28 @@ import type {TextPane, Viewport} from '../../state/text-rows.ts';
 const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] =>
 	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
 
-const getRuleTitle = (id: RuleId): string => runbookRules.find(rule => rule.id === id)?.title ?? id;
-
 const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedText[] => {
-	const rule = runbookRules.find(candidate => candidate.id === id);
-	if (rule === undefined) {
-		return [withTone(`The runbook has no rule ${id}.`, 'attention')];
-	}
-
-	const {meaning, impact, evidence, safe, dangerous, sources} = rule.page;
+	const rule = getRule(id);
 	return [
 		withTone(rule.id, 'quiet'),
 		...(note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note))),
-		...buildRunbookSection('Meaning', meaning),
-		...buildRunbookSection('Impact', impact),
-		...buildRunbookSection('Diagnosis', evidence),
-		...buildRunbookSection('Mitigation', safe),
-		...buildRunbookSection('Avoid', dangerous),
-		...buildRunbookSection('Sources', ...sources),
+		...listRuleSections(rule).flatMap(section => buildRunbookSection(...section)),
+		...buildRunbookSection('Sources', ...rule.page.sources),
 	];
 };
 
 /** Everything about a finding, including what the Triage tab has no room for. */
 const buildFindingLines = (finding: Finding, note: TeamNote | null): readonly TonedText[] => {
-	const {title, meaning, changes = [], evidence, options, recommended, avoid} = finding;
-	const listEvidence = (isSeen: boolean): string[] =>
-		evidence.filter(({seen}) => seen === isSeen).map(({what, where}) => `- ${what} (${where})`);
+	const {title, meaning, avoid} = finding;
 	return [
 		withTone(title),
 		...buildRunbookSection('Impact', meaning),
-		...buildRunbookSection('Changed', ...new Set(changes.map(({summary}) => summary))),
-		...buildRunbookSection('Evidence', ...listEvidence(true)),
-		...buildRunbookSection('Not checked', ...listEvidence(false)),
+		...listFindingSections(finding).flatMap(({label, lines}) =>
+			buildRunbookSection(label, ...lines.map(line => `- ${line}`)),
+		),
 		...buildRunbookSection('Team notes', ...(note === null ? [] : getTeamNoteLines(note))),
-		...options.flatMap(option => [
-			...buildRunbookSection(
-				`Option: ${option.title} (${option.risk} risk${option.id === recommended ? ', recommended' : ''})`,
-				...(option.needs === null ? [] : [`Requires ${option.needs}.`]),
-				option.effect,
-				`Undo: ${option.undo}`,
-			),
+		...listOptions(finding).flatMap(option => [
+			...buildRunbookSection(`Option: ${option.heading}`, ...describeOption(option)),
 			...(option.command === null ? [] : [withTone(`  ${option.command}`, 'accent')]),
 		]),
 		...buildRunbookSection('Avoid', ...avoid),
@@ -85,7 +68,7 @@ const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null)
 	return {
 		kind: 'page',
 		name: finding === undefined ? 'runbook' : 'finding',
-		title: finding === undefined ? getRuleTitle(row) : `${row} (${finding.severity})`,
+		title: finding === undefined ? getRule(row).title : `${row} (${finding.severity})`,
 		lines,
 		pane: setPaneLines(
 			{...emptyPane, wrap: true},

@@ -1,6 +1,6 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
-import {parseSuggestedCommand} from '../../../../actions/arguments.ts';
-import {supportingRuleIds} from '../../../../triage/link/rank.ts';
+import {parseOptionRequest} from '../../../../actions/arguments.ts';
+import {isListed, listOptions} from '../../../../triage/render/view.ts';
 import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
 import type {ReleaseName} from '../../../state/effect.ts';
@@ -33,21 +33,14 @@ export const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
 		: [];
 
 /** Evidence that arrives while the tab is open comes first, so that the user sees it without scrolling. */
-const rankEvidence = ({where}: Evidence): number => (where === 'stated by you' || where === 'lock watch' ? 0 : 1);
+const rankEvidence = ({kind}: Evidence): number => (kind === 'statement' || kind === 'activity' ? 0 : 1);
 
-const isLogLine = ({what}: Evidence): boolean => what.startsWith('log: ');
-
-/** Keeps the last line of each log, without its timestamp. The others are in the finding's details. */
+/** Keeps the first line of each log, which is its most telling. The others are in the finding's details. */
 const condenseLogs = (evidence: readonly Evidence[]): readonly Evidence[] =>
-	evidence
-		.filter((item, index) => {
-			const next = evidence[index + 1];
-			return !(isLogLine(item) && next?.where === item.where && isLogLine(next));
-		})
-		.map(item => ({
-			...item,
-			what: item.what.replace(/^log: \[?\d{4}[\-\/]\d\d[\-\/]\d\d[ T][\d+,\-.:Z]+\]? +/v, 'log: '),
-		}));
+	evidence.filter(
+		({kind, where}, index) =>
+			kind !== 'log' || evidence[index - 1]?.kind !== 'log' || evidence[index - 1]?.where !== where,
+	);
 
 /** Lists the selectable lines in display order: evidence, unchecked items, options and other findings. */
 export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
@@ -57,20 +50,16 @@ export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	}
 
 	const findings = state.opened.value?.triage.findings ?? [];
-	const {evidence, options, recommended} = finding;
+	const {evidence} = finding;
 	const observed = condenseLogs(evidence)
 		.filter(item => item.seen)
 		.toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
-		...options
-			.map(option => ({kind: 'option' as const, option, best: option.id === recommended}))
-			.toSorted((a, b) => Number(b.best) - Number(a.best)),
-		...findings.flatMap(({title, symptomOf, row}, index) =>
-			index === state.finding || symptomOf !== undefined || supportingRuleIds.includes(row)
-				? []
-				: [{kind: 'finding' as const, index, title}],
+		...listOptions(finding).map(option => ({kind: 'option' as const, option, best: option.isRecommended})),
+		...findings.flatMap((other, index) =>
+			index === state.finding || !isListed(other) ? [] : [{kind: 'finding' as const, index, title: other.title}],
 		),
 	];
 };
@@ -128,19 +117,15 @@ export const findSuggestedAction = (state: ReleaseState, kind: string): ActionRe
 			...(getSelectedFinding(state)?.options ?? []),
 			...findings.flatMap(({options}) => options),
 		]
-			.map(option => optionToActionRequest(option, state.release))
+			.filter(({request}) => request?.release === undefined)
+			.map(option => optionToActionRequest(option))
 			.find(actionRequest => actionRequest?.kind === kind) ?? null
 	);
 };
 
-/** Returns null for a manual option, or for one that has no command because it cannot run right now. */
-export const optionToActionRequest = ({id, revision, command}: Option, release: ReleaseName): ActionRequest | null => {
-	if (id === 'rollback') {
-		return {kind: 'rollback', to: revision, force: false};
-	}
-
-	return command === null ? null : parseSuggestedCommand(command, release);
-};
+/** Returns null for a manual option, or for one that cannot run right now. A rollback can always be previewed. */
+export const optionToActionRequest = ({id, command, request}: Option, _release?: ReleaseName): ActionRequest | null =>
+	request === undefined || (command === null && id !== 'rollback') ? null : parseOptionRequest(request);
 
 type TriageUpdate = ScreenUpdate<ReleaseState>;
 
@@ -160,8 +145,10 @@ const openSelectedTriageLine = (state: ReleaseState, context: ScreenContext): Tr
 		}
 
 		case 'option': {
-			const actionRequest = optionToActionRequest(line.option, state.release);
-			return actionRequest === null ? nextState(state) : withIntents(state, openPlan(state, actionRequest));
+			const actionRequest = optionToActionRequest(line.option);
+			const release = line.option.request?.release;
+			const subject = release ? {...state, release, clientDeadOverride: null} : state;
+			return actionRequest === null ? nextState(state) : withIntents(state, openPlan(subject, actionRequest));
 		}
 	}
 };
@@ -210,6 +197,13 @@ export const handleTriageCommand = (
 			return finding === null
 				? nextState(state)
 				: withIntents(state, {kind: 'open-page', row: finding.row, finding: {...finding, evidence}});
+		}
+
+		case 'upstream': {
+			const release = getSelectedFinding(state)?.upstream;
+			return release === undefined
+				? nextState(state)
+				: withIntents(state, {kind: 'open-release', release, row: null, tab: 'decision', revision: null});
 		}
 
 		case 'runbook': {

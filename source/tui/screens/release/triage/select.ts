@@ -1,9 +1,14 @@
 import {getTeamNoteLines} from '../../../../config/types.ts';
 import {capitalize} from '../../../../shared/format.ts';
 import {formatAge} from '../../../../shared/time.ts';
-import {summarizeChanges} from '../../../../triage/revisions.ts';
-import {formatLiveSummary} from '../../../../triage/detect/live-state.ts';
-import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
+import {
+	confidenceLabels,
+	describeChanges,
+	describeChecks,
+	describeOption,
+	getHealthVerdict,
+} from '../../../../triage/render/view.ts';
+import type {Evidence, Finding} from '../../../../triage/types.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
 import {tonesByGlyph, type Glyph, type Tone} from '../../../state/model.ts';
@@ -40,22 +45,15 @@ export type TriageModel = {
 	readonly also: readonly ItemModel[];
 };
 
-const confidenceLabels = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'} as const;
 const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
 const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
-function toEvidenceItem({what, where, seen}: Evidence, current: boolean): ItemModel {
+function toEvidenceItem({what, where, seen, kind}: Evidence, current: boolean): ItemModel {
 	// Sources are hidden when space is short, but the user's own statement must not pass for an observation.
-	return where === 'stated by you'
+	return kind === 'statement'
 		? {text: `${where}: ${what}`, source: '', tone: 'plain', current}
 		: {text: seen ? what : `Not checked: ${what}`, source: where, tone: seen ? 'plain' : 'quiet', current};
 }
-
-const describeOption = ({needs, effect, undo}: Option): readonly string[] => [
-	...(needs === null ? [] : [`Requires ${needs}.`]),
-	effect,
-	`Undo: ${undo}`,
-];
 
 /** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
 function getFindingGlyph({severity, confidence}: Finding, {triage, history}: LoadedRelease): Glyph {
@@ -84,7 +82,8 @@ function describeLastChange({history, serverTime}: LoadedRelease): readonly stri
 
 function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel {
 	const {last, deployed} = release.history.believed;
-	const liveSummary = formatLiveSummary(release.triage);
+	const liveSummary = describeChecks(release.triage);
+	const verdict = getHealthVerdict(release.triage);
 	const records =
 		release.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
@@ -93,8 +92,8 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 		tone: 'fine',
 		title:
 			last !== null && last === deployed
-				? `Nothing to do. Revision ${last} is deployed and ${records}.`
-				: `Nothing to do: ${records}.`,
+				? `${verdict}. Revision ${last} is deployed and ${records}.`
+				: `${verdict}: ${records}.`,
 		aside: '',
 		watch: null,
 		impactLabel: 'Health',
@@ -123,6 +122,7 @@ export function selectTriage(state: ReleaseState, {notes}: Pick<ScreenContext, '
 	const option = selected?.kind === 'option' ? selected.option : null;
 	const glyph = getFindingGlyph(finding, release);
 	const note = notes.get(finding.row);
+	const healthy = getHealthVerdict(release.triage) === null ? null : selectHealthy(state, release);
 	const position = state.finding === 0 ? [] : [`${state.finding + 1} of ${release.triage.findings.length}`];
 	return {
 		kind: 'decision',
@@ -133,7 +133,7 @@ export function selectTriage(state: ReleaseState, {notes}: Pick<ScreenContext, '
 		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
 		impactLabel: 'Impact',
 		impact: [finding.meaning],
-		changes: summarizeChanges(finding),
+		changes: describeChanges(finding),
 		evidence: lines
 			.filter(line => line.kind === 'evidence')
 			.map(line => toEvidenceItem(line.evidence, line === selected)),
@@ -153,5 +153,11 @@ export function selectTriage(state: ReleaseState, {notes}: Pick<ScreenContext, '
 		also: lines
 			.filter(line => line.kind === 'finding')
 			.map(line => ({text: line.title, source: '', tone: 'plain', current: line === selected})),
+		...(healthy && {
+			title: healthy.title,
+			aside: position.join(''),
+			impactLabel: healthy.impactLabel,
+			impact: [...healthy.impact, `Note: ${finding.title}`],
+		}),
 	};
 }

@@ -1,0 +1,89 @@
+/** What the CLI and the terminal UI show of a diagnosis. They only lay it out. */
+import {supportingRuleIds} from '../link/rank.ts';
+import type {Finding, Option, Triage} from '../types.ts';
+
+type Section = {readonly label: string; readonly lines: readonly string[]};
+
+export const confidenceLabels = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'} as const;
+
+/** Summarizes live state for the one-line output of a healthy release. Returns null if live resources were not read. */
+export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null => {
+	if (live === null || live.objects === 0) {
+		return null;
+	}
+
+	const {objects, ready, differs, folded, added} = live;
+	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
+	return (
+		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
+		(differs === 0 ? `no drift${defaults}` : `${differs} drifted`) +
+		(added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`)
+	);
+};
+
+export function describeChecks(triage: Triage): string | null {
+	const summary = formatLiveSummary(triage);
+	return summary === null ? null : [summary, ...triage.checked].join(', ');
+}
+
+/** Returns null if a finding deserves the headline. */
+export function getHealthVerdict({findings, live}: Triage): string | null {
+	if (findings.some(({isNote}) => !isNote)) {
+		return null;
+	}
+
+	return live === null || live.ready === live.objects ? 'Nothing to do' : 'No problem found so far';
+}
+
+export const formatUnchecked = ({unknown}: Triage): readonly string[] =>
+	unknown.map(({what, verb}) => (verb === null ? what : `${what} (${verb})`));
+
+/** Symptoms and context appear only in the full output. */
+export const isListed = ({row, symptomOf}: Finding): boolean =>
+	symptomOf === undefined && !supportingRuleIds.includes(row);
+
+const maxSummarizedChanges = 3;
+
+/** Lists the blamed changes, likeliest first. One value is often rendered into several fields. */
+export function describeChanges({changes = []}: Finding, limit = maxSummarizedChanges): readonly string[] {
+	const lines = Array.from(
+		Map.groupBy(changes, ({summary}) => summary),
+		([summary, [change]]) => {
+			const {confidence, reason} = change!;
+			const note = confidence === 'likely' ? reason : confidence === 'cannot-tell' && 'only a candidate';
+			return note ? `${summary} (${note})` : summary;
+		},
+	);
+	return lines.length > limit ? [...lines.slice(0, limit - 1), `${lines.length - limit + 1} more changes`] : lines;
+}
+
+export type OptionView = Option & {readonly isRecommended: boolean; readonly heading: string};
+
+/** The recommended option comes first. */
+export function listOptions({options, recommended}: Pick<Finding, 'options' | 'recommended'>): readonly OptionView[] {
+	const best = options.find(({id}) => id === recommended);
+	return options
+		.toSorted((a, b) => Number(b === best) - Number(a === best))
+		.map(option => ({
+			...option,
+			isRecommended: option === best,
+			heading: `${option.title} (risk ${option.risk}${option === best ? ', recommended' : ''})`,
+		}));
+}
+
+export const describeOption = ({needs, effect, undo}: Option): readonly string[] => [
+	...(needs === null ? [] : [`Requires ${needs}.`]),
+	effect,
+	`Undo: ${undo}`,
+];
+
+/** The changes and evidence of a finding in full. */
+export function listFindingSections(finding: Finding): readonly Section[] {
+	const listEvidence = (isSeen: boolean): readonly string[] =>
+		finding.evidence.filter(({seen}) => seen === isSeen).map(({what, where}) => `${what} (${where})`);
+	return [
+		{label: 'Changed', lines: describeChanges(finding, Infinity)},
+		{label: 'Evidence', lines: listEvidence(true)},
+		{label: 'Not checked', lines: listEvidence(false)},
+	];
+}
