@@ -44,7 +44,7 @@ function toRollbackCheck(
 
 	const {reasons, steps, policy} = plan.value;
 	const gaps = reasons.filter(({code}) => permissionCodes.has(code) || inconclusiveCodes.has(code));
-	const skippedDryRuns = backend === 'cluster' ? plan.value.skippedDryRuns[0] : undefined;
+	const skippedDryRuns = backend === 'cluster' ? plan.value.skippedDryRuns?.[0] : undefined;
 	return {
 		revision,
 		blockers: reasons
