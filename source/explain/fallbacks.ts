@@ -2,7 +2,6 @@
 import {stripVTControlCharacters} from 'node:util';
 import {findChartError} from './chart-errors.ts';
 import {classifyMessage} from './classify.ts';
-import {cleanLog} from './clean.ts';
 import {explainLog, type ExplainedLog} from './explain-log.ts';
 import type {ExplainFinding, LogSegment} from './types.ts';
 
@@ -13,25 +12,21 @@ const maxShortErrorLength = 1000;
  * Texts such as "context deadline exceeded" could come from any program in a long log. If one is all that the user
  * pasted, and no other program's name precedes it, it is taken as Helm's.
  */
-const explainShortError = (log: string): readonly ExplainFinding[] => {
-	const lines = log.length > maxShortErrorLength ? [] : [...cleanLog(log)].filter(({text}) => text !== '');
-	if (lines.length !== 1) {
-		return [];
-	}
-
-	const {text, line} = lines[0]!;
+const explainShortError = (text: string): readonly ExplainFinding[] => {
 	const message = helmPrefix + text.replace(/^Error: /v, '');
 	const isBare = classifyMessage(message).some(({from}) =>
-		/^(?:etcdserver: |net\/http: |(?:Get|Post|Put|Patch) "https.*|[a-z.]+ "[^"]+" )?$/v.test(
+		/^(?:etcdserver: |net\/http: |(?:Get|Post|Put|Patch) "https.*|[a-z]+s(?:\.\S+)? "[^"]+" )?$/v.test(
 			message.slice(helmPrefix.length, from),
 		),
 	);
-	return isBare ? explainLog(message).map(finding => ({...finding, confidence: 'likely', text, line})) : [];
+	return isBare ? explainLog(message).map(finding => ({...finding, confidence: 'likely', text})) : [];
 };
+
+const helmFailurePattern = /\b(?:UPGRADE|INSTALLATION) FAILED/v;
 
 /** From the strongest sign of an error to the weakest. */
 const errorMarkers = [
-	/\b(?:UPGRADE|INSTALLATION) FAILED/v,
+	helmFailurePattern,
 	/Error:|\b(?:error|err|fatal|panic):/v,
 	/\b(?:error|erro|fatal|fata)\b/iv,
 	/\b(?:failed|cannot|unable to|denied|invalid|not found|timed out)\b/iv,
@@ -44,10 +39,13 @@ const summaryPattern =
 /** A run ends soon after its error. */
 const maxSearchedLines = 5000;
 
-/** Returns the most likely line first. Among equals, that is the last one. */
+/** Returns the most likely line first. Among equals, that is the last one. Errors before a success do not count. */
 const listErrorLines = (log: string): ReadonlyArray<Pick<LogSegment, 'text' | 'line'>> => {
 	const lines = log.split('\n');
-	const first = Math.max(lines.length - maxSearchedLines, 0);
+	const first = Math.max(
+		lines.length - maxSearchedLines,
+		lines.findLastIndex(line => line.includes('STATUS: deployed')) + 1,
+	);
 	const candidates = lines
 		.slice(first)
 		.map((text, index) => ({text: stripVTControlCharacters(text).trim(), line: first + index + 1}))
@@ -57,15 +55,18 @@ const listErrorLines = (log: string): ReadonlyArray<Pick<LogSegment, 'text' | 'l
 };
 
 export const explainUnrecognized = (log: string): Pick<ExplainedLog, 'findings' | 'chartError' | 'errorLine'> => {
-	const findings = explainShortError(log);
+	const text = log.trim();
+	const isShort = text.length <= maxShortErrorLength && !text.includes('\n');
+	const findings = isShort ? explainShortError(text) : [];
 	if (findings.length > 0) {
 		return {findings};
 	}
 
 	const errorLines = listErrorLines(log);
-	const isOneLine = !log.trim().includes('\n');
-	for (const errorLine of errorLines.length === 0 && isOneLine ? [{text: log.trim(), line: 1}] : errorLines) {
-		const chartError = findChartError(errorLine.text.slice(0, maxShortErrorLength));
+	// Helm's own last error decides. An earlier failure to get the chart may have been retried.
+	const candidates = helmFailurePattern.test(errorLines[0]?.text ?? '') ? errorLines.slice(0, 1) : errorLines;
+	for (const errorLine of isShort && errorLines.length === 0 ? [{text, line: 1}] : candidates) {
+		const chartError = findChartError((isShort ? 'Error: ' : '') + errorLine.text.slice(0, maxShortErrorLength));
 		if (chartError !== null) {
 			return {findings, chartError, errorLine};
 		}

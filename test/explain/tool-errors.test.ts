@@ -19,6 +19,9 @@ it.each([
 	['command-line', '\u{1B}[31mError\u{1B}[0m: unknown flag: --colour'],
 	['values-unreadable', 'Error: open values.yaml: no such file or directory'],
 	['values-unreadable', 'Error: failed parsing --set data: key "b" has no value'],
+	['chart-unavailable', 'repo shop not found'],
+	[undefined, 'Error: repo shop not found\nError: UPGRADE FAILED: something new'],
+	[undefined, 'Error: repo shop not found\nSTATUS: deployed'],
 	[undefined, 'error: unknown flag: --all'],
 ])('reports %s for %j', (code, log) => {
 	expect(explainLog(log)).toEqual([]);
@@ -30,6 +33,7 @@ it.each([
 	['timed out waiting for the condition\n', 'wait-timed-out'],
 	['Error: etcdserver: request timed out', 'cluster-blocks'],
 	['services "web" already exists', 'ownership-refused'],
+	['ERROR: relation "pods" already exists', undefined],
 	['psql: context deadline exceeded', undefined],
 	['scraping\ncontext deadline exceeded\nscraped', undefined],
 ])('reads the short error %j as %s', (log, rule) => {

@@ -118,8 +118,7 @@ export const errorCauses: CauseEntries = {
 		meaning:
 			'Helm went on to remove the release record, or to mark it uninstalled with --keep-history. ' +
 			'Resources may be left behind.',
-		fix: 'Look for leftover resources, and delete them once the error has passed',
-		check: ['kubectl', 'get', 'all,pvc,configmaps,secrets', '--selector=app.kubernetes.io/managed-by=Helm'],
+		fix: 'Run helm-triage triage with the name of the release to find its leftover resources',
 		rules: ['uninstall-stuck'],
 		pattern: /uninstallation completed with \d+ error\(s\): (?!.*purge)(?<subject>etcdserver: [a-z ]+)?/iv,
 	},
