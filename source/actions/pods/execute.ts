@@ -17,7 +17,7 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {writeJournal} from '../execute/audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {PodProgress} from '../recovery/types.ts';
-import {listPodInputs} from '../rollback/pods.ts';
+import {isPodStuck, listPodInputs} from '../rollback/pods.ts';
 import {writeResource} from '../writes/apply.ts';
 import {isPodDeletion} from './steps.ts';
 
@@ -113,9 +113,10 @@ const attemptStep = async (
 		return ok(null);
 	}
 
-	if (isDeletion && (isPodReady(live) || !isPodOutdated(live, workload))) {
+	const hasRecovered = isDeletion && !isPodStuck(live, {now: session.clock.now()});
+	if (isDeletion && (hasRecovered || !isPodOutdated(live, workload))) {
 		return ok(
-			`${label} was not deleted: it ${isPodReady(live) ? 'became ready' : 'already has the restored template'}.`,
+			`${label} was not deleted: it ${hasRecovered ? 'became ready' : 'already has the restored template'}.`,
 		);
 	}
 

@@ -255,7 +255,7 @@ describe('releases managed by another tool', () => {
 					code: 'owned-elsewhere',
 					acknowledge: 'owned-elsewhere',
 					object: 'flux',
-					message: expect.stringContaining('flux suspend helmrelease') as string,
+					message: expect.stringContaining('flux NAME suspend') as string,
 				},
 				{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'terraform'},
 			],
@@ -268,7 +268,7 @@ describe('releases managed by another tool', () => {
 		expect(plan.verdict).toBe('go');
 		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
 		expect(plan.notes.filter(note => note.startsWith('Afterward, '))).toEqual([
-			expect.stringContaining('flux resume helmrelease'),
+			expect.stringContaining('flux NAME resume'),
 			expect.stringContaining('next apply'),
 		]);
 	});
