@@ -1,7 +1,7 @@
-import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {maxEventsPerNamespace} from '../../health/collect.ts';
 import {parseWarningEvents} from '../../health/events.ts';
 import type {EventRecord} from '../../health/types.ts';
+import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
@@ -13,20 +13,19 @@ import {readChartCrds} from '../../release/record/chart-files.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
-import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
-import {parseTimestamp} from '../../shared/time.ts';
 import {detectPodFailures} from '../detect/pods/pods.ts';
-import type {Cause} from '../detect/types.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
+import type {Cause} from '../detect/types.ts';
 import type {Facts} from '../types.ts';
-import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
 import {findDependencies, listClientAddresses} from './dependencies.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {
 	buildListKey,
 	formatReleaseAddress,
+	getLastWriteTime,
 	getPreviousRevision,
 	listManifestResources,
 	listReleaseResources,
@@ -223,9 +222,7 @@ function selectEarlierRevisions(facts: Facts): readonly Revision[] {
 	const {history} = facts;
 	const pods = getWorkloads(facts).flatMap(workload => workload.pods ?? []);
 	const startTimes = listReleaseResources(facts, 'ConfigMap', 'Secret').flatMap(config => {
-		const written = Math.max(
-			...readManagedFields(config.live as JsonValue).map(({time}) => parseTimestamp(time) ?? 0),
-		);
+		const written = getLastWriteTime(config);
 		return pods
 			.flatMap(pod =>
 				listConfigUses(pod, config).flatMap(({container}) => getContainerStartTime(pod, container) ?? []),

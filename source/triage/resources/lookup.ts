@@ -1,15 +1,16 @@
+import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {EventRecord} from '../../health/types.ts';
+import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {isApiObject, type ApiObject} from '../../shared/json.ts';
+import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads, isSameResource} from '../detect/pods/workloads.ts';
 import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
-import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {LiveResource} from './references.ts';
 
 /** A resource of the latest revision that exists in the cluster. */
@@ -34,6 +35,20 @@ export const isInManifest = (facts: Facts, target: ResourceReference): boolean =
 
 export const findWorkload = (facts: Facts, target: ResourceReference): Workload | undefined =>
 	getWorkloads(facts).find(workload => isSameResource(workload, target));
+
+/** Returns when a field manager, or any if none is given, last changed a resource. */
+export const getLastWriteTime = ({live}: LiveResource, manager?: string): number =>
+	Math.max(
+		...readManagedFields(live as JsonValue)
+			.filter(entry => entry.manager === (manager ?? entry.manager))
+			.map(({time}) => parseTimestamp(time) ?? 0),
+	);
+
+/** Returns the error of the latest revision, which is empty unless it failed. */
+export function getHelmError({history}: Facts): string {
+	const last = getLastRevision(history);
+	return last?.status === 'failed' ? (last.description ?? '') : '';
+}
 
 export const formatReleaseAddress = ({namespace, name}: ReleaseAddress): string => `${namespace}/${name}`;
 
@@ -78,8 +93,10 @@ export function listRevisionsLiveAt(history: History, time: number): readonly Re
 	return successful === -1 ? earlier : earlier.slice(0, successful + 1);
 }
 
-export const listStored = ({related}: Facts, revision: Revision | undefined): readonly ManifestObject[] =>
-	related?.manifests.get(revision?.revision ?? 0) ?? [];
+export const listStored = (
+	{related, history}: Facts,
+	revision = getPreviousRevision(history),
+): readonly ManifestObject[] => related?.manifests.get(revision?.revision ?? 0) ?? [];
 
 /** Finds a resource in an earlier manifest, by default that of the last successful revision. */
 export function findStored(

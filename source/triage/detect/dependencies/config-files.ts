@@ -1,11 +1,15 @@
 /** Traces the failure of an application to configuration that is the same in both revisions, yet no longer works. */
-import {readManagedFields} from '../../../drift/managed-fields/parse.ts';
 import {getPodTemplate, timeAt} from '../../../kubernetes/fields.ts';
 import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
-import {parseTimestamp} from '../../../shared/time.ts';
 import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../blame/blame.ts';
 import {readConfigData} from '../../resources/addresses.ts';
-import {findStored, findWorkload, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import {
+	findStored,
+	findWorkload,
+	getLastWriteTime,
+	listReleaseResources,
+	type ReleaseResource,
+} from '../../resources/lookup.ts';
 import {listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, formatResource, observe} from '../cause.ts';
@@ -27,13 +31,13 @@ function wasResetByHelm(facts: Facts, config: ReleaseResource): boolean {
 	}
 
 	const upgraded = getCreationTime(latest);
-	const entries = readManagedFields(config.live as JsonValue);
+
 	return (
 		!('stringData' in config.desired) &&
 		upgraded > getCreationTime(previous) + (previous.revision.took ?? 0) * 1000 &&
 		upgraded > (timeAt(config.live, 'metadata.creationTimestamp') ?? Infinity) &&
 		isJsonEqual(findStored(facts, config) as JsonValue, config.desired as JsonValue) &&
-		entries.some(({manager, time}) => manager === 'helm' && (parseTimestamp(time) ?? 0) >= upgraded)
+		getLastWriteTime(config, 'helm') >= upgraded
 	);
 }
 

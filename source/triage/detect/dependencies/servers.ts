@@ -29,6 +29,7 @@ import {selects} from '../../resources/services.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../cause.ts';
 import {isSameResource} from '../pods/workloads.ts';
+import {buildRestartFix} from '../rollouts/configuration.ts';
 import type {Cause} from '../types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
@@ -179,12 +180,6 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 	}
 
 	const name = formatResource(resource);
-	const restart = buildFix(
-		`Restart ${name}`,
-		buildTriageCommand(facts, 'restart', [name]),
-		'The new pods open new connections.',
-		'A restart cannot be undone.',
-	);
 	return explainFailure(client, {
 		code: 'connection-lost',
 		rule: 'dependency-failed',
@@ -195,7 +190,7 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 				`restarted at ${formatUtcTime(restarted)} and is ready; the client has run since ${formatUtcTime(started)}`,
 			),
 		],
-		fixes: [{...restart, id: 'restart'}],
+		fixes: [buildRestartFix(facts, [name], 'The new pods open new connections.')],
 		avoid: ['Do not expect a rollback to help unless it restarts the client.'],
 	});
 }

@@ -62,7 +62,6 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 	return explainFailure(cause, {
 		code: 'claim-shared',
 		summary: `${formatResource(workload)} cannot get ${lock}, which pod ${getName(holder)} also mounts`,
-		evidence: [],
 		suspects: [{resource: cause.resource, path: /^spec\.replicas|\.volumes/v}],
 		fixes: [buildChartFix('Run one replica, or give each pod a claim of its own')],
 		avoid: ['Do not delete the lock file: two writers would corrupt the data.'],
@@ -108,7 +107,6 @@ function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure): C
 	return explainFailure(cause, {
 		code: 'volume-data-unusable',
 		summary: `${formatResource(cause.resource)} cannot use its data on ${formatResource(toClaim(claim))}: ${quoteError(cause)}`,
-		evidence: [],
 		changes,
 		survivesRollback: explanation,
 		fixes: [

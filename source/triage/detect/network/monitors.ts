@@ -1,10 +1,10 @@
+import {getLabels, listAt, mapAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getLabels, listAt, mapAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, createCause, formatLabels, formatNames, formatResource, observe, suspect} from '../cause.ts';
+import type {Detector} from '../types.ts';
 
 /** Returns what keeps a ServiceMonitor from scraping the release's Services, and how to fix it. */
 function findMismatch(
@@ -49,32 +49,28 @@ function findMismatch(
 
 /** Prometheus reports no error for a ServiceMonitor without targets. */
 export const detectMonitorsWithoutTargets: Detector = facts =>
-	listReleaseResources(facts, 'ServiceMonitor').flatMap((monitor): Cause[] => {
+	listReleaseResources(facts, 'ServiceMonitor').flatMap(monitor => {
 		const services = listReleaseResources(facts, 'Service');
 		const isComplete =
 			services.length === listManifestResources(facts).filter(({kind}) => kind === 'Service').length;
 		const mismatch = isComplete ? findMismatch(facts, monitor, services) : null;
-		return mismatch === null
-			? []
-			: [
-					createCause({
-						code: 'monitor-no-targets',
-						rule: 'traffic-blocked',
-						resource: monitor,
-						confidence: 'likely',
-						summary: `${formatResource(monitor)} has no targets: ${mismatch[0]}`,
-						impact: {level: 'risk', summary: 'Prometheus collects no metrics through it.'},
-						evidence: services
-							.slice(0, 2)
-							.map(item => observe(item, `labels: ${formatLabels(getLabels(item.live))}`)),
-						suspects: [
-							suspect(monitor, /^spec\.(?:selector|namespaceSelector|endpoints)/v),
-							...services.map(item =>
-								suspect(item, /^spec\.ports|^metadata\.labels(?!.*(?:chart|version))/v),
-							),
-						],
-						fixes: [buildChartFix(mismatch[1])],
-						prefersFix: true,
-					}),
-				];
+		if (mismatch === null) {
+			return [];
+		}
+
+		return createCause({
+			code: 'monitor-no-targets',
+			rule: 'traffic-blocked',
+			resource: monitor,
+			confidence: 'likely',
+			summary: `${formatResource(monitor)} has no targets: ${mismatch[0]}`,
+			impact: {level: 'risk', summary: 'Prometheus collects no metrics through it.'},
+			evidence: services.slice(0, 2).map(item => observe(item, `labels: ${formatLabels(getLabels(item.live))}`)),
+			suspects: [
+				suspect(monitor, /^spec\.(?:selector|namespaceSelector|endpoints)/v),
+				...services.map(item => suspect(item, /^spec\.ports|^metadata\.labels(?!.*(?:chart|version))/v)),
+			],
+			fixes: [buildChartFix(mismatch[1])],
+			prefersFix: true,
+		});
 	});

@@ -1,13 +1,14 @@
+import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
-import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	findLive,
 	findStored,
+	findWorkload,
+	isInManifest,
 	isPastGracePeriod,
 	listLive,
 	listManifestResources,
@@ -15,7 +16,6 @@ import {
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildInspection,
@@ -26,6 +26,8 @@ import {
 	observe,
 	suspect,
 } from '../cause.ts';
+import {getWorkloads} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
 
 /** Utilization is a percentage of the request, so every measured container needs one. */
 function findMissingRequest(
@@ -65,10 +67,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 		evidence: [observe(autoscaler, health.reason ?? 'unable to scale')],
 		explains: [autoscaler],
 	} as const;
-	if (
-		health.reason?.includes('FailedGetScale') &&
-		!listManifestResources(facts).some(resource => isSameResource(resource, target))
-	) {
+	if (health.reason?.includes('FailedGetScale') && !isInManifest(facts, target)) {
 		const candidates = listReleaseResources(facts, 'Deployment', 'StatefulSet').filter(
 			item => item.namespace === namespace,
 		);
@@ -88,7 +87,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 		});
 	}
 
-	const workload = getWorkloads(facts).find(item => isSameResource(item, target));
+	const workload = findWorkload(facts, target);
 	const condition = findConditionWithStatus(live, 'ScalingActive', 'False');
 	if (workload?.health.status !== 'ready') {
 		return null;
@@ -213,10 +212,7 @@ function detectSuspendedCronJob(facts: Facts, cronJob: ReleaseResource): Cause |
 function detectMissingGoverningService(facts: Facts, statefulSet: ReleaseResource): Cause | null {
 	const {live, namespace, health} = statefulSet;
 	const service = {apiVersion: 'v1', kind: 'Service', namespace, name: textAt(live, 'spec.serviceName') ?? ''};
-	if (
-		findLive(facts, service) !== null ||
-		listManifestResources(facts).some(resource => isSameResource(resource, service))
-	) {
+	if (findLive(facts, service) !== null || isInManifest(facts, service)) {
 		return null;
 	}
 

@@ -1,16 +1,15 @@
+import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getConditions, hasStatus, parseConditions} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {isSameResource} from '../pods/workloads.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
-import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	findLive,
 	findStored,
+	isInManifest,
 	isPastGracePeriod,
 	listLive,
-	listManifestResources,
 	listReleaseResources,
 	listWarnings,
 	type ReleaseResource,
@@ -23,7 +22,6 @@ import {
 	type Reference,
 } from '../../resources/references.ts';
 import type {Facts, Option} from '../../types.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -38,6 +36,8 @@ import {
 	suspect,
 	type FieldUpdate,
 } from '../cause.ts';
+import {isSameResource} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
 
 const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks)/v;
 
@@ -120,14 +120,14 @@ function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Ref
 }
 
 function detectMissingReference(facts: Facts, route: ReleaseResource, reference: Reference): Cause | null {
-	const isInManifest = listManifestResources(facts).some(resource => isSameResource(resource, reference));
+	const isDeclared = isInManifest(facts, reference);
 	const isSecret = reference.kind === 'Secret';
 	const isIssued =
 		/cert-manager\.io|tls-acme/v.test(Object.keys(getAnnotations(route.live)).join(',')) ||
 		listReleaseResources(facts, 'Certificate').length > 0;
 	// An unfinished operation or a certificate issuer may not have created it yet.
 	if (
-		(isInManifest && getLastRevision(facts.history)?.status !== 'deployed') ||
+		(isDeclared && getLastRevision(facts.history)?.status !== 'deployed') ||
 		(isSecret && isIssued && !isPastGracePeriod(facts, route.live))
 	) {
 		return null;
@@ -159,19 +159,15 @@ function detectMissingReference(facts: Facts, route: ReleaseResource, reference:
 			),
 		],
 		suspects: [suspect(route, path), suspect(reference)],
-		fixes: isInManifest
+		fixes: isDeclared
 			? [buildReapplyFix(facts)]
 			: [
 					suggestReplacement(facts, route, reference),
 					buildChartFix(`Correct the ${reference.kind} name in ${formatResource(route)}`),
 				],
-		prefersFix: isInManifest,
+		prefersFix: isDeclared,
 		explains: [route],
-		symptoms: isInManifest
-			? ['drift']
-			: findStored(facts, reference) === null
-				? []
-				: ['objects-deleted-by-upgrade'],
+		symptoms: isDeclared ? ['drift'] : findStored(facts, reference) === null ? [] : ['objects-deleted-by-upgrade'],
 	});
 }
 
@@ -205,16 +201,13 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 		],
 		suspects: [suspect(route, backendFields), suspect(backend, /^spec\.ports/v)],
 		fixes: [
-			...(replacement === undefined
-				? []
-				: [
-						buildPatchFix(
-							facts,
-							`Route to port ${number}`,
-							route,
-							...updateBackends(route, backend, 'port', isIngress(route) ? {number} : number),
-						),
-					]),
+			replacement &&
+				buildPatchFix(
+					facts,
+					`Route to port ${number}`,
+					route,
+					...updateBackends(route, backend, 'port', isIngress(route) ? {number} : number),
+				),
 			offerValueEdit(facts, route.name, {
 				key: /(?:ingress|route).*port/iv,
 				from: port ?? '',
@@ -323,14 +316,11 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 		evidence: [observe(ingress, `available IngressClasses: ${formatNames(names)}`)],
 		suspects: [suspect(ingress, /ingressClassName|ingress\.class/v)],
 		fixes: [
-			...(replacement === undefined
-				? []
-				: [
-						buildPatchFix(facts, `Use IngressClass ${getName(replacement)}`, ingress, [
-							['spec', 'ingressClassName'],
-							getName(replacement),
-						]),
-					]),
+			replacement &&
+				buildPatchFix(facts, `Use IngressClass ${getName(replacement)}`, ingress, [
+					['spec', 'ingressClassName'],
+					getName(replacement),
+				]),
 			(classes.length === 0
 				? null
 				: offerValueEdit(facts, ingress.name, {

@@ -107,14 +107,11 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 		],
 		suspects: [suspect(service, /^spec\.ports/v), ...workloads.map(workload => suspect(workload, /\.ports\b/v))],
 		fixes: [
-			...(corrected === null
-				? []
-				: [
-						buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
-							['spec', 'ports', ports.indexOf(port), 'targetPort'],
-							value,
-						]),
-					]),
+			corrected !== null &&
+				buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
+					['spec', 'ports', ports.indexOf(port), 'targetPort'],
+					value,
+				]),
 			offerValueEdit(facts, service.name, {key: /targetPort$/iv, from: target, to: value}) ??
 				buildChartFix(`Make the targetPort of ${formatResource(service)} match a container port`),
 		],

@@ -1,12 +1,10 @@
 import {isBuiltInGroup} from '../../../health/owned-pods.ts';
+import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause} from '../types.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
-import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {
 	findStored,
-	getPreviousRevision,
 	isPastGracePeriod,
 	listManifestResources,
 	listReleaseResources,
@@ -34,6 +32,7 @@ import {
 	observe,
 	suspect,
 } from '../cause.ts';
+import type {Cause} from '../types.ts';
 
 /** Labels that an application or controller sets at run time, for example on the elected leader. */
 const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iv;
@@ -117,7 +116,7 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 			selects(previous, getPodTemplate(findStored(facts, workload))) ||
 			workload.pods?.some(pod => selects(desired, pod) || selects(previous, pod)),
 	);
-	const removed = listStored(facts, getPreviousRevision(facts.history)).filter(
+	const removed = listStored(facts).filter(
 		stored => stored.namespace === namespace && selects(live, getPodTemplate(stored.document.value as ApiObject)),
 	);
 	const isEdited = workloads.some(({pods}) => pods?.some(pod => selects(desired, pod)));
@@ -174,23 +173,18 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 			...[...candidates, ...removed].map(workload => suspect(workload, /^spec\.template\.metadata\.labels/v)),
 		],
 		fixes: [
-			...(target === undefined || Object.keys(corrected).length === 0
-				? []
-				: [
-						buildPatchFix(facts, `Select the pods of ${formatResource(target)}`, service, [
-							['spec', 'selector'],
-							corrected,
-						]),
-					]),
-			...(elected.length === 0
-				? []
-				: [
-						buildInspection(
-							'Check the operator or leader election that labels the pods',
-							buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
-							'The selector uses a label that is not in the pod template and may be set at run time.',
-						),
-					]),
+			target &&
+				Object.keys(corrected).length > 0 &&
+				buildPatchFix(facts, `Select the pods of ${formatResource(target)}`, service, [
+					['spec', 'selector'],
+					corrected,
+				]),
+			elected.length > 0 &&
+				buildInspection(
+					'Check the operator or leader election that labels the pods',
+					buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
+					'The selector uses a label that is not in the pod template and may be set at run time.',
+				),
 			buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
 		],
 	});

@@ -1,29 +1,25 @@
 import {Buffer} from 'node:buffer';
-import {readManagedFields} from '../../../drift/managed-fields/parse.ts';
-import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
-import type {Revision} from '../../../release/history/types.ts';
-import {readChartFiles} from '../../../release/record/chart-files.ts';
-import type {ApiObject, JsonValue} from '../../../shared/json.ts';
-import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {authenticationErrorPattern} from '../../blame/failure-kinds.ts';
-import {readConfigData} from '../../resources/addresses.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
 import {
 	getContainers,
 	getContainerStartTime,
-	getContainerStatuses,
 	getName,
 	getPodTemplate,
 	isPodActive,
 	isPodReady,
 	textAt,
 } from '../../../kubernetes/fields.ts';
+import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
+import type {Revision} from '../../../release/history/types.ts';
+import {readChartFiles} from '../../../release/record/chart-files.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
+import {authenticationErrorPattern} from '../../blame/failure-kinds.ts';
+import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
+import {readConfigData} from '../../resources/addresses.ts';
 import {
 	findStored,
+	getLastWriteTime,
 	getPreviousRevision,
-	isPastGracePeriod,
 	listReleaseResources,
 	listRevisionsLiveAt,
 	type ReleaseResource,
@@ -31,6 +27,10 @@ import {
 import {listClaimNames, listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+import {detectPodFailures} from '../pods/pods.ts';
+import {getWorkloads, isSameResource} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
+import {buildDeletePodFix} from './rollouts.ts';
 
 /** Lists the keys that Helm has changed since a revision. Manual edits are drift and do not count. */
 function listChangedKeys(facts: Facts, config: ReleaseResource, since: Revision): readonly string[] {
@@ -61,7 +61,7 @@ const listLongRunningWorkloads = (facts: Facts): readonly Workload[] =>
 	);
 
 function listStaleUses(facts: Facts, config: ReleaseResource): readonly StaleUse[] {
-	const written = Math.max(...readManagedFields(config.live as JsonValue).map(({time}) => parseTimestamp(time) ?? 0));
+	const written = getLastWriteTime(config);
 	const findInPod = (workload: Workload, pod: ApiObject): readonly StaleUse[] =>
 		listConfigUses(pod, config).flatMap(use => {
 			const started = getContainerStartTime(pod, use.container);
@@ -126,17 +126,11 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 	});
 }
 
-/** A wrong credential can explain only a container that started, and then exited or stayed unready. */
-const failsAfterStart = (facts: Facts, pod: ApiObject): boolean =>
-	isPodActive(pod) &&
-	!isPodReady(pod) &&
-	getContainerStatuses(pod).some(
-		status =>
-			status['ready'] !== true &&
-			textAt(status, 'lastState.terminated.reason') !== 'OOMKilled' &&
-			(textAt(status, 'state.waiting.reason') === 'CrashLoopBackOff' ||
-				textAt(status, 'state.terminated.reason') === 'Error' ||
-				(textAt(status, 'state.running.startedAt') !== null && isPastGracePeriod(facts, pod))),
+/** A wrong credential can explain only a failure of the application itself. */
+const failsAfterStart = (facts: Facts, workload: Workload): boolean =>
+	detectPodFailures(facts).some(
+		({code, resource, error}) =>
+			error?.isApplication && code !== 'oom-killed' && isSameResource(resource, workload),
 	);
 
 function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
@@ -154,7 +148,7 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 	const persistent = consumers.filter(({pods}) => pods?.some(pod => listClaimNames(pod).length > 0));
 	const failing = consumers.filter(
 		workload =>
-			workload.pods?.some(pod => failsAfterStart(facts, pod)) &&
+			failsAfterStart(facts, workload) &&
 			(persistent.length > 0 ||
 				holders.some(use => use.workload !== workload) ||
 				workload.health.log.some(line => authenticationErrorPattern.test(line))),
@@ -213,30 +207,23 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 const hasReloader = (pod: ApiObject): boolean =>
 	getContainers(pod).some(({name, image, args}) => /reload|watch/iv.test(JSON.stringify([name, image, args])));
 
-function buildRestartFix(facts: Facts, uses: readonly StaleUse[]): Option {
-	const undo = 'A restart cannot be undone. To return to the old configuration, roll back and restart again.';
+export const buildRestartFix = (facts: Facts, workloads: readonly string[], effect: string): Option => ({
+	...buildFix(
+		`Restart ${formatNames(workloads)}`,
+		buildTriageCommand(facts, 'restart', workloads),
+		effect,
+		'A restart cannot be undone.',
+	),
+	id: 'restart',
+});
+
+/** OnDelete ignores a rollout restart, so those pods are replaced one at a time. */
+function buildReloadFix(facts: Facts, uses: readonly StaleUse[]): Option {
 	const restartable = uses.filter(({workload}) => textAt(workload.live, 'spec.updateStrategy.type') !== 'OnDelete');
 	const names = [...new Set(restartable.map(({workload}) => formatResource(workload)))];
-	const pod = getName(uses.at(-1)!.pod);
 	return names.length > 0
-		? {
-				...buildFix(
-					`Restart ${formatNames(names)}`,
-					buildTriageCommand(facts, 'restart', names),
-					'A rollout restart replaces the pods, which then read the current data.',
-					undo,
-				),
-				id: 'restart',
-			}
-		: {
-				...buildFix(
-					`Delete pod ${pod}`,
-					buildTriageCommand(facts, 'delete-pod', [pod]),
-					'OnDelete ignores a rollout restart, so replace the pods one at a time.',
-					undo,
-				),
-				id: 'delete-pod',
-			};
+		? buildRestartFix(facts, names, 'A rollout restart replaces the pods, which then read the current data.')
+		: buildDeletePodFix(facts, uses.at(-1)!.pod, new Set(uses.map(({pod}) => pod)).size - 1);
 }
 
 function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
@@ -275,7 +262,7 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 			...uses.slice(0, 2).map(use => describeStaleUse(use)),
 		],
 		fixes: [
-			buildRestartFix(facts, uses),
+			buildReloadFix(facts, uses),
 			buildChartFix(
 				'Add a checksum annotation to the pod template',
 				'Future configuration changes then restart the pods.',

@@ -1,10 +1,9 @@
-import {getLastRevision} from '../../../release/history/revisions.ts';
-import type {ApiObject} from '../../../shared/json.ts';
-import type {Detector} from '../types.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
-import {findStored, listManifestResources, listReleaseResources} from '../../resources/lookup.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {findStored, getHelmError, listManifestResources, listReleaseResources} from '../../resources/lookup.ts';
 import {buildChartFix, buildReapplyFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
+import {getWorkloads, isSameResource} from '../pods/workloads.ts';
+import type {Detector} from '../types.ts';
 
 type Variable = {readonly container: string; readonly name: string};
 
@@ -59,8 +58,7 @@ export const detectErasedEnv: Detector = facts =>
 
 /** Duplicates are valid, and are reported only once they have broken a patch or a server-side apply. */
 export const detectRejectedDuplicateEnv: Detector = facts => {
-	const last = getLastRevision(facts.history);
-	const description = last?.status === 'failed' ? (last.description ?? '') : '';
+	const description = getHelmError(facts);
 	const error = /\$setElementOrder|duplicate entries for key|may not be specified when `value` is not empty/v.exec(
 		description,
 	)?.[0];

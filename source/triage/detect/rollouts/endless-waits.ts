@@ -1,10 +1,5 @@
 /** Resources that wait for something that will not happen, so a longer timeout does not help. */
 import type {Hook} from '../../../helm/types.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
-import {unreadySymptoms} from '../pods/pods.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/advice.ts';
 import {
 	getContainerStatuses,
 	getName,
@@ -14,26 +9,29 @@ import {
 	objectAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
 import {getCommandLine} from '../../resources/addresses.ts';
 import {findRunningInitContainer, listAwaitedServices} from '../../resources/init-containers.ts';
 import {
 	findLive,
 	findStored,
+	isInManifest,
 	isPastGracePeriod,
 	listLive,
-	listManifestResources,
 	listReleaseResources,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/advice.ts';
+import {unreadySymptoms} from '../pods/pods.ts';
+import {getWorkloads} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
 
 function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	const service = listAwaitedServices(workload).find(
-		target =>
-			findLive(facts, target) === null &&
-			!listManifestResources(facts).some(item => isSameResource(item, target)),
+		target => findLive(facts, target) === null && !isInManifest(facts, target),
 	);
 	if (service === undefined || !isPastGracePeriod(facts, workload.live)) {
 		return null;

@@ -1,13 +1,13 @@
 /** Errors from creating a resource that only make sense next to the failed revision's manifest. */
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getTargetNamespace} from '../../../release/history/identity.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getReleaseResources} from '../../revisions.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
+import {getLatestRelease, offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {getHelmError} from '../../resources/lookup.ts';
+import {getReleaseResources} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
-import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, buildFix, createCause, formatResource, observe} from '../cause.ts';
+import type {Cause, Detector} from '../types.ts';
 
 const impact = {level: 'blocked', summary: 'Helm stopped before it had created all resources.'} as const;
 const symptoms = ['no-deployed-release', 'failed-but-serving', 'object-invalid'] as const;
@@ -37,7 +37,6 @@ function detectMissingNamespace(facts: Facts, resources: readonly ManifestObject
 		reason: 'NotFound',
 		summary: `${formatResource(resource)} is rendered into namespace ${name}, which was not found`,
 		impact,
-		evidence: [],
 		fixes: [create, move ?? offerRetry(facts, 'Creates the remaining resources.')],
 		symptoms,
 	});
@@ -73,14 +72,9 @@ function detectDuplicateResource(resources: readonly ManifestObject[], error: st
 }
 
 export const detectFailedCreates: Detector = facts => {
-	const last = getLastRevision(facts.history);
-	const release = last?.record.decoded?.release;
-	if (last?.status !== 'failed' || !release) {
-		return [];
-	}
-
-	const resources = getReleaseResources(release);
-	const error = last.description ?? '';
+	const error = getHelmError(facts);
+	const release = getLatestRelease(facts);
+	const resources = error === '' || release === null ? [] : getReleaseResources(release);
 	return [detectMissingNamespace(facts, resources, error), detectDuplicateResource(resources, error)].filter(
 		cause => cause !== null,
 	);

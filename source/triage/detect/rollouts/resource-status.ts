@@ -7,40 +7,58 @@ import {getConditions, hasStatus, type Condition} from '../../../kubernetes/obje
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
+import {formatCount} from '../../../shared/format.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
-import {createCause, formatResource, observe, suspect} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
+import {offerRetry} from '../../recommend/upgrade-options.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {offerRetry} from '../../recommend/upgrade-options.ts';
+import {buildPatchFix, createCause, formatResource, observe, suspect} from '../cause.ts';
+import {createEvidence} from '../evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
-import type {Cause} from '../types.ts';
 import {listLiveResources} from '../pods/workloads.ts';
+import type {Cause} from '../types.ts';
 
 const servingKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Ingress']);
 
-/** A resource that was deleted or scaled to zero has no failing pod, yet serves nothing. */
-function findManualOutage(resource: ObjectDrift): Cause | null {
-	const isDeleted = resource.state === 'missing';
-	const isScaledDown = resource.changes.some(
+/**
+ * A resource that was deleted or scaled to zero has no failing pod, yet serves nothing. Drift excludes replicas that an
+ * autoscaler manages, so scaling to zero on demand is not reported.
+ */
+function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
+	const replicas = resource.changes.find(
 		({path, live}) => formatFieldPath(path) === 'spec.replicas' && live === 0,
-	);
-	if (!servingKinds.has(resource.kind) || isResourceIgnored(resource) || !(isDeleted || isScaledDown)) {
+	)?.stored;
+	if (
+		!servingKinds.has(resource.kind) ||
+		isResourceIgnored(resource) ||
+		getLastRevision(facts.history)?.status !== 'deployed'
+	) {
 		return null;
 	}
 
-	return {
-		code: isDeleted ? 'resource-deleted' : 'scaled-to-zero',
-		rule: 'drift',
-		resource,
-		reason: null,
-		summary: `${formatResource(resource)} was ${isDeleted ? 'deleted' : 'scaled to 0 replicas'} outside Helm`,
-		confidence: 'certain',
-		impact: {level: 'outage', summary: `${formatResource(resource)} serves no requests.`},
-		evidence: [],
-		suspects: [{resource, path: /^spec\.replicas$/v}],
-		fixes: [],
-	};
+	const name = formatResource(resource);
+	const shared = {rule: 'drift', resource, suspects: [suspect(resource, /^spec\.replicas$/v)]} as const;
+	if (typeof replicas === 'number') {
+		return createCause({
+			...shared,
+			code: 'scaled-to-zero',
+			summary: `${name} was scaled to 0 replicas outside Helm`,
+			impact: {level: 'outage', summary: 'It runs no pods.'},
+			evidence: [observe(resource, `spec.replicas is 0, but the manifest has ${replicas}`)],
+			fixes: [
+				buildPatchFix(facts, `Scale back to ${formatCount(replicas, 'replica')}`, resource, [
+					['spec', 'replicas'],
+					replicas,
+				]),
+			],
+			prefersFix: true,
+		});
+	}
+
+	const impact = {level: 'outage', summary: `${name} serves no requests.`} as const;
+	return resource.state === 'missing'
+		? createCause({...shared, code: 'resource-deleted', summary: `${name} was deleted outside Helm`, impact})
+		: null;
 }
 
 const isError = ({type, reason}: Condition): boolean =>
@@ -109,8 +127,5 @@ function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 
 export const detectResourceFailures = (facts: Facts): readonly Cause[] =>
 	listLiveResources(facts).flatMap(
-		resource =>
-			(getLastRevision(facts.history)?.status === 'deployed' ? findManualOutage(resource) : null) ??
-			findFailedStatus(facts, resource) ??
-			[],
+		resource => findManualOutage(facts, resource) ?? findFailedStatus(facts, resource) ?? [],
 	);

@@ -1,10 +1,5 @@
 import {isDeepStrictEqual} from 'node:util';
 import {extractRejectionReason} from '../../../explain/error-text.ts';
-import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubernetes/object-fields.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
-import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads} from '../pods/workloads.ts';
 import {
 	getContainers,
 	getLabels,
@@ -12,14 +7,18 @@ import {
 	isPodActive,
 	isPodReady,
 	listAt,
-	textAt,
 	objectAt,
+	textAt,
 } from '../../../kubernetes/fields.ts';
-import {listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubernetes/object-fields.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {findValueKey, offerUpgrade, offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {getHelmError, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit, findValueKey, offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
+import {evaluateWorkloadPods, getWorkloads} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */
 function getPlacement(pod: ApiObject): unknown {
@@ -44,7 +43,7 @@ function keepsAllOldPods(deployment: ApiObject, replicas: number): boolean {
 	);
 }
 
-function describeConflict({events}: Workload, pod: ApiObject, replicas: number): string | null {
+function describeConflict(facts: Facts, workload: Workload, pod: ApiObject, replicas: number): string | null {
 	const scheduling = findConditionWithStatus(pod, 'PodScheduled', 'False')?.message ?? '';
 	if (scheduling.includes('free ports')) {
 		return 'a host port that an old pod still uses';
@@ -60,8 +59,8 @@ function describeConflict({events}: Workload, pod: ApiObject, replicas: number):
 
 	// With more replicas, stopping one old pod does not release the volume.
 	return replicas === 1 &&
-		events.some(
-			({about, message}) => about.name === getName(pod) && /Multi-Attach|Waiting for detach/v.test(message),
+		evaluateWorkloadPods(facts, workload).some(
+			({live, problem}) => live === pod && problem?.code === 'multi-attach',
 		)
 		? 'a volume that the old pod still uses (Multi-Attach error)'
 		: null;
@@ -81,7 +80,7 @@ function detectDeadlock(facts: Facts, workload: Workload): Cause | null {
 			getLabels(pod)['pod-template-hash'] !== getLabels(pending)['pod-template-hash'] &&
 			isDeepStrictEqual(getPlacement(pod), getPlacement(pending)),
 	);
-	const conflict = describeConflict(workload, pending, replicas);
+	const conflict = describeConflict(facts, workload, pending, replicas);
 	return conflict === null || old.length < Math.max(1, replicas)
 		? null
 		: createDeadlockCause(facts, workload, old, conflict);
@@ -146,8 +145,7 @@ function removeRollingUpdate(facts: Facts, {desired, name}: ReleaseResource): Op
 
 /** Switching to Recreate, the usual cure for a deadlock, is rejected while `rollingUpdate` is set. */
 export const detectRejectedStrategy: Detector = facts => {
-	const last = getLastRevision(facts.history);
-	const error = last?.status === 'failed' ? (last.description ?? '') : '';
+	const error = getHelmError(facts);
 	return listReleaseResources(facts, 'Deployment')
 		.filter(({name}) => error.includes(`"${name}" is invalid: spec.strategy.rollingUpdate: Forbidden`))
 		.map(deployment => {
@@ -164,8 +162,7 @@ export const detectRejectedStrategy: Detector = facts => {
 				reason: extractRejectionReason(error),
 				summary: `${formatResource(deployment)} cannot use the Recreate strategy while spec.strategy.rollingUpdate is set`,
 				impact: {level: 'blocked', summary: 'The API server rejects the Deployment, so every upgrade fails.'},
-				evidence: [],
-				fixes: [...(keepsDefaults ? [patch] : []), removeRollingUpdate(facts, deployment)],
+				fixes: [keepsDefaults && patch, removeRollingUpdate(facts, deployment)],
 			});
 		});
 };

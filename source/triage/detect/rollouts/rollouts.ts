@@ -1,10 +1,4 @@
 import {isDeepStrictEqual} from 'node:util';
-import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
-import {formatCount} from '../../../shared/format.ts';
-import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
 import {
 	getAllContainers,
 	getAnnotations,
@@ -18,10 +12,20 @@ import {
 	objectAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
-import {findStored, isPastGracePeriod, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {formatCount} from '../../../shared/format.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {
+	findStored,
+	findWorkload,
+	isPastGracePeriod,
+	listReleaseResources,
+	type ReleaseResource,
+} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildFix,
@@ -34,6 +38,7 @@ import {
 	observe,
 	suspect,
 } from '../cause.ts';
+import type {Cause, Detector} from '../types.ts';
 
 /** `pods` are the active pods, highest ordinal first. */
 type Rollout = ReleaseResource & Pick<Workload, 'health'> & {readonly pods: readonly ApiObject[]};
@@ -91,7 +96,7 @@ const describeOutdatedPods = (rollout: Rollout, pods: readonly ApiObject[]): rea
 			),
 		);
 
-const buildDeletePodFix = (facts: Facts, pod: ApiObject, remaining: number): Option => ({
+export const buildDeletePodFix = (facts: Facts, pod: ApiObject, remaining: number): Option => ({
 	...buildFix(
 		`Delete pod ${getName(pod)}`,
 		buildTriageCommand(facts, 'delete-pod', [getName(pod)]),
@@ -199,14 +204,9 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 						['spec', 'updateStrategy', 'rollingUpdate', 'partition'],
 						0,
 					]),
-			isOnDelete
-				? null
-				: offerValueEdit(facts, rollout.name, {
-						key: /partition$/iv,
-						from: String(getPartition(rollout)),
-						to: 0,
-					}),
-		].filter(fix => fix !== null),
+			!isOnDelete &&
+				offerValueEdit(facts, rollout.name, {key: /partition$/iv, from: String(getPartition(rollout)), to: 0}),
+		],
 		avoid: isOnDelete
 			? ['Do not delete all pods at once. Follow the upgrade order of the application, usually standbys first.']
 			: [],
@@ -252,32 +252,6 @@ function detectPausedRollout(facts: Facts, rollout: Rollout): Cause | null {
 	});
 }
 
-/** Drift excludes replicas that an autoscaler manages, so scaling to zero on demand is not reported. */
-function detectScaledToZero(facts: Facts, rollout: Rollout): Cause | null {
-	const change = rollout.changes.find(({path, live}) => isDeepStrictEqual(path, ['spec', 'replicas']) && live === 0);
-	if (typeof change?.stored !== 'number' || facts.history.revisions[0]?.status !== 'deployed') {
-		return null;
-	}
-
-	return createCause({
-		code: 'scaled-to-zero',
-		rule: 'drift',
-		resource: rollout,
-		summary: `${formatResource(rollout)} was scaled to 0 replicas outside Helm`,
-		impact: {level: 'outage', summary: 'It runs no pods.'},
-		evidence: [observe(rollout, `spec.replicas is 0, but the manifest has ${change.stored}`)],
-		suspects: [suspect(rollout, /^spec\.replicas/v)],
-		fixes: [
-			buildPatchFix(facts, `Scale back to ${formatCount(change.stored, 'replica')}`, rollout, [
-				['spec', 'replicas'],
-				change.stored,
-			]),
-		],
-		prefersFix: true,
-		symptoms: ['drift'],
-	});
-}
-
 /** Charts ship DaemonSets for node types that a cluster may lack, so only changed constraints are reported. */
 function detectNoEligibleNodes(facts: Facts, rollout: Rollout): Cause | null {
 	if (rollout.kind !== 'DaemonSet' || getCount(rollout, 'desiredNumberScheduled') > 0) {
@@ -311,7 +285,7 @@ function detectNoEligibleNodes(facts: Facts, rollout: Rollout): Cause | null {
 
 export const detectStalledRollouts: Detector = facts =>
 	listReleaseResources(facts, 'Deployment', 'StatefulSet', 'DaemonSet').flatMap(resource => {
-		const workload = getWorkloads(facts).find(other => isSameResource(other, resource));
+		const workload = findWorkload(facts, resource);
 		if (
 			workload === undefined ||
 			textAt(resource.live, 'status.observedGeneration') !== textAt(resource.live, 'metadata.generation')
@@ -327,7 +301,6 @@ export const detectStalledRollouts: Detector = facts =>
 			detectStuckPod(facts, rollout) ??
 			detectHeldPods(facts, rollout) ??
 			detectPausedRollout(facts, rollout) ??
-			detectScaledToZero(facts, rollout) ??
 			detectNoEligibleNodes(facts, rollout) ??
 			[]
 		);

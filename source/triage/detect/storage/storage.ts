@@ -327,20 +327,19 @@ export const detectStorageProblems: Detector = facts => {
 		} = group[0]!;
 		const claims = group.map(item => item.claim);
 		const blocked = [...new Set(group.flatMap(item => item.blocked))];
-		const events = listWarnings(facts, claim).slice(0, 1);
+		const [event] = listWarnings(facts, claim);
 		const isPending = textAt(claim.live, 'status.phase') === 'Pending';
 		return createCause({
 			rule: 'storage-unavailable',
 			resource: claim,
-			reason: events[0]?.reason ?? null,
+			reason: event?.reason ?? null,
 			summary: `${formatResource(claim)} ${problem}`,
 			impact: describeImpact(blocked),
 			evidence: [
 				observe(claim, detail),
-				...events.map(event => quoteEvent(event)),
-				...(claims.length > 1
-					? [observe(claim, `also affects ${formatNames(claims.slice(1).map(({name}) => name))}`)]
-					: []),
+				event && quoteEvent(event),
+				claims.length > 1 &&
+					observe(claim, `also affects ${formatNames(claims.slice(1).map(({name}) => name))}`),
 			],
 			suspects: isPending
 				? [
