@@ -17,7 +17,7 @@ import {getHelmError, listReleaseResources, type ReleaseResource} from '../../re
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
-import {evaluateWorkloadPods, getWorkloads} from '../pods/workloads.ts';
+import {getWorkloads} from '../pods/workloads.ts';
 import type {Cause, Detector} from '../types.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */
@@ -43,7 +43,7 @@ function keepsAllOldPods(deployment: ApiObject, replicas: number): boolean {
 	);
 }
 
-function describeConflict(facts: Facts, workload: Workload, pod: ApiObject, replicas: number): string | null {
+function describeConflict({events}: Workload, pod: ApiObject, replicas: number): string | null {
 	const scheduling = findConditionWithStatus(pod, 'PodScheduled', 'False')?.message ?? '';
 	if (scheduling.includes('free ports')) {
 		return 'a host port that an old pod still uses';
@@ -59,8 +59,8 @@ function describeConflict(facts: Facts, workload: Workload, pod: ApiObject, repl
 
 	// With more replicas, stopping one old pod does not release the volume.
 	return replicas === 1 &&
-		evaluateWorkloadPods(facts, workload).some(
-			({live, problem}) => live === pod && problem?.code === 'multi-attach',
+		events.some(
+			({about, message}) => about.name === getName(pod) && /Multi-Attach|Waiting for detach/v.test(message),
 		)
 		? 'a volume that the old pod still uses (Multi-Attach error)'
 		: null;
@@ -80,7 +80,7 @@ function detectDeadlock(facts: Facts, workload: Workload): Cause | null {
 			getLabels(pod)['pod-template-hash'] !== getLabels(pending)['pod-template-hash'] &&
 			isDeepStrictEqual(getPlacement(pod), getPlacement(pending)),
 	);
-	const conflict = describeConflict(facts, workload, pending, replicas);
+	const conflict = describeConflict(workload, pending, replicas);
 	return conflict === null || old.length < Math.max(1, replicas)
 		? null
 		: createDeadlockCause(facts, workload, old, conflict);
