@@ -88,10 +88,11 @@ export function listConfiguredAddresses(
 		getCommandLine(container),
 		...listAt(container, 'env').map(variable => `${textAt(variable, 'name')}=${textAt(variable, 'value') ?? ''}`),
 	]);
+	const spec = JSON.stringify(pod);
 	const files = resources.flatMap(config => {
 		const {kind} = config;
-		const uses =
-			kind === 'ConfigMap' || kind === 'Secret' ? listConfigUses(pod, {kind, name: getName(config)}) : [];
+		const isReferenced = (kind === 'ConfigMap' || kind === 'Secret') && spec.includes(`"${getName(config)}"`);
+		const uses = isReferenced ? listConfigUses(pod, {kind, name: getName(config)}) : [];
 		return [...readConfigData(uses.length === 0 ? null : config)]
 			.filter(([key]) => uses.some(({keys}) => keys?.includes(key) ?? true))
 			.map(([key, value]) => `${key}=${value}`);

@@ -1,126 +1,30 @@
-import {maxEventsPerNamespace} from '../../health/collect.ts';
-import {parseWarningEvents} from '../../health/events.ts';
-import type {EventRecord} from '../../health/types.ts';
 import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
-import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
-import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
+import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
-import {loadHistory} from '../../session/load-history.ts';
-import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
-import {drainSteps} from '../../shared/progress.ts';
-import type {AppError} from '../../shared/result.ts';
-import {detectPodFailures} from '../detect/pods/pods.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
-import type {Cause} from '../detect/types.ts';
 import type {Facts} from '../types.ts';
-import {findDependencies, listClientAddresses} from './dependencies.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {
-	buildListKey,
-	formatReleaseAddress,
 	getLastWriteTime,
 	getPreviousRevision,
 	listManifestResources,
 	listReleaseResources,
 	listRevisionsLiveAt,
 } from './lookup.ts';
+import {readServers} from './read-servers.ts';
+import {listNamespaces, ResourceReader} from './reader.ts';
 import {isIngress, listClaimNames, listConfigUses, listReferences} from './references.ts';
 import type {RelatedResources} from './types.ts';
 
 /** Each manifest must be parsed, which is slow for large charts. */
 const maxEarlierManifests = 6;
-const maxFollowedDependencies = 5;
-
-/** Accumulates what it reads. A failed read leaves no entry, so it is never mistaken for an absent resource. */
-class ResourceReader {
-	readonly objects = new Map<string, ApiObject | null>();
-	readonly lists = new Map<string, readonly ApiObject[]>();
-	readonly errors = new Map<string, ReadFailure>();
-	readonly served: readonly ServedKind[];
-	readonly #cluster: Cluster;
-	readonly #signal: AbortSignal;
-
-	constructor(cluster: Cluster, served: readonly ServedKind[], signal: AbortSignal) {
-		this.served = served;
-		this.#cluster = cluster;
-		this.#signal = signal;
-	}
-
-	/** Returns the name used by RBAC rules and CRDs, such as `ingresses.networking.k8s.io`. */
-	getResourceName({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): string {
-		const group = getApiGroup(apiVersion);
-		const plural =
-			this.served.find(other => other.kind === kind && getApiGroup(other.apiVersion) === group)?.plural ??
-			`${kind.toLowerCase()}s`;
-		return group === '' ? plural : `${plural}.${group}`;
-	}
-
-	async get(targets: readonly ObjectName[]): Promise<readonly ApiObject[]> {
-		const results = await this.#cluster.read(targets, this.#signal);
-		return results.flatMap((result, index) => {
-			const target = targets[index]!;
-			if (!result.ok || result.value.found === 'unseen') {
-				this.#recordFailure('get', target, result.ok ? null : result.problem);
-				return [];
-			}
-
-			const live = result.value.found === 'here' && isApiObject(result.value.value) ? result.value.value : null;
-			// Only the existence of a referenced Secret matters.
-			this.objects.set(formatResourceAddress(target), live !== null && target.kind === 'Secret' ? {} : live);
-			return live === null ? [] : [live];
-		});
-	}
-
-	async list(apiVersion: string, kind: string, namespace: string | null = null): Promise<void> {
-		const query = {apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null};
-		const result = await this.#cluster.list(query, this.#signal);
-		if (result.ok) {
-			this.lists.set(
-				buildListKey(kind, namespace),
-				result.value.filter(item => isApiObject(item)),
-			);
-		} else {
-			this.#recordFailure('list', query, result.problem);
-		}
-	}
-
-	/** The health check sends the same request, and reports if it fails. */
-	async listWarnings(namespace: string): Promise<readonly EventRecord[]> {
-		const result = await this.#cluster.list(
-			{
-				apiVersion: 'v1',
-				kind: 'Event',
-				namespace,
-				labelSelector: null,
-				fieldSelector: 'type=Warning',
-				limit: maxEventsPerNamespace,
-			},
-			this.#signal,
-		);
-		return parseWarningEvents(result.ok ? result.value : []);
-	}
-
-	#recordFailure(verb: string, target: Omit<ObjectName, 'name'>, error: AppError | null): void {
-		const subject = `related ${target.kind} resources`;
-		this.errors.set(
-			subject,
-			error === null || error.code === 'not-found'
-				? {what: `${subject}: they are not in the input`, verb: null}
-				: toReadFailure(subject, `${verb} ${this.getResourceName(target)}`, error),
-		);
-	}
-}
-
-const listNamespaces = (resources: ReadonlyArray<Pick<ObjectName, 'namespace'>>): readonly string[] => [
-	...new Set(resources.flatMap(({namespace}) => namespace ?? [])),
-];
 
 async function readNetworking(reader: ResourceReader, facts: Facts): Promise<void> {
 	const resources = listReleaseResources(facts);
@@ -237,45 +141,6 @@ function selectEarlierRevisions(facts: Facts): readonly Revision[] {
 	return [...revisions].filter(revision => revision !== undefined).slice(0, maxEarlierManifests);
 }
 
-/** Lists the Services and pods that failing clients may use. An error often has only an IP address, so their configuration counts too. */
-async function readServers(reader: ResourceReader, facts: Facts, clients: readonly Cause[]): Promise<void> {
-	const namespaces = listNamespaces(
-		clients.flatMap(client => {
-			const failing = listClientAddresses(facts, client);
-			return failing === null
-				? []
-				: [client.resource, ...[...failing.named, ...failing.configured].flatMap(({service}) => service ?? [])];
-		}),
-	);
-	await Promise.all(
-		namespaces
-			.slice(0, maxFollowedDependencies)
-			.flatMap(namespace => ['Service', 'Pod'].map(async kind => reader.list('v1', kind, namespace))),
-	);
-}
-
-async function readUpstreams(
-	session: CachedSession,
-	facts: Facts,
-	clients: readonly Cause[],
-	signal: AbortSignal,
-): Promise<Pick<RelatedResources, 'upstreams' | 'readErrors'>> {
-	const owners = clients.flatMap(client => findDependencies(facts, client)).flatMap(({upstream}) => upstream ?? []);
-	const results = await Promise.all(
-		[...Map.groupBy(owners, formatReleaseAddress)]
-			.slice(0, maxFollowedDependencies)
-			.map(async ([name, [owner]]) => ({name, loaded: await drainSteps(loadHistory(session, owner!, signal))})),
-	);
-	return {
-		upstreams: new Map(results.flatMap(({name, loaded}) => (loaded.ok ? [[name, loaded.value.history]] : []))),
-		readErrors: results.flatMap(({name, loaded}) =>
-			loaded.ok
-				? []
-				: toReadFailure(`the history of release ${name}`, `list ${facts.release.driver}s`, loaded.problem),
-		),
-	};
-}
-
 /** Follows references from a release's resources. Returns null if live resources were not read or are being removed. */
 export async function readRelatedResources(
 	session: CachedSession,
@@ -290,13 +155,12 @@ export async function readRelatedResources(
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;
 	const reader = new ResourceReader(cluster, served ?? [], signal);
-	const clients = detectPodFailures(facts);
-	const [claims, crds, warnings] = await Promise.all([
+	const [upstreams, claims, crds, warnings] = await Promise.all([
+		readServers(reader, facts, session, signal),
 		readStorage(reader, facts),
 		readCrds(reader, facts, session, signal),
 		Promise.all(listNamespaces(listReleaseResources(facts)).map(async namespace => reader.listWarnings(namespace))),
 		readNetworking(reader, facts),
-		readServers(reader, facts, clients),
 	]);
 	const manifests = new Map<number, readonly ManifestObject[]>();
 	for (const {revision, record} of selectEarlierRevisions(facts)) {
@@ -307,7 +171,7 @@ export async function readRelatedResources(
 		);
 	}
 
-	const related = {
+	return {
 		objects: reader.objects,
 		lists: reader.lists,
 		claims,
@@ -315,8 +179,6 @@ export async function readRelatedResources(
 		events: warnings.flat(),
 		manifests,
 		readErrors: [...reader.errors.keys()].toSorted().map(subject => reader.errors.get(subject)!),
-		upstreams: new Map(),
+		upstreams,
 	};
-	const {upstreams, readErrors} = await readUpstreams(session, {...facts, related}, clients, signal);
-	return {...related, upstreams, readErrors: [...related.readErrors, ...readErrors]};
 }

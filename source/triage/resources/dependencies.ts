@@ -11,8 +11,9 @@ import {
 import type {Cause} from '../detect/types.ts';
 import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
 import {listAddresses, listConfiguredAddresses, type Address} from './addresses.ts';
-import {findWorkload, listLive, listReleaseResources} from './lookup.ts';
+import {buildListKey, findWorkload, listLive, listReleaseResources} from './lookup.ts';
 import {selects} from './services.ts';
+import type {RelatedResources} from './types.ts';
 
 export type Dependency = {
 	readonly service: ResourceReference;
@@ -75,14 +76,18 @@ function toDependency(facts: Facts, live: ApiObject, port: string | null): Depen
 	};
 }
 
-function resolveAddress(facts: Facts, {host, port, service}: Address): Dependency | null {
+function resolveAddress(
+	facts: Facts,
+	lists: RelatedResources['lists'] | undefined,
+	{host, port, service}: Address,
+): Dependency | null {
 	if (service === null) {
-		const listed = [...(facts.related?.lists.values() ?? [])].flat();
+		const listed = [...(lists?.values() ?? [])].flat();
 		const live = listed.find(item => textAt(item, 'spec.clusterIP') === host);
 		return live === undefined ? null : toDependency(facts, live, port);
 	}
 
-	const services = listLive(facts, 'Service', service.namespace);
+	const services = lists?.get(buildListKey('Service', service.namespace));
 	const live = services?.find(item => getName(item) === service.name);
 	if (live !== undefined) {
 		return toDependency(facts, live, port);
@@ -100,10 +105,12 @@ function resolveAddress(facts: Facts, {host, port, service}: Address): Dependenc
 	return {service: {kind: 'Service', ...service}, live: null, port, pods: null, upstream: upstream ?? null};
 }
 
-export function findDependencies(facts: Facts, cause: Cause): readonly Dependency[] {
+export function findDependencies(facts: Facts, cause: Cause, lists = facts.related?.lists): readonly Dependency[] {
 	const addresses = listClientAddresses(facts, cause);
 	const {named = [], configured = []} = addresses ?? {};
-	const resolved = (named.length > 0 ? named : configured).flatMap(address => resolveAddress(facts, address) ?? []);
+	const resolved = (named.length > 0 ? named : configured).flatMap(
+		address => resolveAddress(facts, lists, address) ?? [],
+	);
 	if (addresses === null || named.length > 0) {
 		return resolved;
 	}
@@ -113,7 +120,7 @@ export function findDependencies(facts: Facts, cause: Cause): readonly Dependenc
 	const isMentioned = ({service: {name}}: Dependency): boolean =>
 		name !== cause.resource.name &&
 		name.split('-').some(word => words.has(word) && !['server', 'service', facts.release.name].includes(word));
-	const nearby = (listLive(facts, 'Service', cause.resource.namespace) ?? []).map(live =>
+	const nearby = (lists?.get(buildListKey('Service', cause.resource.namespace)) ?? []).map(live =>
 		toDependency(facts, live, null),
 	);
 	const mentioned = (resolved.some(({live}) => live !== null) ? resolved : [...resolved, ...nearby]).filter(

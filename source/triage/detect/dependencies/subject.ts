@@ -1,3 +1,4 @@
+import {prefetchServices} from '../../resources/read-servers.ts';
 import {isSameResource} from '../pods/workloads.ts';
 import type {Cause, Subject} from '../types.ts';
 import {traceToConfig} from './config-files.ts';
@@ -8,6 +9,7 @@ const isExplained = ({resource}: Cause, causes: readonly Cause[]): boolean =>
 	causes.some(({explains = []}) => explains.some(other => isSameResource(other, resource)));
 
 export const dependencies: Subject = {
+	collect: prefetchServices,
 	detectors: [],
 	trace: (facts, causes) =>
 		causes

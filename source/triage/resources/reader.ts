@@ -1,0 +1,94 @@
+import {maxEventsPerNamespace} from '../../health/collect.ts';
+import {parseWarningEvents} from '../../health/events.ts';
+import type {EventRecord} from '../../health/types.ts';
+import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
+import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
+import {isApiObject, type ApiObject} from '../../shared/json.ts';
+import type {AppError} from '../../shared/result.ts';
+import {buildListKey} from './lookup.ts';
+
+/** Accumulates what it reads. A failed read leaves no entry, so it is never mistaken for an absent resource. */
+export class ResourceReader {
+	readonly objects = new Map<string, ApiObject | null>();
+	readonly lists = new Map<string, readonly ApiObject[]>();
+	readonly errors = new Map<string, ReadFailure>();
+	readonly served: readonly ServedKind[];
+	readonly #cluster: Cluster;
+	readonly #signal: AbortSignal;
+
+	constructor(cluster: Cluster, served: readonly ServedKind[], signal: AbortSignal) {
+		this.served = served;
+		this.#cluster = cluster;
+		this.#signal = signal;
+	}
+
+	/** Returns the name used by RBAC rules and CRDs, such as `ingresses.networking.k8s.io`. */
+	getResourceName({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): string {
+		const group = getApiGroup(apiVersion);
+		const plural =
+			this.served.find(other => other.kind === kind && getApiGroup(other.apiVersion) === group)?.plural ??
+			`${kind.toLowerCase()}s`;
+		return group === '' ? plural : `${plural}.${group}`;
+	}
+
+	async get(targets: readonly ObjectName[]): Promise<readonly ApiObject[]> {
+		const results = await this.#cluster.read(targets, this.#signal);
+		return results.flatMap((result, index) => {
+			const target = targets[index]!;
+			if (!result.ok || result.value.found === 'unseen') {
+				this.#recordFailure('get', target, result.ok ? null : result.problem);
+				return [];
+			}
+
+			const live = result.value.found === 'here' && isApiObject(result.value.value) ? result.value.value : null;
+			// Only the existence of a referenced Secret matters.
+			this.objects.set(formatResourceAddress(target), live !== null && target.kind === 'Secret' ? {} : live);
+			return live === null ? [] : [live];
+		});
+	}
+
+	async list(apiVersion: string, kind: string, namespace: string | null = null): Promise<void> {
+		const query = {apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null};
+		const result = await this.#cluster.list(query, this.#signal);
+		if (result.ok) {
+			this.lists.set(
+				buildListKey(kind, namespace),
+				result.value.filter(item => isApiObject(item)),
+			);
+		} else {
+			this.#recordFailure('list', query, result.problem);
+		}
+	}
+
+	/** The health check sends the same request, and reports if it fails. */
+	async listWarnings(namespace: string): Promise<readonly EventRecord[]> {
+		const result = await this.#cluster.list(
+			{
+				apiVersion: 'v1',
+				kind: 'Event',
+				namespace,
+				labelSelector: null,
+				fieldSelector: 'type=Warning',
+				limit: maxEventsPerNamespace,
+			},
+			this.#signal,
+		);
+		return parseWarningEvents(result.ok ? result.value : []);
+	}
+
+	#recordFailure(verb: string, target: Omit<ObjectName, 'name'>, error: AppError | null): void {
+		const subject = `related ${target.kind} resources`;
+		this.errors.set(
+			subject,
+			error === null || error.code === 'not-found'
+				? {what: `${subject}: they are not in the input`, verb: null}
+				: toReadFailure(subject, `${verb} ${this.getResourceName(target)}`, error),
+		);
+	}
+}
+
+export const listNamespaces = (resources: ReadonlyArray<Pick<ObjectName, 'namespace'>>): readonly string[] => [
+	...new Set(resources.flatMap(({namespace}) => namespace ?? [])),
+];
