@@ -8,7 +8,9 @@ import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
+import {formatValuePath} from '../../values/paths.ts';
 import {formatResource} from '../detect/cause.ts';
+import {findValuesForField} from '../detect/values/fields.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, ResourceReference} from '../types.ts';
 import {findStoredDocument, flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
@@ -79,8 +81,15 @@ function isSwitchFor({path, after}: DiffChange, field: FieldChange): boolean {
 	);
 }
 
-/** An ambiguous match is dropped. */
-function findSourceValue(field: FieldChange, values: readonly DiffChange[]): DiffChange | null {
+/** Uses what a render has shown, or else matches by content. An ambiguous match is dropped. */
+function findSourceValue(facts: Facts, field: FieldChange, values: readonly DiffChange[]): DiffChange | null {
+	const keys = findValuesForField(facts, field.suspect.resource, formatFieldPath(field.path));
+	const rendered = values.filter(value => keys.includes(formatValuePath(toValueKeys(value))));
+	// A value that sets a file need not set the blamed line.
+	if (rendered.length === 1 && field.edit.line === null) {
+		return rendered[0]!;
+	}
+
 	const names = new Set([field.suspect.resource.name, ...field.path]);
 	const [best, second] = values
 		.filter(value => isRenderedInto(value, field) || isSwitchFor(value, field))
@@ -138,7 +147,7 @@ export function describeRevisionChanges(
 	};
 	const valueChanges = [...compareValues(values.before, values.after, null)].flatMap(change => flattenChange(change));
 	const redactValue = createValuesDiffRedactor(facts.redactor, values);
-	const sources = fields.map(field => findSourceValue(field, valueChanges));
+	const sources = fields.map(field => findSourceValue(facts, field, valueChanges));
 	// A value that leaves no trace in what it renders is still to blame if nothing else changed.
 	const blamed = sources.every(source => source !== null)
 		? sources
@@ -156,7 +165,7 @@ export function describeRevisionChanges(
 		};
 
 		const {revision, release} = revisions.findLast(candidate => hasChange(candidate)) ?? revisions[0]!;
-		const {redacted, edit, confidence, reason} = field;
+		const {redacted, edit, tiedLines, confidence, reason} = field;
 		const source = sources[index] ?? null;
 		const isSecret = !isJsonEqual(redacted.before, field.before) || !isJsonEqual(redacted.after, field.after);
 		const displayed = source === null || isSecret || source.change !== 'changed' ? redacted : redactValue(source);
@@ -171,7 +180,7 @@ export function describeRevisionChanges(
 					: ` (chart ${baseline.release.chart.version} → ${release.chart.version})`;
 		const time = revision.record.object.createdAt;
 		const transition = isLine
-			? formatEdit(edit)
+			? formatEdit(edit) + (tiedLines > 1 ? `, one of ${tiedLines} changed lines` : '')
 			: field.path.length === 0 && subject !== valuePath
 				? field.change
 				: formatTransition(displayed.before, displayed.after);

@@ -77,8 +77,8 @@ export const failureKinds: readonly FailureKind[] = [
 			/^Service (?:\s|spec\.(?:ports|selector))|^NetworkPolicy|replicas \d+ 0|\bport\b|listen|bind|tls/v,
 	},
 	{
-		label: 'a port conflict',
-		error: /already in use|EADDRINUSE/iv,
+		label: 'a failure to listen',
+		error: /already in use|EADDR|assign requested address|address family|(?:bind|listen).*denied/iv,
 		settings: [/hostNetwork/v, port],
 		neighborSettings: port,
 	},
@@ -94,9 +94,10 @@ export const failureKinds: readonly FailureKind[] = [
 		settings: [/timeout|deadline|limits\.cpu/iv],
 		neighborSettings: /^NetworkPolicy/v,
 	},
+	{label: 'heap exhaustion', error: /\bheap\b/iv, settings: [/Xmx|heap|old.space|MaxRAM/iv, /limits\.memory/v]},
 	{
 		label: 'memory exhaustion',
-		error: /\bOOM|out ?of ?memory|MemoryError|allocate memory|heap/iv,
+		error: /\bOOM|(?<!heap )out of memory|\bMemoryError|(?:allocate|enough) memory/iv,
 		settings: [/limits\.memory|Xmx|heap|old.space|maxmemory/iv, /memory|buffer|cache|workers|concurrency/iv],
 		neighborSettings: /maxmemory/v,
 	},
@@ -114,7 +115,7 @@ export const failureKinds: readonly FailureKind[] = [
 	},
 	{
 		label: 'a missing file',
-		error: /no such file|ENOENT|FileNotFound|(?:not|n't) (?:open|access)|directory \S+ does not exist/iv,
+		error: /no such file|ENOENT|FileNotFound|directory \S+ does not exist/iv,
 		settings: [/subPath|workingDir|\.items/v, mount],
 	},
 	{

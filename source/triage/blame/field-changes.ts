@@ -147,10 +147,12 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 
 /** Ports and mounts are identified by their number and path, so changing that looks like a removal and an addition. */
 function mergeReplacedItems(changes: readonly DiffChange[]): readonly DiffChange[] {
-	const groups = Map.groupBy(
-		changes,
-		change => /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/v.exec(formatFieldPath(change.path))?.[0] ?? change,
-	);
+	const groups = Map.groupBy(changes, change => {
+		const list = /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/v.exec(formatFieldPath(change.path))?.[0];
+		return list === undefined
+			? change
+			: JSON.stringify([list, lookupField(change.after ?? change.before, ['name'])]);
+	});
 	return [...groups.values()].flatMap((group): readonly DiffChange[] => {
 		const [removed, added] = group;
 		return group.length === 2 && removed?.change === 'removed' && added?.change === 'added'

@@ -10,6 +10,8 @@ import {formatValue, type FieldChange} from './field-changes.ts';
 
 export type RankedChange = FieldChange & {
 	readonly score: number;
+	/** How many changed lines of the same file fit the error about as well, including this one. */
+	readonly tiedLines: number;
 	readonly confidence: Confidence;
 	readonly reason: string;
 };
@@ -22,6 +24,7 @@ export const minLikelyScore = 3;
 export const minSpecificScore = 6;
 /** Changes that score this share of the best one are blamed with it. */
 const closeScoreRatio = 0.8;
+const maxLikelyChanges = 2;
 const maxTextLength = 4000;
 
 /** Words that are common in both errors and configuration, so that sharing one means nothing. */
@@ -29,7 +32,7 @@ const commonWords = parseWordSet(`
 	the and for not with from this that are was has use set get all any can yes off true false null none nil info debug
 	warn warning notice error errors err fatal failed fail log level msg message name value key type file line path data
 	config conf configuration default server service http https tcp app main usr bin lib etc var tmp spec env args
-	command exec exit start starting run running version invalid unknown enabled enable time local probe container
+	command exec exit start starting run running version invalid unknown enabled enable time timeout local probe container
 `);
 
 const isDistinctive = (token: string): boolean =>
@@ -123,7 +126,7 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 			return {score, reason: `the error mentions ${token}`};
 		});
 	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
-	const value = edit.after?.replace(/^[\w.\-]+\s*[ :=]\s*/v, '').replaceAll(/^["']|["']?[,;]?$/gv, '');
+	const value = edit.after?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/v, '').replaceAll(/^["']|["']?[,;]?$/gv, '');
 	const isQuoted = value !== undefined && [`"${value}"`, `'${value}'`].some(text => error.text.includes(text));
 	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes the new value'}] : clues;
 }
@@ -131,11 +134,12 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] {
 	const name = getSettingName(field);
 	const words = splitWords(name);
-	if (words.length > 1 && ` ${error.words.join(' ')} `.includes(` ${words.join(' ')} `)) {
+	const isSplitInError = error.words.some((word, index) => word + (error.words[index + 1] ?? ' ') === words[0]);
+	if (words.length > 1 ? ` ${error.words.join(' ')} `.includes(` ${words.join(' ')} `) : isSplitInError) {
 		return [{score: 5, reason: `the error mentions ${name}`}];
 	}
 
-	const shared = words.filter(word => isDistinctive(word) && error.words.includes(word));
+	const shared = words.filter(word => (isDistinctive(word) || word === 'db') && error.words.includes(word));
 	return shared.map(word => ({score: (2.5 * shared.length) / words.length, reason: `the error mentions ${word}`}));
 }
 
@@ -187,7 +191,16 @@ const toSettingText = (field: FieldChange): string =>
 		getSettingName(field),
 	].join(' ');
 
-function findKindClues(field: FieldChange, {kinds}: ParsedError): readonly Clue[] {
+function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): readonly Clue[] {
+	const mounts = listMountPaths(field);
+	const isAboutOtherPath =
+		listPaths(error.split('\n')[0]!).length > 0 &&
+		mounts.length > 0 &&
+		!mounts.some(path => mentionsPath(error, path));
+	if (isAboutOtherPath) {
+		return [];
+	}
+
 	const text = toSettingText(field);
 	// A new image can cause almost anything, so it yields to a setting that the error mentions.
 	const bestScore = field.path.at(-1) === 'image' ? 2 : 3.5;
@@ -198,8 +211,12 @@ function findKindClues(field: FieldChange, {kinds}: ParsedError): readonly Clue[
 	});
 }
 
-/** A raised limit or a more patient probe does not make a running container fail. */
+/** A raised limit, a more patient probe or an additional port does not make a running container fail. */
 function isRelaxed({path, before, after}: FieldChange): boolean {
+	if (/\.ports\[[^\]]+\]$/v.test(formatFieldPath(path))) {
+		return before === null;
+	}
+
 	const [from, to] = [parseQuantity(before), parseQuantity(after)];
 	return (
 		/\.resources\.|Seconds$|failureThreshold$/v.test(formatFieldPath(path)) &&
@@ -265,7 +282,7 @@ export function rankChanges(
 			scored,
 			({suspect: {resource}, path}) => `${resource.kind}/${resource.name} ${formatFieldPath(path)}`,
 		).values(),
-		([best]) => best!,
+		lines => ({...lines[0]!, tiedLines: lines.filter(({score}) => score > lines[0]!.score - 0.5).length}),
 	);
 	if (!isApplication) {
 		return ranked.map(field => ({...field, confidence: ranked.length === 1 ? 'certain' : 'likely'}));
@@ -274,7 +291,9 @@ export function rankChanges(
 	const threshold = Math.max(minLikelyScore, (ranked[0]?.score ?? 0) * closeScoreRatio);
 	const likely = ranked.filter(({score}) => score >= threshold);
 	if (likely.length > 0) {
-		return likely.map(field => ({...field, confidence: 'likely'}));
+		// The kind of failure alone cannot choose between unrelated settings.
+		const isAmbiguous = likely[0]!.score < minSpecificScore && likely.length > maxLikelyChanges;
+		return likely.map(field => ({...field, confidence: isAmbiguous ? 'cannot-tell' : 'likely'}));
 	}
 
 	const candidates = ranked.filter(({suspect}) => suspect.relation !== 'neighbor');

@@ -97,9 +97,12 @@ function blameUpstream(
 	facts: Facts,
 	{error, since = null}: Cause,
 	{service, port, upstream}: Dependency,
+	isDown: boolean,
 ): Blame | null {
 	const history = upstream && facts.related?.upstreams.get(formatReleaseAddress(upstream));
-	return history ? blameServer({...facts, history}, service, `${port ?? ''} ${error?.text}`, since) : null;
+	const blame = history ? blameServer({...facts, history}, service, `${port ?? ''} ${error?.text}`, since) : null;
+	// Why pods are not ready is for the triage of their own release to say.
+	return isDown && !blame?.changes.some(({path}) => /^spec\.(?:replicas|selector)/v.test(path)) ? null : blame;
 }
 
 const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
@@ -114,11 +117,12 @@ const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
 
 function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency): Cause | null {
 	const {service} = dependency;
-	const blame = blameUpstream(facts, client, dependency);
+	const unreachable = findServiceProblem(client, dependency);
+	const blame = blameUpstream(facts, client, dependency, unreachable?.code === 'dependency-down');
 	const changes = blame?.changes ?? [];
 	const [change] = changes;
 	const problem =
-		findServiceProblem(client, dependency) ??
+		unreachable ??
 		(change && {
 			code: 'dependency-changed',
 			state: `changed in revision ${change.revision}: ${quoteError(client)}`,

@@ -1,9 +1,3 @@
-import {getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
-import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
 import {
 	getAnnotations,
 	getName,
@@ -13,10 +7,14 @@ import {
 	objectAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
+import {getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {buildKubectlCommand} from '../../recommend/options.ts';
+import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {findLive, isPastGracePeriod, listLive, listWarnings} from '../../resources/lookup.ts';
 import {listClaimNames, type LiveResource} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -30,7 +28,10 @@ import {
 	observe,
 	quoteEvent,
 	suspect,
+	toReference,
 } from '../cause.ts';
+import {getWorkloads} from '../pods/workloads.ts';
+import type {Cause, Detector} from '../types.ts';
 
 type Claim = LiveResource & {readonly users: readonly Workload[]};
 
@@ -74,12 +75,13 @@ function buildRecreateFix(facts: Facts, claim: Claim): Option {
 		['delete', ...targets, ...(shouldOrphan ? ['--cascade=orphan'] : [])],
 		claim.namespace,
 	);
-	return buildFix(
+	const fix = buildFix(
 		`Delete the unbound claim${owners.length > 0 ? ' and its StatefulSet' : ''}, then upgrade with an existing storage class`,
 		command,
 		'The storage class is immutable, so an upgrade alone is rejected. The claim holds no data as long as it is Pending.',
 		'The next upgrade recreates what was deleted.',
 	);
+	return {...fix, disrupts: owners.map(owner => ({...toReference(owner), how: shouldOrphan ? 'orphan' : 'delete'}))};
 }
 
 function offerExistingClass(
