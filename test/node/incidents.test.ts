@@ -1,0 +1,106 @@
+/** Breaks real applications, checks the diagnosis, runs the recommended command and sends a real request. */
+import {mkdir, symlink} from 'node:fs/promises';
+import path from 'node:path';
+import process from 'node:process';
+import {execa} from 'execa';
+import {describe, expect, inject, it} from 'vitest';
+import {inTrial} from '../cluster/harness/start-trial.ts';
+import {majors, type Major, type Trial} from '../cluster/harness/trial.ts';
+import {eventually, request, waitForRestarts, writeChart} from './harness/applications.ts';
+import {record} from './harness/record.ts';
+import {expectAnswer} from './incidents/expect-answer.ts';
+import {incidents, type Steps} from './incidents/incidents.ts';
+import {routineChanges, routineValues} from './incidents/programs.ts';
+
+function createSteps(trial: Trial, major: Major): Steps {
+	const isServing = async (): Promise<boolean> => (await request(trial, 'web:8080')) === 'teapot';
+	const waitUntilServing = async (): Promise<void> => eventually('an answer from Service/web', isServing);
+	const deploy: Steps['deploy'] = async (release, resources, ...flags) => {
+		const [name = '', namespace = trial.namespace] = release.split('/').toReversed();
+		const chart = await writeChart(trial, resources, {values: {...routineValues, dbPassword: 'first-Pw-83x'}});
+		const {exitCode, stderr} = await trial.helm(major, ['upgrade', '--install', name, chart, ...flags], {
+			namespace,
+			mayFail: true,
+		});
+		expect(exitCode === 0 || stderr.includes('post-install'), stderr).toBe(true);
+	};
+
+	return {
+		trial,
+		major,
+		deploy,
+		waitUntilServing,
+		async install(resources, ...flags) {
+			await deploy('shop', resources, '--wait', ...flags);
+			await waitUntilServing();
+		},
+		upgrade: async (resources, ...flags) => deploy('shop', resources, routineChanges, ...flags),
+		async waitForCrashes(text, name = 'web') {
+			await eventually(`"${text}" in the log of ${name}`, async () => {
+				const {stdout} = await trial.kubectl(['logs', `--selector=app=${name}`, '--tail=50'], {mayFail: true});
+				return stdout.includes(text);
+			});
+			await waitForRestarts(trial, name);
+		},
+		async waitForFailedRequests() {
+			let failures = 0;
+			await eventually('eight failed requests in a row', async () => {
+				failures = (await isServing()) ? 0 : failures + 1;
+				return failures === 8;
+			});
+		},
+	};
+}
+
+/** Returns a function that runs a command line as printed, checks its exit code and returns its output. */
+async function openShell(trial: Trial, major: Major): Promise<(line: string, exitCode?: number) => Promise<string>> {
+	const bin = path.join(trial.home, 'bin');
+	await mkdir(bin);
+	await symlink(trial.program(major), path.join(bin, 'helm'));
+	await symlink(inject('cluster').programs.kubectl, path.join(bin, 'kubectl'));
+	const env = {
+		PATH: `${bin}:${process.env['PATH']}`,
+		HOME: trial.home,
+		KUBECONFIG: trial.kubeconfig,
+		NODE: process.execPath,
+		CLI: inject('cli'),
+	};
+	return async (line, expectedExitCode = 0) => {
+		const script = `helm-triage() { "$NODE" "$CLI" "$@"; }; ${line}`;
+		const {exitCode, stdout, stderr} = await execa('bash', ['-c', script], {
+			env,
+			extendEnv: false,
+			reject: false,
+			stdin: 'ignore',
+		});
+		expect(exitCode, `${line}\n${stdout}\n${stderr}`).toBe(expectedExitCode);
+		return stdout;
+	};
+}
+
+describe.each(majors)('with Helm %i', major => {
+	it.concurrent.each(Object.entries(incidents))('%s', async (name, incident) =>
+		inTrial(async trial => {
+			const steps = createSteps(trial, major);
+			const run = await openShell(trial, major);
+			await incident.reproduce(steps);
+			await record(trial, name, [trial.namespace, `${trial.namespace}-copy`]);
+
+			const command = expectAnswer(await run(`helm-triage triage ${trial.namespace}/shop -o json`, 3), incident);
+			if (incident.needsManualFix) {
+				return;
+			}
+
+			const release = /^helm-triage \S+ (\S+)/v.exec(command)?.[1];
+			if (release === undefined) {
+				await run(command);
+			} else {
+				const {plan} = JSON.parse(await run(`${command} --dry-run -o json`)) as {plan: {digest: string}};
+				await run(`${command} --confirm=${release} --digest=${plan.digest}`);
+			}
+
+			await steps.waitUntilServing();
+			await trial.kubectl(['rollout', 'status', 'deployments,statefulsets', '--timeout=3m']);
+		})(),
+	);
+});
