@@ -74,11 +74,15 @@ function getPriority(facts: Facts, problem: Problem): number {
 		: rankSeverity(problem);
 }
 
-/** A specific cause says more than a release state, and most if it is known how to undo it. */
-const rankSpecificity = ({root, advice}: Diagnosis): number =>
-	root.isReleaseState
-		? Number(root.isRejection === true || root.logError !== undefined)
-		: 1 + Number(advice.recommended === 'rollback');
+/** A specific cause says more about a failure than a release state, and most if it is known how to undo it. */
+function rankSpecificity({root, impact, advice}: Diagnosis): number {
+	if (!root.isReleaseState && advice.recommended === 'rollback') {
+		return 2;
+	}
+
+	const isSpecific = !root.isReleaseState || root.isRejection === true || root.logError !== undefined;
+	return Number(isSpecific && impact.level === 'blocked');
+}
 
 export const rankDiagnoses = (facts: Facts, diagnoses: readonly Diagnosis[]): readonly Diagnosis[] =>
 	diagnoses.toSorted((a, b) =>

@@ -41,13 +41,14 @@ function findConfirmation(
 
 /** Keeps the release states that no other state explains, and matches the errors in the log with them. */
 export function linkStates(facts: Facts, detected: readonly Cause[]): readonly ConfirmedState[] {
-	const explained = new Set(detected.flatMap(({symptoms = []}) => symptoms));
-	const states = new Map<Cause, ExplainFinding[]>(
-		detected
-			.filter(({rule}) => !explained.has(rule))
-			.toSorted((a, b) => ruleIds.indexOf(a.rule) - ruleIds.indexOf(b.rule))
-			.map(state => [state, []]),
-	);
+	const sorted = detected.toSorted((a, b) => ruleIds.indexOf(a.rule) - ruleIds.indexOf(b.rule));
+	const states = new Map<Cause, ExplainFinding[]>(sorted.map(state => [state, []]));
+	for (const state of sorted.toReversed()) {
+		if (states.keys().some(other => other !== state && other.symptoms?.includes(state.rule))) {
+			states.delete(state);
+		}
+	}
+
 	for (const [logError] of Map.groupBy(getLogErrors(facts), ({row}) => row)
 		.values()
 		.take(maxReportedLogErrors)) {

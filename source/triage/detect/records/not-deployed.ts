@@ -184,12 +184,16 @@ export const detectNoDeployedRelease: Detector = facts => {
 	const isHistoryTruncated =
 		last.status === 'superseded' && last.completed === true && getMatchScore(facts, last.revision)?.whole !== 'yes';
 	const status = last.status === null ? 'has no status' : `is ${last.status}`;
+	const failed =
+		getMatchScore(facts, last.revision)?.whole === 'yes'
+			? 'is marked failed, although its resources are applied and ready'
+			: 'failed: nothing was ever deployed';
 	const best: OptionId | null = to === null || isHistoryTruncated ? (canUpgrade ? 'upgrade' : null) : 'rollback';
 	return reportState(facts, {
 		rule: 'no-deployed-release',
 		summary:
 			(getRevisionsVisibleToHelm(history).length === 1
-				? `Revision ${last.revision}, the only revision, ${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : status}`
+				? `Revision ${last.revision}, the only revision, ${last.status === 'failed' && last.revision === 1 ? failed : status}`
 				: `No revision is deployed; the latest, revision ${last.revision}, ${status}`) +
 			quoteUnknownError(facts, last),
 		meaning: canUpgrade

@@ -1,0 +1,19 @@
+import {globSync, readFileSync} from 'node:fs';
+import {describe, expect, it} from 'vitest';
+import {causeCatalog} from '../../source/explain/catalog/causes.ts';
+
+const codes = Object.values(causeCatalog).flatMap(entries => Object.keys(entries));
+
+describe('the catalogue of causes', () => {
+	it('has each code once', () => {
+		expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
+	});
+
+	it('has every code that a detector spells out', () => {
+		const used = globSync('source/triage/detect/**/*.ts').flatMap(file =>
+			Array.from(readFileSync(file, 'utf8').matchAll(/\bcode: '([\w\-]+)'/gv), match => match[1]!),
+		);
+		expect(used).toContain('service-selects-no-pods');
+		expect(used.filter(code => !codes.includes(code))).toEqual([]);
+	});
+});

@@ -1,0 +1,41 @@
+import {describe, expect, it} from 'vitest';
+import {describeChanges, describeChecks, getHealthVerdict} from '../../source/triage/render/view.ts';
+import type {Change} from '../../source/triage/types.ts';
+import {workload} from '../support/builders/manifests.ts';
+import {diagnose, run, waiting} from './causes/situation.ts';
+
+describe('the healthy verdict', () => {
+	it('says what was checked and what was not', async () => {
+		const result = await diagnose({live: run(workload())});
+		expect(getHealthVerdict(result)).toBe('Nothing to do');
+		expect(describeChecks(result)).toMatch(/^1 of 1 resource ready, no drift.*1 pod, logs not read/v);
+	});
+
+	it('is tentative while a resource cannot be read', async () => {
+		const result = await diagnose({
+			live: [...run(workload()), ...run(workload({kind: 'StatefulSet', name: 'db'}))],
+			denied: 'StatefulSet',
+		});
+		expect(getHealthVerdict(result)).toBe('No problem found so far');
+	});
+});
+
+describe('describeChanges', () => {
+	it('gives the reason for a likely change, marks candidates and counts the rest', async () => {
+		const {findings} = await diagnose({
+			before: [workload()],
+			live: run(workload({tag: '2'}), waiting('ErrImagePull')),
+		});
+		const changes = ['a', 'a', 'b', 'c', 'd'].map((summary): Change => ({
+			...findings[0]!.changes![0]!,
+			summary,
+			confidence: summary === 'a' ? 'likely' : 'cannot-tell',
+			reason: 'the error mentions it',
+		}));
+		expect(describeChanges({...findings[0]!, changes})).toEqual([
+			'a (the error mentions it)',
+			'b (only a candidate)',
+			'2 more changes',
+		]);
+	});
+});
