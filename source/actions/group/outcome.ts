@@ -35,9 +35,7 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 		case 'done': {
 			const revision = outcome?.revision ?? null;
 			const done = `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
-			return outcome?.recheck === undefined
-				? done
-				: `${done}. ${outcome.recheck.verdict === 'recovered' ? outcome.recheck.summary.split(' ', 1)[0]! : outcome.recheck.summary}`;
+			return outcome?.recheck === undefined ? done : `${done}. ${outcome.recheck.summary}`;
 		}
 
 		case 'skipped': {

@@ -58,6 +58,12 @@ export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =
 
 const affectsUsers = ({impact}: Finding): boolean => impact?.level === 'outage' || impact?.level === 'degraded';
 
+/** Flux is suspended on purpose after `rollback --suspend`. */
+const isSerious = (finding: Finding): boolean =>
+	finding.severity === 'critical' ||
+	affectsUsers(finding) ||
+	(finding.impact?.level === 'blocked' && finding.row !== 'gitops-suspended');
+
 const listLongRunning = (facts: Sample['facts']): readonly Workload[] =>
 	getWorkloads(facts).filter(({kind, isHook}) => !isHook && !isBatchKind(kind));
 
@@ -226,8 +232,7 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 	const sameErrors = sample.triage.findings.find(
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
-	const problem =
-		same ?? sameErrors ?? problems.find(finding => finding.severity === 'critical' || affectsUsers(finding));
+	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding));
 	if (problem !== undefined) {
 		// Old pods keep failing until the rollout replaces them.
 		const isReplacing =

@@ -157,7 +157,7 @@ describe('on a terminal', () => {
 		expect(code).toBe(0);
 		expect(stderr).toContain(`kind › ${confirmation}: type ${confirmation} to roll them back: `);
 		expect(stdout).toContain(
-			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4. The earlier finding is gone, but triage now reports: ',
+			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4. Recovered. The problem is gone. Triage also reports: ',
 		);
 		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
@@ -371,7 +371,7 @@ describe('in a script', () => {
 		[['uninstall', 'web', '--history-max=3'], '--history-max applies to rollback, not to uninstall'],
 		[['rollback', 'web', '--keep-history'], '--keep-history applies to uninstall, not to rollback'],
 		[['rollback', 'web', '--acknowledge', 'conflict'], '"conflict" does not name a release.'],
-		[['rollback', 'web', '--acknowledge', 'web:conflict'], '"conflict" is not a blocker that can be acknowledged.'],
+		[['rollback', 'web', '--acknowledge', 'web:conflict'], 'Blocker conflict cannot be acknowledged'],
 		[['rollback', 'web', 'shop/web', '--dry-run'], 'shop/web is specified more than once.'],
 		[
 			['rollback', 'web', '--dry-run', '--acknowledge', 'db:same-manifest'],

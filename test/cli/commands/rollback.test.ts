@@ -127,6 +127,7 @@ describe('--dry-run', () => {
 			},
 			notes: expect.any(Array) as unknown[],
 			protectedContext: false,
+			consequences: [],
 		});
 		expect(plan['steps']).toMatchObject([
 			{id: 'backup', command: null, patch: null},

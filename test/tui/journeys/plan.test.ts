@@ -193,7 +193,8 @@ describe('blocked rollback plan', () => {
 		await ui.see(
 			'STOP, 1 blocker',
 			'conflict: Deployment.apps/shop/web',
-			'owned by kubectl-set',
+			'image is owned by',
+			'kubectl-set',
 			'F force conflicts',
 		);
 		ui.press('run');

@@ -1,0 +1,29 @@
+import {expect, it} from 'vitest';
+import {assessRecovery} from '../../../source/actions/recovery/evaluate.ts';
+import {toKnown} from '../../../source/shared/result.ts';
+import {buildFacts} from '../../support/builders/facts.ts';
+import {buildTestHistory} from '../plan/release.ts';
+
+const hook = (event: string, phase: string) => ({name: 'seed', kind: 'Job', events: [event], last_run: {phase}});
+
+it.each([
+	['upgrade', 'post-install', 'Failed', '', 'not-recovered'],
+	['upgrade', 'post-install', '', '', 'not-recovered'],
+	['rollback', 'post-install', 'Failed', 'Failed', 'not-recovered'],
+	['upgrade', 'post-install', 'Failed', 'Succeeded', 'recovered'],
+	['upgrade', 'post-install', 'Succeeded', '', 'recovered'],
+	['upgrade', 'pre-upgrade', 'Failed', '', 'not-recovered'],
+	['rollback', 'pre-upgrade', 'Failed', '', 'recovered'],
+	['upgrade', 'test', 'Failed', '', 'recovered'],
+])('%s with a %s hook that was "%s" and is now "%s" is %s', (...[action, event, before, after, verdict]) => {
+	const from = event === 'post-install' ? 1 : 2;
+	const history = buildTestHistory(
+		...(from === 1 ? [] : [{revision: 1, status: 'superseded'}]),
+		{revision: from, status: 'failed', hooks: [hook(event, before)]},
+		{revision: from + 1, status: 'deployed', hooks: [hook(event, after)]},
+	);
+	const facts = buildFacts(history, {health: toKnown({objects: [], hooks: [], workloads: []})});
+	const symptoms = {findings: [{row: 'hook-failed' as const}], survivedSeconds: {}, podUids: []};
+	const expectation = {symptoms, action, from, revision: from + 1, settleSeconds: 10};
+	expect(assessRecovery({facts, triage: {findings: []}, pods: null}, expectation).verdict).toBe(verdict);
+});
