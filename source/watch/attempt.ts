@@ -25,11 +25,12 @@ export const isUndone = ([latest, previous]: readonly Revision[]): boolean =>
 	(previous !== undefined && isRollbackTo(getRollbackTarget(latest) ?? 0, latest));
 
 export function findFailure(facts: Facts, {findings}: Triage): CapturedFailure | null {
-	// While Helm runs, triage omits notes such as a first crash, after which the container is up again.
-	const finding =
-		findings.find(
-			({cause, impact}) => cause !== undefined && impact?.level !== 'info' && impact?.level !== 'risk',
-		) ?? triage({...facts, lock: null}).findings.find(({cause}) => cause?.code === 'recent-restart');
+	const found = findings.find(
+		({cause, impact}) => cause !== undefined && impact?.level !== 'info' && impact?.level !== 'risk',
+	);
+	// Under a lock, triage adds evidence about the lock, and omits a first crash after which the container is up again.
+	const code = found?.cause?.code ?? 'recent-restart';
+	const finding = triage({...facts, lock: null}).findings.find(({cause}) => cause?.code === code) ?? found;
 	return finding?.cause === undefined
 		? null
 		: {revision: facts.history.believed.last, finding: {...finding, cause: finding.cause}};

@@ -50,9 +50,7 @@ function listCaptured({failure, added, hookLogs, facts}: ReleaseFollower, curren
 	const isLost = failure !== null && rateEvidence(failure) > rateEvidence(remaining);
 	const hasLog = Math.max(rateEvidence(failure), rateEvidence(remaining)) > 1;
 	return [
-		...(hasLog
-			? []
-			: [...hookLogs].slice(-2).map(([source, lines]) => ({title: `Last log of hook pod ${source}`, lines}))),
+		...(hasLog ? [] : hookLogs.describe()),
 		...(isLost
 			? [{title: `Diagnosis of revision ${failure.revision} from ${when}`, lines: describeFailure(failure)}]
 			: []),
@@ -71,6 +69,7 @@ export async function concludeWatch(
 	const current = read.ok ? read.value.triage : null;
 	const hasFailed =
 		(exitCode ?? 0) !== 0 ||
+		added[0]?.status === 'failed' ||
 		(hasSeenOperation && isUndone(added)) ||
 		(current !== null && listProblems(current).length > 0);
 	return {

@@ -1,6 +1,4 @@
 /** Diagnoses a release repeatedly while Helm works on it. */
-import {learnPodSecrets} from '../health/logs/secrets.ts';
-import {getContainerStatuses, getName, isPodActive, textAt, timeAt} from '../kubernetes/fields.ts';
 import type {StoredObject} from '../kubernetes/object-metadata.ts';
 import type {Cluster, Discovery} from '../kubernetes/types.ts';
 import type {Revision} from '../release/history/types.ts';
@@ -12,6 +10,7 @@ import {runReflector, type WatchPosition} from '../session/reflector.ts';
 import type {Session} from '../session/types.ts';
 import type {Clock} from '../shared/clock.ts';
 import {capitalize} from '../shared/format.ts';
+import type {ApiObject} from '../shared/json.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {ok, type AppError, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
@@ -30,6 +29,7 @@ import {
 	selectFailure,
 	type CapturedFailure,
 } from './attempt.ts';
+import {HookLogs} from './hook-logs.ts';
 
 type FollowOptions = {
 	readonly release: {readonly namespace: string; readonly name: string};
@@ -38,9 +38,9 @@ type FollowOptions = {
 };
 
 const tickMs = 200;
+const startIntervalMs = 500;
 const idleIntervalMs = 2000;
 const discoveryLifetimeMs = 20_000;
-const hookLogLimits = {lines: 15, bytes: 16_384};
 
 const identifyRecord = ({name, uid}: StoredObject): string => `${name} ${uid}`;
 
@@ -70,8 +70,7 @@ export class ReleaseFollower {
 	added: readonly Revision[] = [];
 	failure: CapturedFailure | null = null;
 	snapshot: Promise<Result<Snapshot> | null> = Promise.resolve(null);
-	/** The last lines of each hook container that was not seen to succeed, by `pod/container`. */
-	readonly hookLogs = new Map<string, readonly string[]>();
+	readonly hookLogs = new HookLogs();
 
 	readonly #session: Session;
 	readonly #options: FollowOptions;
@@ -106,7 +105,11 @@ export class ReleaseFollower {
 	async follow(isOver: () => boolean, signal: AbortSignal): Promise<void> {
 		const {clock} = this.#session;
 		const ended = new AbortController();
-		const podWatch = this.#watchPods(ended.signal);
+		const background = Promise.all([
+			this.#watchPods(ended.signal),
+			this.hookLogs.poll(this.#session, ended.signal),
+			this.#session.cluster?.discover(ended.signal),
+		]);
 		try {
 			while (!signal.aborted) {
 				const [start, isLast] = [clock.now(), isOver()];
@@ -118,15 +121,16 @@ export class ReleaseFollower {
 
 				// Resting as long as the sample took limits the load on a slow or throttling server.
 				const end = clock.now();
+				const idleMs = (this.added.length === 0 ? startIntervalMs : idleIntervalMs) + end - start;
 				const isRested = (): boolean =>
-					clock.now() - end >= (this.#isDue ? Math.min(end - start, 1000) : idleIntervalMs + end - start);
+					clock.now() - end >= (this.#isDue ? Math.min(end - start, 1000) : idleMs);
 				do {
 					await clock.sleep(tickMs, signal);
 				} while (!isRested() && !isOver() && !signal.aborted);
 			}
 		} finally {
 			ended.abort();
-			await podWatch;
+			await background;
 		}
 	}
 
@@ -136,14 +140,18 @@ export class ReleaseFollower {
 			served: {apiVersion: 'v1', kind: 'Pod', plural: 'pods', namespaced: true},
 			namespace: this.release.namespace,
 			labelSelector: '',
-			isMetadataOnly: true,
 		};
 		const wake = (): void => {
 			this.#isDue = true;
 		};
 
+		const onEvent = (pod: ApiObject): void => {
+			this.hookLogs.observe(pod, this.added.at(-1));
+			wake();
+		};
+
 		const list = async (): Promise<Result<WatchPosition | null>> => {
-			const listed = await watcher!.list(query, () => null, signal);
+			const listed = await watcher!.list({...query, isMetadataOnly: true}, () => null, signal);
 			if (!listed.ok) {
 				return listed;
 			}
@@ -153,7 +161,7 @@ export class ReleaseFollower {
 		};
 
 		if (watcher !== undefined) {
-			await runReflector(this.#session, {list, onEvent: wake, onStatus: wake}, signal);
+			await runReflector(this.#session, {list, onEvent, onStatus: wake}, signal);
 		}
 	}
 
@@ -207,7 +215,7 @@ export class ReleaseFollower {
 			return;
 		}
 
-		const query = {...this.release, live: true, sampleLogs: false};
+		const query = {...this.release, live: true, sampleLogs: false, findsClient: false};
 		const read = await drainSteps(
 			collectFactsForHistory(createCachedSession(this.#session), loaded, query, signal),
 		);
@@ -221,13 +229,16 @@ export class ReleaseFollower {
 			this.#reportChange(name, `${name}: ${state}`);
 		}
 
+		for (const pod of getWorkloads(facts).flatMap(({pods}) => pods ?? [])) {
+			this.hookLogs.observe(pod, this.added.at(-1));
+		}
+
 		const diagnosis = triage(facts);
 		for (const {what, verb} of diagnosis.unknown.filter(({verb}) => verb !== null)) {
 			this.#reportChange(what, `Not checked: ${what} (${verb})`);
 		}
 
 		if (!isUndone(this.added)) {
-			await this.#readHookLogs(facts, signal);
 			await this.#capture(selectFailure(this.failure, findFailure(facts, diagnosis), facts), signal);
 		}
 	}
@@ -255,36 +266,5 @@ export class ReleaseFollower {
 		const earlier = await pending;
 		await this.#readHistory(signal);
 		return earlier?.ok === true && (!taken.ok || isUndone(this.added)) ? earlier : taken;
-	}
-
-	/** Helm can delete a failed hook before a diagnosis has read its log. */
-	async #readHookLogs(facts: Facts, signal: AbortSignal): Promise<void> {
-		const pods = getWorkloads(facts).flatMap(({isHook, pods: hookPods}) => (isHook ? (hookPods ?? []) : []));
-		const start = parseTimestamp(this.added[0]?.created ?? null) ?? 0;
-		for (const pod of pods.filter(candidate => (timeAt(candidate, 'metadata.creationTimestamp') ?? 0) >= start)) {
-			this.#isDue ||= isPodActive(pod);
-			for (const status of getContainerStatuses(pod)) {
-				const source = {
-					namespace: textAt(pod, 'metadata.namespace') ?? '',
-					pod: getName(pod),
-					container: textAt(status, 'name') ?? '',
-				};
-				const key = `${source.pod}/${source.container}`;
-				if (textAt(status, 'state.terminated.exitCode') === '0') {
-					this.hookLogs.delete(key);
-					continue;
-				}
-
-				const log = await this.#session.cluster?.log({...source, ...hookLogLimits, previous: false}, signal);
-				if (log?.ok === true && log.value !== null && log.value.length > 0) {
-					const unread = this.hookLogs.has(key) ? [] : await learnPodSecrets(this.#session, [pod], signal);
-					for (const {what} of unread) {
-						this.#reportChange(what, `Not checked: ${what}`);
-					}
-
-					this.hookLogs.set(key, log.value);
-				}
-			}
-		}
 	}
 }

@@ -19,7 +19,7 @@ import {toCiLogLines} from '../../watch/ci-log.ts';
 import {concludeWatch, formatConclusionMarkdown, type Conclusion} from '../../watch/conclusion.ts';
 import {ReleaseFollower} from '../../watch/follow.ts';
 import {readHelmTarget} from '../../watch/helm-flags.ts';
-import {runUserCommand, trapSignals} from '../../watch/process.ts';
+import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriageSummary} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
@@ -155,7 +155,7 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	setMaxListeners(0, stop.signal);
 	const startLimit = AbortSignal.timeout(startLimitMs);
 	const ready = Promise.withResolvers<undefined>();
-	let exit = null as {readonly code: number; readonly watchUntil: number} | null;
+	let exit = null as (CommandExit & {readonly watchUntil: number}) | null;
 	const observe = async (): Promise<void> => {
 		const opened = await openWatch(context, release);
 		if (!opened.ok) {
@@ -167,7 +167,9 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 		await follower.readBaseline(false, startLimit);
 		ready.resolve(undefined);
 		await follower.follow(() => exit !== null && Date.now() >= exit.watchUntil, stop.signal);
-		await finish(context, opened.value, exit?.code ?? null, stop.signal);
+		if (exit?.startError === null) {
+			await finish(context, opened.value, exit.code, stop.signal);
+		}
 	};
 
 	let hasCrashed = false;
@@ -186,7 +188,7 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 		? {code: 130, startError: 'Interrupted. The command was not run.'}
 		: await runUserCommand(context.trailing, context.options.environment);
 	const extraMs = code === 0 ? (context.options.watchFor ?? 0) * 1000 : 0;
-	exit = {code, watchUntil: Date.now() + extraMs};
+	exit = {code, startError, watchUntil: Date.now() + extraMs};
 	const restoreSignals = trapSignals(() => {
 		stop.abort();
 	});

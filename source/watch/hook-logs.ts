@@ -1,0 +1,82 @@
+/** Keeps the logs of hook pods, because Helm can delete a failed one before a diagnosis has read it. */
+import {learnPodSecrets} from '../health/logs/secrets.ts';
+import {getAllContainers, getContainerStatuses, getLabels, getName, textAt, timeAt} from '../kubernetes/fields.ts';
+import type {Revision} from '../release/history/types.ts';
+import type {ReadFailure} from '../session/read-errors.ts';
+import type {Session} from '../session/types.ts';
+import type {ApiObject} from '../shared/json.ts';
+import {parseTimestamp} from '../shared/time.ts';
+
+type HookContainer = {
+	readonly pod: ApiObject;
+	readonly container: string;
+	exitCode: string | null;
+	lines: readonly string[];
+	isComplete: boolean;
+	/** Undefined until the redactor has learned the pod's Secrets. */
+	unreadSecrets?: readonly ReadFailure[];
+};
+
+const pollIntervalMs = 400;
+const logLimits = {lines: 15, bytes: 16_384};
+const maxReportedContainers = 2;
+
+function isHookPod(pod: ApiObject, {record, created}: Revision): boolean {
+	const name = getLabels(pod)['job-name'] ?? getName(pod);
+	const isNew = (timeAt(pod, 'metadata.creationTimestamp') ?? 0) >= (parseTimestamp(created) ?? 0);
+	return (
+		isNew &&
+		record.decoded?.release?.hooks.some(hook => hook.name === name && ['Job', 'Pod'].includes(hook.kind)) === true
+	);
+}
+
+async function readLog(session: Session, entry: HookContainer, signal: AbortSignal): Promise<void> {
+	const {pod, container, exitCode} = entry;
+	const source = {namespace: textAt(pod, 'metadata.namespace') ?? '', pod: getName(pod), container, previous: false};
+	const [log, unreadSecrets] = await Promise.all([
+		session.cluster?.log({...source, ...logLimits}, signal),
+		entry.unreadSecrets ?? learnPodSecrets(session, [pod], signal),
+	]);
+	entry.unreadSecrets = unreadSecrets;
+	entry.lines = log?.ok === true && log.value !== null && log.value.length > 0 ? log.value : entry.lines;
+	entry.isComplete =
+		exitCode !== null || (log?.ok === false && ['forbidden', 'not-found'].includes(log.problem.code));
+}
+
+export class HookLogs {
+	readonly #containers = new Map<string, HookContainer>();
+
+	/** Ignores pods that do not belong to a hook of the revision. */
+	observe(pod: ApiObject, revision: Revision | undefined): void {
+		for (const spec of revision !== undefined && isHookPod(pod, revision) ? getAllContainers(pod) : []) {
+			const container = textAt(spec, 'name') ?? '';
+			const key = `${textAt(pod, 'metadata.uid')}/${container}`;
+			const entry = this.#containers.get(key) ?? {pod, container, exitCode: null, lines: [], isComplete: false};
+			const status = getContainerStatuses(pod).find(({name}) => name === container) ?? {};
+			entry.exitCode = textAt(status, 'state.terminated.exitCode') ?? entry.exitCode;
+			this.#containers.set(key, entry);
+		}
+	}
+
+	async poll(session: Session, signal: AbortSignal): Promise<void> {
+		while (!signal.aborted) {
+			const open = this.#containers.values().filter(({isComplete}) => !isComplete);
+			await Promise.all(open.map(async entry => readLog(session, entry, signal)));
+			await session.clock.sleep(pollIntervalMs, signal);
+		}
+	}
+
+	/** The latest containers that were not seen to succeed. */
+	describe(): ReadonlyArray<{readonly title: string; readonly lines: readonly string[]}> {
+		return [...this.#containers.values()]
+			.filter(({exitCode, lines}) => (exitCode === null ? lines.length > 0 : exitCode !== '0'))
+			.slice(-maxReportedContainers)
+			.map(({pod, container, exitCode, lines, unreadSecrets = []}) => ({
+				title: `Last log of hook pod ${getName(pod)}/${container}${exitCode === null ? '' : ` (exit code ${exitCode})`}`,
+				lines: [
+					...(lines.length === 0 ? ['No lines could be read.'] : lines),
+					...unreadSecrets.map(({what}) => `Not checked: ${what}`),
+				],
+			}));
+	}
+}

@@ -1,0 +1,86 @@
+import {readFile, writeFile} from 'node:fs/promises';
+import path from 'node:path';
+import process from 'node:process';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {openSlowCrash} from '../../support/slow-crash.ts';
+import {buildBundle, runBundle, type Bundle} from '../bundle.ts';
+import {cli} from '../command-line.ts';
+
+let bundle: Bundle;
+
+beforeAll(() => {
+	bundle = buildBundle();
+}, 120_000);
+
+afterAll(() => {
+	bundle.remove();
+});
+
+const node = (script: string) => ['--', process.execPath, '-e', script];
+
+describe('watch with a command', () => {
+	const withoutCluster = ['watch', 'shop/web', '--kubeconfig=missing'];
+
+	it('passes arguments, input, output and the exit code through, even without a cluster', async () => {
+		const script =
+			'console.log(process.argv.slice(1).join("|"), fs.readFileSync(0, "utf8")); process.exitCode = 42';
+		const {code, stdout, stderr} = await runBundle(
+			bundle.cli,
+			[...withoutCluster, ...node(script), '--', '$HOME; a b', '--help', '--version'],
+			{input: 'values'},
+		);
+		expect([code, stdout]).toEqual([42, '$HOME; a b|--help|--version values\n']);
+		expect(stderr).toContain('the command runs anyway');
+	});
+
+	it.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('forwards %s and waits for the command', async signal => {
+		const script = `process.on("${signal}", () => process.exit(17)); setInterval(Date, 1000); process.kill(process.ppid, "${signal}")`;
+		expect(await runBundle(bundle.cli, [...withoutCluster, ...node(script)])).toMatchObject({code: 17});
+	});
+
+	it.each([
+		[137, node('process.kill(process.pid, "SIGKILL")')],
+		[127, ['--', './no-such-program']],
+		[126, ['--', import.meta.filename]],
+	])('exits %i as a shell would', async (code, command) => {
+		expect(await runBundle(bundle.cli, [...withoutCluster, ...command])).toMatchObject({code});
+	});
+
+	it('keeps the exit code after an internal error', async () => {
+		const {session} = await openSlowCrash();
+		const list = () => {
+			throw new Error('a bug');
+		};
+
+		const {code, stderr} = await cli(['watch', 'web', ...node('0')], {
+			session: {...session, store: {...session.store, list}},
+		});
+		expect(code).toBe(0);
+		expect(stderr).toContain('Internal error; the command is not affected');
+	});
+
+	it('keeps the exit code if its files cannot be written', async () => {
+		const file = path.join(bundle.folder, 'missing/file');
+		const {code, stderr} = await cli(
+			['watch', 'payments/web', `--summary=${file}`, `--snapshot=${file}`, ...node('0')],
+			await openSlowCrash(),
+		);
+		expect(code).toBe(0);
+		expect(stderr).toMatch(/Cannot write the summary.*snapshot was not saved/sv);
+	});
+});
+
+describe('watch without a command', () => {
+	it('exits 3 for a failing release and appends to the summary', async () => {
+		const file = path.join(bundle.folder, 'summary.md');
+		await writeFile(file, 'Earlier step\n');
+		expect(await cli(['watch', 'payments/web', `--summary=${file}`], await openSlowCrash())).toMatchObject({
+			code: 3,
+		});
+		expect(await readFile(file, 'utf8')).toMatch(/^Earlier step\n## Deploy of payments\/web.*invalid batch size/sv);
+	});
+
+	it('exits 4 if the release never appears', async () => {
+		expect(await cli(['watch', 'payments/other'], await openSlowCrash())).toMatchObject({code: 4});
+	});
+});
