@@ -33,7 +33,8 @@ type Entry = {readonly line: number; readonly column: number; readonly isInSchem
 /** Returns the indexes of the lines that redaction must see, in order. */
 const selectLines = (lines: readonly string[], hasSecret: (text: string) => boolean): number[] => {
 	// Blank lines continue the preceding value.
-	const indents = lines.map(line => (line.trimStart() === '' ? Infinity : line.length - line.trimStart().length));
+	const contents = lines.map(line => line.trimStart());
+	const indents = contents.map(({length}, line) => (length === 0 ? Infinity : lines[line]!.length - length));
 	const findValueEnd = (start: number, column: number, mayBeList: boolean): number => {
 		const continues = (line: number): boolean =>
 			indents[line]! > column || (mayBeList && indents[line] === column && lines[line]![column] === '-');
@@ -47,10 +48,13 @@ const selectLines = (lines: readonly string[], hasSecret: (text: string) => bool
 
 	const verdicts = new Map<string, boolean>();
 	const isHarmless = (start: number, end: number): boolean => {
-		const text = lines
-			.slice(start, end)
-			.map(line => line.slice(indents[start]))
-			.join('\n');
+		const text =
+			end === start + 1
+				? contents[start]!
+				: lines
+						.slice(start, end)
+						.map(line => line.slice(indents[start]))
+						.join('\n');
 		const verdict =
 			verdicts.get(text) ?? !(/: +[\u{21}\u{26}*\[\{]/v.test(text) || mayDefineSecret(text) || hasSecret(text));
 		verdicts.set(text, verdict);
@@ -61,7 +65,7 @@ const selectLines = (lines: readonly string[], hasSecret: (text: string) => bool
 	const parents: Entry[] = [];
 	for (let line = 0, end = 0; line < lines.length; line = end) {
 		const indent = indents[line]!;
-		const content = lines[line]!.slice(indent);
+		const content = contents[line]!;
 		const match = keyLinePattern.exec(content);
 		const key = match?.[2] ?? '';
 		const column = indent + (match?.[1]?.length ?? 0);

@@ -2,7 +2,7 @@ import {Buffer} from 'node:buffer';
 import {setMaxListeners} from 'node:events';
 import http, {type IncomingHttpHeaders, type IncomingMessage} from 'node:http';
 import https from 'node:https';
-import type {Readable} from 'node:stream';
+import {Writable, type Readable} from 'node:stream';
 import zlib from 'node:zlib';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {HttpTransport} from './proxy.ts';
@@ -85,10 +85,31 @@ const dialTimeoutMs = 30_000;
 /** About 25 days; Node fires a longer timer at once. */
 const maxTimerMs = 2 ** 31 - 1;
 
-const decompressResponse = (response: IncomingMessage): Readable =>
-	response.headers['content-encoding'] === 'gzip'
-		? response.pipe(zlib.createGunzip({chunkSize: gunzipChunkBytes}))
-		: response;
+/** The server sends a body in pieces of a few kilobytes. This joins those that arrive while the next stream is busy. */
+const createChunkJoiner = (destination: Writable): Writable =>
+	new Writable({
+		highWaterMark: gunzipChunkBytes,
+		writev(entries, done) {
+			// The destination reports its own errors.
+			destination.write(Buffer.concat(entries.map(({chunk}) => chunk as Buffer)), () => {
+				done();
+			});
+		},
+		final(done) {
+			destination.end();
+			done();
+		},
+	});
+
+const decompressResponse = (response: IncomingMessage): Readable => {
+	if (response.headers['content-encoding'] !== 'gzip') {
+		return response;
+	}
+
+	const gunzip = zlib.createGunzip({chunkSize: gunzipChunkBytes});
+	response.pipe(createChunkJoiner(gunzip));
+	return gunzip;
+};
 
 /** Reads the response body, calling `resetIdleTimer` for every chunk and `finish` at the end. */
 const readResponseBody = (
