@@ -4,6 +4,7 @@ import {cp, rm, writeFile} from 'node:fs/promises';
 import {build} from 'esbuild';
 import {bundleOptions} from './bundle-options.ts';
 import {collectBundledLicenses} from './bundled-licences.ts';
+import {linkQuickBundle, quickBundleOptions} from './quick-bundle.ts';
 
 await rm('distribution', {recursive: true, force: true});
 
@@ -12,8 +13,11 @@ const {metafile} = await build({
 	entryPoints: globSync('source/{cli,worker}.ts'),
 	outdir: 'distribution',
 	chunkNames: 'chunks/[name]-[hash]',
+	plugins: [linkQuickBundle, ...bundleOptions.plugins],
 	metafile: true,
 });
+const quick = await build(quickBundleOptions);
+Object.assign(metafile.outputs, quick.metafile.outputs);
 
 await writeFile('distribution/licences.txt', await collectBundledLicenses(metafile));
 await cp('fixtures/demo/recording', 'distribution/demo', {recursive: true});

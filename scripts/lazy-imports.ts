@@ -14,8 +14,8 @@ export const lazyImports: Plugin = {
 		);
 		onLoad({filter: /./, namespace: 'required'}, ({path}) => ({contents: `module.exports = require('${path}');`}));
 
-		// Each exports one function and loads Unicode segmentation data, which ASCII output does not need.
-		onResolve({filter: /^(?:string-width|wrap-ansi)$/}, ({path, importer, kind, resolveDir}) =>
+		// Each exports one function and first builds large tables, for Unicode segmentation or licence names.
+		onResolve({filter: /^(?:meow|string-width|wrap-ansi)$/}, ({path, importer, kind, resolveDir}) =>
 			kind === 'import-statement' && !importer.includes('node_modules')
 				? {path, namespace: 'on-first-call', sideEffects: false, pluginData: resolveDir}
 				: undefined,

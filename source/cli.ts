@@ -22,6 +22,8 @@ if (major < 20 || (major === 20 && minor < 18)) {
 		module.enableCompileCache(getXdgDirectory(process.env, 'XDG_CACHE_HOME', '.cache'));
 	}
 
-	const {main} = await import('./cli/main.ts');
+	const {quickCommandFiles} = await import('./cli/quick-commands.ts');
+	const isQuick = Object.hasOwn(quickCommandFiles, process.argv[2] ?? '');
+	const {main} = await (isQuick ? import('./cli/quick-main.ts') : import('./cli/main.ts'));
 	process.exitCode = await main(process.argv.slice(2));
 }

@@ -38,6 +38,11 @@ export const parseFlags = (
 	const options = takeBeforeSeparator(tokens);
 	const expanded = options.flatMap(token => expandShortFlags(token, knownFlags));
 
+	// Loading meow takes a tenth of a short command's time.
+	if (!tokens.some(token => isFlag(token))) {
+		return ok({positionals: tokens, flags: createFlagValues(() => [], knownFlags)});
+	}
+
 	// Meow would exit the process on an unknown flag, and ignores a flag whose value is missing.
 	for (const [index, token] of expanded.entries()) {
 		const failure = isFlag(token) ? checkFlag(token, expanded[index + 1], knownFlags, help) : null;
