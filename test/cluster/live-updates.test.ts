@@ -167,7 +167,7 @@ it(
 	inTrial(async trial => {
 		const {proxy, scan} = await deployBehindProxy(trial, 'crash');
 		const complete = {code: 3, stdout: expect.stringContaining('CrashLoopBackOff') as string};
-		await expect.poll(scan, {timeout: timeoutMs, interval: 500}).toMatchObject(complete);
+		await expect.poll(async () => scan(), {timeout: timeoutMs, interval: 500}).toMatchObject(complete);
 
 		const throttled = new Set<string>();
 		proxy.setFault(url => (throttled.size < throttled.add(url).size ? 429 : null));
