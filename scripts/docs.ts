@@ -8,8 +8,13 @@ import process from 'node:process';
 import {loadCommands} from '../source/cli/command.ts';
 import {allCommands} from '../source/cli/registry.ts';
 import {exitCodes} from '../source/cli/usage.ts';
-import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/triage/render/markdown.ts';
+import {causeCatalog} from '../source/explain/catalog/causes.ts';
 import {runbookRules} from '../source/explain/catalog/runbook.ts';
+import {
+	formatCauseIndexMarkdown,
+	formatMarkdownTable,
+	formatRuleIndexMarkdown,
+} from '../source/triage/render/markdown.ts';
 import {keyGroups, keyTable} from '../source/tui/keys/table.ts';
 
 /** Defaults to the output of `npm run build`. Override it with `--cli PATH`. */
@@ -63,6 +68,7 @@ const sections: Readonly<Record<string, () => string>> = {
 			),
 		),
 	runbook: () => formatRuleIndexMarkdown(runbookRules, new Map()),
+	causes: () => formatCauseIndexMarkdown(causeCatalog),
 	exits: () =>
 		formatMarkdownTable(
 			['exit code', 'when'],

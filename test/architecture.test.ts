@@ -9,6 +9,7 @@ const layers = [
 	'tui',
 	'startup',
 	'offline',
+	'watch',
 	'report',
 	'scan',
 	'actions',
@@ -34,11 +35,11 @@ const layers = [
 
 /** Code that may touch the operating system. Everything else gets its I/O and clock from the session. */
 const systemAccess =
-	/^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
+	/^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|watch\/process\.|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
 
 /** Decisions: synchronous functions of collected facts. */
 const decisions =
-	/^(?:triage\/(?:rules|evidence|repairs|detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
+	/^(?:triage\/(?:detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
 
 const pureBuiltIns = new Set(['node:buffer', 'node:crypto', 'node:path', 'node:util', 'node:zlib']);
 

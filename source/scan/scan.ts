@@ -1,5 +1,6 @@
 import pLimit from 'p-limit';
-import type {RuleId} from '../explain/types.ts';
+import {runbookRules} from '../explain/catalog/runbook.ts';
+import type {RuleId, Severity} from '../explain/types.ts';
 import {findArgoApplications} from '../gitops/argo.ts';
 import {helmReleaseKind} from '../gitops/helm-release.ts';
 import {listFluxOnlyRows} from '../health/releases/rows.ts';
@@ -15,9 +16,8 @@ import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '..
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import {collectReleaseFacts} from '../triage/collect/facts.ts';
 import {triage} from '../triage/evaluate.ts';
-import {getImpact, severitiesDescending} from '../triage/link/rank.ts';
-import {runbookRules} from '../explain/catalog/runbook.ts';
-import {impactLevels, type Finding, type Impact, type Severity} from '../triage/types.ts';
+import {severitiesDescending} from '../triage/link/rank.ts';
+import {impactLevels, type Finding, type Impact} from '../triage/types.ts';
 import {findApiRemovals} from './api-removals.ts';
 import {formatReleaseName, visitReleases} from './shared-reads.ts';
 
@@ -107,7 +107,7 @@ async function scanRelease(
 				rule: finding.row,
 				severity: finding.severity,
 				confidence: finding.confidence,
-				impact: getImpact(finding).level,
+				impact: finding.impact.level,
 				cause: finding.cause?.code ?? null,
 				title: text(finding.title),
 				...(finding.upstream && {upstream: finding.upstream}),

@@ -10,7 +10,6 @@ import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../
 import {parseDescription} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {isJsonEqual} from '../shared/json.ts';
-import type {Finding} from './types.ts';
 
 export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
 
@@ -138,6 +137,3 @@ export const hasSameUserValues = (release: Release, other: Release): boolean => 
 	userValuesComparisonCache.set(release, cache.set(other, isSame));
 	return isSame;
 };
-
-export const summarizeChanges = ({changes = []}: Finding): readonly string[] =>
-	[...new Set(changes.map(({summary}) => summary))].slice(0, 3);

@@ -17,12 +17,11 @@ import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './collect/cluster-conditions.ts';
 import type {GitOpsSubjectFacts} from './detect/gitops/facts.ts';
 import type {ValuesSubjectFacts} from './detect/values/facts.ts';
-import type {UnfinishedHelmRun} from './lock/local-helm.ts';
-import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
+import type {UnfinishedHelmRun} from './detect/locks/local-helm.ts';
+import type {RunnerSearchResult, SampleComparison} from './detect/locks/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
 import type {RelatedResources} from './resources/types.ts';
 
-export type {Severity} from '../explain/types.ts';
 export type Risk = 'low' | 'medium' | 'high';
 
 /**

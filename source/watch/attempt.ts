@@ -5,7 +5,7 @@ import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
 import {getWorkloads, isSameResource} from '../triage/detect/pods/workloads.ts';
 import {triage} from '../triage/evaluate.ts';
-import {summarizeChanges} from '../triage/revisions.ts';
+import {describeChanges} from '../triage/render/view.ts';
 import type {Facts, Finding, Triage} from '../triage/types.ts';
 
 /** Why a revision failed, as it was diagnosed while its pods existed. */
@@ -62,7 +62,7 @@ export function selectFailure(
 const maxEvidenceItems = 8;
 
 export const listFindingDetails = (finding: Finding): readonly string[] => [
-	...summarizeChanges(finding).map(change => `Changed: ${change}`),
+	...describeChanges(finding).map(change => `Changed: ${change}`),
 	// Evidence about a record only says that Helm is running.
 	...finding.evidence
 		.filter(({seen, revision}) => seen && revision === null)

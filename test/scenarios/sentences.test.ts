@@ -13,7 +13,7 @@ import {drainSteps} from '../../source/shared/progress.ts';
 import type {Result} from '../../source/shared/result.ts';
 import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
 import {triage as diagnose} from '../../source/triage/evaluate.ts';
-import type {RepairOptions} from '../../source/triage/repairs/offer.ts';
+import type {RepairOptions} from '../../source/triage/recommend/repairs/offer.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');

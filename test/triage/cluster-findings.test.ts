@@ -17,7 +17,7 @@ import {
 	withLeftovers,
 	withOwnership,
 	withPermissions,
-} from './rules/live-cases.ts';
+} from './states/live-cases.ts';
 
 const getRuleIds = ({findings}: Triage): readonly string[] => findings.map(({row}) => row);
 const interruptedUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];

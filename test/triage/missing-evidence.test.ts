@@ -16,15 +16,15 @@ import {
 	type RecordInput,
 } from '../support/builders/record.ts';
 import {detectedSituations, situations} from '../support/builders/situations.ts';
-import {historyCases} from './rules/history-cases.ts';
+import {historyCases} from './states/history-cases.ts';
 import {
 	createOwnedResource,
 	createRemovedApi,
 	otherReleaseOwner,
 	withDiscovery,
 	withOwnership,
-} from './rules/live-cases.ts';
-import {upgradeCases} from './rules/upgrade-cases.ts';
+} from './states/live-cases.ts';
+import {upgradeCases} from './states/upgrade-cases.ts';
 
 type FactOverrides = Parameters<typeof buildFacts>[1];
 

@@ -6,7 +6,7 @@ import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildLog} from '../support/builders/log.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
-import {quotaError, timedOutUpgrade, withRejectedPods} from './rules/live-cases.ts';
+import {quotaError, timedOutUpgrade, withRejectedPods} from './states/live-cases.ts';
 
 type FactOverrides = Parameters<typeof buildFacts>[1];
 

@@ -5,7 +5,7 @@ import {
 	listRequiredPermissions,
 	parseDeniedPermission,
 	parseGroupResource,
-} from '../../source/triage/rbac.ts';
+} from '../../source/triage/detect/cluster/rbac.ts';
 
 const deployments = {apiVersion: 'apps/v1', kind: 'Deployment', plural: 'deployments', namespaced: true};
 const roles = {

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
-import {upgradeCases} from './rules/upgrade-cases.ts';
+import {upgradeCases} from './states/upgrade-cases.ts';
 
 const triageCase = (ruleId: string, index = 0) => triage(upgradeCases[ruleId]!.fires[index]![1]);
 

@@ -6,7 +6,7 @@ import type {JsonValue} from '../../source/shared/json.ts';
 import type {TaskUpdate} from '../../source/shared/progress.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
 import type {TriagedRelease} from '../../source/triage/collect/facts.ts';
-import {triageAndWatchLock, type TriageWatchQuery} from '../../source/triage/watch.ts';
+import {triageAndWatchLock, type TriageWatchQuery} from '../../source/triage/collect/watch-lock.ts';
 import {simulateWrite} from '../support/builders/rewritten.ts';
 import {drain} from '../support/builders/session.ts';
 import {demoSession} from '../support/ui/demo-session.ts';

@@ -18,7 +18,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
-import {formatKindAndName} from '../../triage/detect/live-state.ts';
+import {formatResource} from '../../triage/detect/cause.ts';
 import {evaluateWorkloadPods, getWorkloads} from '../../triage/detect/pods/workloads.ts';
 import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
@@ -99,10 +99,8 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 	const findings = listProblems(triage);
 	const workloads = listLongRunning(facts);
 	const survived = workloads.flatMap(workload => {
-		const name = formatKindAndName(workload);
-		const isDiagnosed = findings.some(
-			({cause}) => cause !== undefined && formatKindAndName(cause.resource) === name,
-		);
+		const name = formatResource(workload);
+		const isDiagnosed = findings.some(({cause}) => cause !== undefined && formatResource(cause.resource) === name);
 		const pods = listActivePods(workload).filter(
 			pod => isDiagnosed || !isPodReady(pod) || countRestarts([pod]) > 1,
 		);
@@ -129,7 +127,7 @@ type WorkloadState = {
 function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectation): readonly WorkloadState[] {
 	const minSeconds = symptoms.findings.some(({row}) => row === 'log-errors') ? logWindowSeconds : settleSeconds;
 	return listLongRunning(facts).flatMap(workload => {
-		const name = formatKindAndName(workload);
+		const name = formatResource(workload);
 		const [pods, newPods] = [listActivePods(workload), listNewPods(workload, symptoms)];
 		const survived = findMaxOrNull([symptoms.survivedSeconds[name] ?? null, measureSurvival(newPods, facts.now)]);
 		if (survived === null && newPods.length === 0) {
@@ -219,7 +217,7 @@ function describeUnfinishedRollout({facts, pods}: Sample): string | null {
 	);
 	return unready === undefined
 		? null
-		: `${formatKindAndName(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
+		: `${formatResource(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
 }
 
 function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {

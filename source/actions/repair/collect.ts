@@ -13,7 +13,7 @@ import {getObjectField, getStringField, isApiObject, type JsonValue} from '../..
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
-import type {RepairOptions, RepairSuggestion} from '../../triage/repairs/offer.ts';
+import type {RepairOptions, RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
 import {
 	getControllerKeywords,
 	listThirdPartyFinalizers,

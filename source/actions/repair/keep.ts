@@ -15,7 +15,11 @@ import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
-import {createRepairSuggestion, formatRepairRecordLabel, isDecodedRevision} from '../../triage/repairs/offer.ts';
+import {
+	createRepairSuggestion,
+	formatRepairRecordLabel,
+	isDecodedRevision,
+} from '../../triage/recommend/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {buildRecordPatch, createWriteStep} from '../writes/plan.ts';

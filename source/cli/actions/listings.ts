@@ -5,7 +5,7 @@ import {quoteCommand} from '../../helm/command.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {formatSafeNumber, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {triageRelease} from '../../triage/collect/facts.ts';
-import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
+import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
 import type {CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';

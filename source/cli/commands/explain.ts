@@ -1,15 +1,14 @@
+import {runbookRules} from '../../explain/catalog/runbook.ts';
 import {findErrorCause, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
-import type {ExplainFinding} from '../../explain/types.ts';
+import type {ExplainFinding, Severity} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {formatSafeCount} from '../../shared/format.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {runbookRules} from '../../explain/catalog/runbook.ts';
-import type {Severity} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize, type Tone} from '../output/color.ts';
 import type {Output, SafeJson} from '../output/output.ts';

@@ -1,3 +1,4 @@
+import type {Severity} from '../../explain/types.ts';
 import {loadKubeconfig, resolveKubeconfigSource} from '../../kubernetes/kubeconfig/load.ts';
 import {latestKnownMinor, parseKubeVersion} from '../../scan/api-removals.ts';
 import {groupByRule, scanCluster, scanContexts, type ClusterScan, type RuleGroup} from '../../scan/scan.ts';
@@ -12,7 +13,6 @@ import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.t
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {severitiesDescending} from '../../triage/link/rank.ts';
-import type {Severity} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize} from '../output/color.ts';
 import {toSafeJson, type Output} from '../output/output.ts';

@@ -8,7 +8,7 @@ import {ok, type ExitCode, type Result} from '../../shared/result.ts';
 import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
 import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
-import {triageAndWatchLock} from '../../triage/watch.ts';
+import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';

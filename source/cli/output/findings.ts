@@ -1,4 +1,5 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
+import type {Severity} from '../../explain/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
@@ -11,7 +12,7 @@ import {
 	listOptions,
 	type OptionView,
 } from '../../triage/render/view.ts';
-import type {Finding, Option, ResourceReference, Severity, Triage} from '../../triage/types.ts';
+import type {Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, type Tone} from './color.ts';
 import {serializeLock} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';

@@ -16,7 +16,7 @@ import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {readManagingControllers, readOwnership} from '../ownership/collect.ts';
 import {getPendingDeletion, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
-import {listRequiredPermissions, parseGroupResource} from '../rbac.ts';
+import {listRequiredPermissions, parseGroupResource} from '../detect/cluster/rbac.ts';
 import type {Facts, LogFacts} from '../types.ts';
 import {
 	findExhaustedQuotas,

@@ -17,7 +17,7 @@ import {getLockActivity} from '../detect/locks/evidence.ts';
 import {hasErrorsForRelease, suggestsWrongLocation} from '../detect/operations/failure.ts';
 import {subjects} from '../detect/registry.ts';
 import {triage} from '../evaluate.ts';
-import {findLocalHelmRun, readRunners} from '../lock/collect.ts';
+import {findLocalHelmRun, readRunners} from './lock.ts';
 import {findExternalOwners} from '../ownership/gitops.ts';
 import {readRelatedResources} from '../resources/collect.ts';
 import type {Facts, LogFacts, Triage} from '../types.ts';

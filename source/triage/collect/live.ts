@@ -19,7 +19,7 @@ import type {CachedSession} from '../../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown} from '../../shared/result.ts';
 import {getCreationTimeMs, getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
-import {collectWorkloads} from '../detect/pods/read-workloads.ts';
+import {collectWorkloads} from './workloads.ts';
 import type {Facts, LiveHook} from '../types.ts';
 
 type LiveFacts = Pick<Facts, 'drift' | 'health'>;

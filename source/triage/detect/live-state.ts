@@ -123,9 +123,6 @@ export const describeUnreadyReason = ({health}: ResourceHealthEntry): string => 
 		: `pod ${pod.name}: ${pod.reason ?? ''}${health.reason === null || health.reason.includes(pod.name) ? '' : `; ${health.reason}`}`;
 };
 
-export const formatKindAndName = ({kind, name}: Pick<ResourceHealthEntry, 'kind' | 'name'>): string =>
-	`${kind}/${name}`;
-
 /** Explains why resources are not ready, worst first. Empty if all are ready or health was not checked. */
 export function buildUnreadyEvidence(facts: Pick<Facts, 'health'>): readonly Evidence[] {
 	const items = findUnreadyResources(facts).map(object => {

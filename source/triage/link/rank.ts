@@ -1,7 +1,7 @@
 import type {RuleId, Severity} from '../../explain/types.ts';
 import {chainComparisons} from '../../shared/format.ts';
 import type {Cause} from '../detect/types.ts';
-import {impactLevels, type Facts, type Finding, type Impact} from '../types.ts';
+import {impactLevels, type Facts, type Impact} from '../types.ts';
 import type {Diagnosis, Problem} from './types.ts';
 
 /** Most severe first. */
@@ -92,5 +92,3 @@ export const rankDiagnoses = (facts: Facts, diagnoses: readonly Diagnosis[]): re
 			rankSpecificity(b) - rankSpecificity(a),
 		),
 	);
-
-export const getImpact = ({impact}: Finding): Impact => impact;

@@ -10,9 +10,8 @@ import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {Blame, ManualEdit} from '../blame/blame.ts';
 import {findStoredDocument} from '../blame/field-changes.ts';
-import {describeLaterConflict, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
+import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {formatKindAndName} from '../detect/live-state.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
 import type {Cause} from '../detect/types.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
@@ -71,7 +70,7 @@ function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: Dec
 		);
 	});
 	if (rejected !== undefined) {
-		return `It would fail on an immutable field or a field conflict in ${formatKindAndName(rejected)}.`;
+		return `It would fail on an immutable field or a field conflict in ${formatResource(rejected)}.`;
 	}
 
 	return null;
@@ -109,7 +108,7 @@ function findReversal(facts: Facts, cause: Cause, {baselines, changes, causedByR
 	const to = target.revision.revision;
 	const failing = getWorkloads(facts).find(candidate => hasFailingPods(candidate, target, latest));
 	const doubt =
-		(failing === undefined ? null : `Pods of ${formatKindAndName(failing)} also fail at revision ${to}.`) ??
+		(failing === undefined ? null : `Pods of ${formatResource(failing)} also fail at revision ${to}.`) ??
 		(changes.every(change => addsServiceAccount(change))
 			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'
 			: null) ??
@@ -215,7 +214,7 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 		return null;
 	}
 
-	const name = formatKindAndName(resource);
+	const name = formatResource(resource);
 	if (resource.state === 'missing') {
 		// Helm would also overwrite another owner's resources, or act in the wrong namespace.
 		if (

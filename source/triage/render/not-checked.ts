@@ -2,7 +2,7 @@ import type {DriftReport, ObjectDrift} from '../../drift/types.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {listFailedClusterChecks} from '../detect/cluster/conditions.ts';
 import {formatResourceList} from '../detect/foreign-resources.ts';
-import {filterDeniedPermissions} from '../rbac.ts';
+import {filterDeniedPermissions} from '../detect/cluster/rbac.ts';
 import type {Facts, Triage} from '../types.ts';
 
 /** Finds resources whose kind is absent from offline input. They may have been deleted or just not saved. */

@@ -244,8 +244,6 @@ const findInScope = async (
 	return found.flat();
 };
 
-export const formatKindAndName = ({kind, name}: ObjectName): string => `${kind}/${name}`;
-
 export const formatName = ({namespace, name}: ReleaseQuery): string =>
 	namespace === null ? name : `${namespace}/${name}`;
 

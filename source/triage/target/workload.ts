@@ -14,10 +14,11 @@ import type {Mapping} from '../../shared/json.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok} from '../../shared/result.ts';
 import {collectFactsForHistory} from '../collect/facts.ts';
+import {formatResource} from '../detect/cause.ts';
 import {triage} from '../evaluate.ts';
 import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../ownership/owner.ts';
 import type {Finding, Triage} from '../types.ts';
-import {formatKindAndName, formatName, hasPods, type TriageTarget} from './resolve.ts';
+import {formatName, hasPods, type TriageTarget} from './resolve.ts';
 
 /** Names what manages a resource outside Helm, from the strongest evidence available. */
 export const findManager = ({path, objects}: TriageTarget): string | null => {
@@ -30,7 +31,7 @@ export const findManager = ({path, objects}: TriageTarget): string | null => {
 
 	const owner = path.at(-1)!;
 	if (path.length > 1 && (!hasPods(top) || top['kind'] !== owner.kind)) {
-		return formatKindAndName(owner);
+		return formatResource(owner);
 	}
 
 	const label = getLabels(top)['app.kubernetes.io/managed-by'];
@@ -43,8 +44,8 @@ export const findManager = ({path, objects}: TriageTarget): string | null => {
 
 export const describeTarget = (target: TriageTarget): string => {
 	const {path, release, isInferred = false, readError} = target;
-	const resource = formatKindAndName(path[0]!);
-	const owner = path.length > 1 ? ` of ${formatKindAndName(path.at(-1)!)}` : '';
+	const resource = formatResource(path[0]!);
+	const owner = path.length > 1 ? ` of ${formatResource(path.at(-1)!)}` : '';
 	const subject = `${resource}${owner}${isInferred ? ' (not found; matched by name)' : ''}`;
 	if (release !== null) {
 		return `${subject} belongs to release ${formatName(release)}.`;
@@ -146,7 +147,7 @@ export async function* triageResource(session: Session, live: Mapping, signal: A
 		return read;
 	}
 
-	const resource = formatKindAndName(getLiveObjectName(live));
+	const resource = formatResource(getLiveObjectName(live));
 	const diagnosis = triage(read.value.facts);
 	const findings = diagnosis.findings
 		.filter(({cause, row}) => cause !== undefined || row === 'not-ready')

@@ -42,8 +42,8 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {triageRelease} from '../../triage/collect/facts.ts';
-import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
-import {triageAndWatchLock} from '../../triage/watch.ts';
+import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
+import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
 import type {
 	DiffText,

@@ -1,7 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import type {FieldManagerEntry} from '../../../source/kubernetes/object-metadata.ts';
-import {compareSamples, describeInactivity, describeObservedChange} from '../../../source/triage/lock/activity.ts';
-import type {ActivitySample, SampledObject} from '../../../source/triage/lock/types.ts';
+import {
+	compareSamples,
+	describeInactivity,
+	describeObservedChange,
+} from '../../../source/triage/detect/locks/activity.ts';
+import type {ActivitySample, SampledObject} from '../../../source/triage/detect/locks/types.ts';
 import {at, buildObject, start, type RecordInput} from '../../support/builders/record.ts';
 
 const managedBy = (manager: string, seconds: number, subresource: string | null = null): FieldManagerEntry => ({

@@ -5,10 +5,10 @@ import {formatCount} from '../../../shared/format.ts';
 import {buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {detectFirst, reportState} from '../cause.ts';
+import {detectFirst, formatResource, reportState} from '../cause.ts';
 import {buildStatusEvidence, createEvidence, createRecordEvidence, summarizeDescription} from '../evidence.ts';
 import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
-import {describeUnreadyReason, findUnreadyResources, formatKindAndName} from '../live-state.ts';
+import {describeUnreadyReason, findUnreadyResources} from '../live-state.ts';
 import {createFailureCause} from '../operations/failure.ts';
 import {detectRejection} from '../operations/rejection.ts';
 import type {Cause} from '../types.ts';
@@ -134,14 +134,14 @@ const checkRejectedPods = (facts: Facts): readonly Cause[] => {
 	return reportState(facts, {
 		rule: 'cluster-blocks',
 		summary:
-			`Pods of ${formatKindAndName(first.object)}` +
+			`Pods of ${formatResource(first.object)}` +
 			`${rejected.length === 1 ? '' : ` and ${formatCount(rejected.length - 1, 'other')}`} are rejected: ` +
 			`${first.block}`,
 		meaning:
 			'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
 		evidence: [
 			...rejected.map(({object}) =>
-				createEvidence(`${formatKindAndName(object)}: ${describeUnreadyReason(object)}`, object.address),
+				createEvidence(`${formatResource(object)}: ${describeUnreadyReason(object)}`, object.address),
 			),
 			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
 			last === null ? null : buildStatusEvidence(last),

@@ -1,5 +1,5 @@
 import type {Permission} from '../../../kubernetes/types.ts';
-import {buildMinimalRoles, filterDeniedPermissions, parseDeniedPermission} from '../../rbac.ts';
+import {buildMinimalRoles, filterDeniedPermissions, parseDeniedPermission} from './rbac.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {detectFirst, reportState} from '../cause.ts';
 import {createEvidence, limitEvidence} from '../evidence.ts';

@@ -17,9 +17,9 @@ import {
 	findLatestHelmWrite,
 	listResourceManagers,
 	type HelmWriteSummary,
-} from '../../lock/activity.ts';
-import {describeRunningHelm, describeUnfinishedHelmRun} from '../../lock/local-helm.ts';
-import {startedAfterRecord} from '../../lock/runner-pods.ts';
+} from './activity.ts';
+import {describeRunningHelm, describeUnfinishedHelmRun} from './local-helm.ts';
+import {startedAfterRecord} from './runner-pods.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {
 	buildDeployedEvidence,

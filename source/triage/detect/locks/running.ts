@@ -10,7 +10,7 @@ import {
 import type {Revision} from '../../../release/history/types.ts';
 import {getLastModifiedTime} from '../../../release/history/writers.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {describeUnfinishedHelmRun} from '../../lock/local-helm.ts';
+import {describeUnfinishedHelmRun} from './local-helm.ts';
 import {buildWaitOption} from '../../recommend/options.ts';
 import type {Facts} from '../../types.ts';
 import {reportState} from '../cause.ts';

@@ -5,7 +5,7 @@ import {implicitTargetWarning, offerLastGoodRevision, warnAboutHooks} from '../.
 import {offerRetry} from '../../recommend/upgrade-options.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Option} from '../../types.ts';
-import {reportState, type ReleaseCauseInput} from '../cause.ts';
+import {formatResource, reportState, type ReleaseCauseInput} from '../cause.ts';
 import {buildDeployedEvidence, buildStatusEvidence, buildWriterEvidence, createRecordEvidence} from '../evidence.ts';
 import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
 import {
@@ -13,7 +13,6 @@ import {
 	buildMatchEvidence,
 	buildUnreadyEvidence,
 	findUnreadyResources,
-	formatKindAndName,
 	getMatchScore,
 	noteIfNotLive,
 } from '../live-state.ts';
@@ -64,7 +63,7 @@ const describeTimeout = (facts: Facts, last: Revision): Outcome => {
 			summary:
 				`Timed out waiting for revision ${last.revision}: ` +
 				`${others.length === 0 ? '1 resource is' : `${others.length + 1} resources are`} not ready`,
-			meaning: `Check ${formatKindAndName(worst)} first. A failed revision does not block upgrades.`,
+			meaning: `Check ${formatResource(worst)} first. A failed revision does not block upgrades.`,
 			confidence: 'likely',
 			recommended: 'upgrade',
 		};

@@ -8,9 +8,9 @@ import {parseTimestamp} from '../../../shared/time.ts';
 import {getPendingDeletion} from '../../ownership/owner.ts';
 import {buildUpgradeOption, offerLastGoodRevision} from '../../recommend/options.ts';
 import type {Facts} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {formatResource, reportState} from '../cause.ts';
 import {createEvidence, createRecordEvidence} from '../evidence.ts';
-import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources, formatKindAndName} from '../live-state.ts';
+import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources} from '../live-state.ts';
 import {isStarting} from '../pods/pods.ts';
 import type {Detector} from '../types.ts';
 import {failedStates} from './failure.ts';
@@ -49,7 +49,7 @@ export const detectNotReady: Detector = facts => {
 	const isStuck =
 		objects.some(({health}) => health.status === 'failed') || (age !== null && age >= rolloutDeadlineSeconds);
 
-	const subject = objects.length === 1 ? `${formatKindAndName(worst)} is` : `${objects.length} resources are`;
+	const subject = objects.length === 1 ? `${formatResource(worst)} is` : `${objects.length} resources are`;
 	const title = `Revision ${last.revision} is deployed, but ${subject} not ready`;
 	return reportState(facts, {
 		rule: 'not-ready',
@@ -66,7 +66,7 @@ export const detectNotReady: Detector = facts => {
 		],
 		fixes: [
 			buildUpgradeOption(
-				`Fix the problem that ${formatKindAndName(worst)} reports. If it is in the chart or values, upgrade with the fix.`,
+				`Fix the problem that ${formatResource(worst)} reports. If it is in the chart or values, upgrade with the fix.`,
 			),
 			offerLastGoodRevision(facts, `This helps only if revision ${last.revision} caused the problem.`),
 		],

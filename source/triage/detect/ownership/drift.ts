@@ -4,14 +4,14 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
-import {reportState} from '../cause.ts';
-import {buildUnreadyEvidence, formatKindAndName} from '../live-state.ts';
-import {getForeignOwnedResources} from '../foreign-resources.ts';
-import {createEvidence, createRecordEvidence, limitEvidence} from '../evidence.ts';
 import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
+import {offerUpgrade} from '../../recommend/upgrade-options.ts';
 import {findUnsavedResources} from '../../render/not-checked.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {formatResource, reportState} from '../cause.ts';
+import {createEvidence, createRecordEvidence, limitEvidence} from '../evidence.ts';
+import {getForeignOwnedResources} from '../foreign-resources.ts';
+import {buildUnreadyEvidence} from '../live-state.ts';
 import type {Cause, Detector} from '../types.ts';
 
 const maxListedDifferences = 6;
@@ -54,7 +54,7 @@ const formatChangeAuthor = ({blame}: DriftChange): string => {
 
 const buildFieldDriftEvidence = (object: ObjectDrift, change: DriftChange): Evidence => ({
 	what:
-		`${[`${formatKindAndName(object)} ${formatFieldPath(change.path)}`, change.change, formatChangeAuthor(change)].filter(part => part !== '').join(' ')}: ` +
+		`${[`${formatResource(object)} ${formatFieldPath(change.path)}`, change.change, formatChangeAuthor(change)].filter(part => part !== '').join(' ')}: ` +
 		upgradeOutcomeLabels[change.next.upgrade.outcome],
 	where: object.address,
 	seen: true,
@@ -65,7 +65,7 @@ const buildResourceDriftEvidence = (object: ObjectDrift): readonly Evidence[] =>
 	const {address, state, why, changes} = object;
 	return state === 'differs'
 		? changes.map(change => buildFieldDriftEvidence(object, change))
-		: [createEvidence(`${formatKindAndName(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
+		: [createEvidence(`${formatResource(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
 };
 
 const formatDriftTitle = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {

@@ -3,8 +3,8 @@ import {isMisplacedRecord} from '../../../release/history/identity.ts';
 import {findBlockingRecord, getDeployedRevision, getLastRevision} from '../../../release/history/revisions.ts';
 import type {Anomaly, AnomalyCode, Revision} from '../../../release/history/types.ts';
 import {buildRemoveRecordOption, buildRepairOption, buildRollbackOption} from '../../recommend/options.ts';
-import {labelsOffers} from '../../repairs/labels.ts';
-import {deployedOffers, findUnusableRecords} from '../../repairs/records.ts';
+import {labelsOffers} from '../../recommend/repairs/labels.ts';
+import {deployedOffers, findUnusableRecords} from '../../recommend/repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {reportState} from '../cause.ts';
 import {

@@ -1,7 +1,7 @@
 import {joinWithAnd} from '../../../shared/format.ts';
 import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
 import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
-import {finalizerOffers} from '../../repairs/finalizer.ts';
+import {finalizerOffers} from '../../recommend/repairs/finalizer.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {reportState} from '../cause.ts';
 import {buildSameNameEvidence, createEvidence, limitEvidence} from '../evidence.ts';

@@ -5,7 +5,7 @@ import {getRemovedApisForRevision, recommendRevision} from '../../../release/his
 import type {Revision} from '../../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../../shared/format.ts';
 import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../../recommend/options.ts';
-import {canMigrateInNewRevision} from '../../repairs/records.ts';
+import {canMigrateInNewRevision} from '../../recommend/repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {reportState} from '../cause.ts';
 import {buildStatusAgeEvidence, buildStatusEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';

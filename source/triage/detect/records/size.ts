@@ -4,7 +4,7 @@ import type {History, Revision} from '../../../release/history/types.ts';
 import {formatBytes, formatCount, formatInteger} from '../../../shared/format.ts';
 import {buildRepairOption, buildUpgradeOption} from '../../recommend/options.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {defaultHistoryMax, minCompletedRevisions, pruneOffers} from '../../repairs/records.ts';
+import {defaultHistoryMax, minCompletedRevisions, pruneOffers} from '../../recommend/repairs/records.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {reportState, type ReleaseCauseInput} from '../cause.ts';
 import {buildDeployedEvidence, createRecordEvidence, createUncheckedEvidence} from '../evidence.ts';

@@ -72,7 +72,7 @@ const bindSkipWatch = (state: ReleaseState): Binding => {
 };
 
 /** Binds Enter for the selected line of the Triage tab. */
-const bindTriageEnter = (line: TriageLine | null, release: ReleaseState['release']): Binding => {
+const bindTriageEnter = (line: TriageLine | null: ReleaseState['release']): Binding => {
 	switch (line?.kind) {
 		case undefined: {
 			return bind('open', {unavailable: 'nothing is selected'});
@@ -92,7 +92,7 @@ const bindTriageEnter = (line: TriageLine | null, release: ReleaseState['release
 		}
 
 		case 'option': {
-			const hasPlan = optionToActionRequest(line.option, release) !== null;
+			const hasPlan = optionToActionRequest(line.option) !== null;
 			const unavailable =
 				line.option.needs === null
 					? 'this option is manual; press y to copy its command, if any'

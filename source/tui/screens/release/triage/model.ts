@@ -3,7 +3,6 @@ import {parseOptionRequest} from '../../../../actions/arguments.ts';
 import {isListed, listOptions} from '../../../../triage/render/view.ts';
 import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
-import type {ReleaseName} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
 import {copyToClipboard} from '../../../state/intent.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
@@ -124,7 +123,7 @@ export const findSuggestedAction = (state: ReleaseState, kind: string): ActionRe
 };
 
 /** Returns null for a manual option, or for one that cannot run right now. A rollback can always be previewed. */
-export const optionToActionRequest = ({id, command, request}: Option, _release?: ReleaseName): ActionRequest | null =>
+export const optionToActionRequest = ({id, command, request}: Option): ActionRequest | null =>
 	request === undefined || (command === null && id !== 'rollback') ? null : parseOptionRequest(request);
 
 type TriageUpdate = ScreenUpdate<ReleaseState>;

@@ -1,11 +1,11 @@
-import type {ObjectDrift} from '../../../drift/types.ts';
-import {inspectHealth, type HealthTarget} from '../../../health/collect.ts';
-import {createDependentsFinder, isBuiltInGroup, mayHavePods} from '../../../health/owned-pods.ts';
-import {getApiGroup} from '../../../kubernetes/resource-name.ts';
-import type {CachedSession} from '../../../session/types.ts';
-import {isApiObject} from '../../../shared/json.ts';
-import {drainSteps} from '../../../shared/progress.ts';
-import type {Workload} from '../../types.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
+import {inspectHealth, type HealthTarget} from '../../health/collect.ts';
+import {createDependentsFinder, isBuiltInGroup, mayHavePods} from '../../health/owned-pods.ts';
+import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import type {CachedSession} from '../../session/types.ts';
+import {isApiObject} from '../../shared/json.ts';
+import {drainSteps} from '../../shared/progress.ts';
+import type {Workload} from '../types.ts';
 
 type WorkloadQuery = {
 	readonly resources: readonly ObjectDrift[];

@@ -1,12 +1,16 @@
-import type {ObjectDrift} from '../../drift/types.ts';
-import {parseLiveObjectMetadata, type FieldManagerEntry, type StoredObject} from '../../kubernetes/object-metadata.ts';
-import {getRecordRevision} from '../../release/history/identity.ts';
-import type {LockSignals} from '../../release/history/lock.ts';
-import type {Revision} from '../../release/history/types.ts';
-import {getLastHelmWriteTime, isHelmRecordManager} from '../../release/history/writers.ts';
-import {chainComparisons, formatCount, formatRecordLabel} from '../../shared/format.ts';
-import type {MaybeKnown} from '../../shared/result.ts';
-import {formatAge, formatShortDuration, parseTimestamp} from '../../shared/time.ts';
+import type {ObjectDrift} from '../../../drift/types.ts';
+import {
+	parseLiveObjectMetadata,
+	type FieldManagerEntry,
+	type StoredObject,
+} from '../../../kubernetes/object-metadata.ts';
+import {getRecordRevision} from '../../../release/history/identity.ts';
+import type {LockSignals} from '../../../release/history/lock.ts';
+import type {Revision} from '../../../release/history/types.ts';
+import {getLastHelmWriteTime, isHelmRecordManager} from '../../../release/history/writers.ts';
+import {chainComparisons, formatCount, formatRecordLabel} from '../../../shared/format.ts';
+import type {MaybeKnown} from '../../../shared/result.ts';
+import {formatAge, formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {describeRunningHelm, type UnfinishedHelmRun} from './local-helm.ts';
 import {startedAfterRecord} from './runner-pods.ts';
 import type {

@@ -1,4 +1,4 @@
-import type {FieldManagerEntry, StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {FieldManagerEntry, StoredObject} from '../../../kubernetes/object-metadata.ts';
 
 /** The metadata needed to detect that a resource changed, and who changed it. */
 export type SampledObject = {

@@ -1,4 +1,4 @@
-import {getObjectList, getResourceStatus, getSpec, getStringList} from '../../kubernetes/object-fields.ts';
+import {getObjectList, getResourceStatus, getSpec, getStringList} from '../../../kubernetes/object-fields.ts';
 import {
 	getNonEmptyStringField,
 	getObjectField,
@@ -7,8 +7,8 @@ import {
 	isApiObject,
 	type ApiObject,
 	type JsonValue,
-} from '../../shared/json.ts';
-import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
+} from '../../../shared/json.ts';
+import {findMaxOrNull, parseTimestamp} from '../../../shared/time.ts';
 import type {RunnerMatchReason, RunnerPod} from './types.ts';
 
 /** The pod details needed to decide whether it ran a Helm client. */

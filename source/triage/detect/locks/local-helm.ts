@@ -1,7 +1,7 @@
-import {isHelmStartEntry, matchesJournalEntry, type HelmProcess} from '../../audit/entries.ts';
-import type {JournalEntry} from '../../audit/journal-format.ts';
-import type {MaybeKnown} from '../../shared/result.ts';
-import {formatAge, parseTimestamp} from '../../shared/time.ts';
+import {isHelmStartEntry, matchesJournalEntry, type HelmProcess} from '../../../audit/entries.ts';
+import type {JournalEntry} from '../../../audit/journal-format.ts';
+import type {MaybeKnown} from '../../../shared/result.ts';
+import {formatAge, parseTimestamp} from '../../../shared/time.ts';
 
 /** A Helm run with no outcome in the journal, because the terminal was lost or helm-triage was killed. */
 export type UnfinishedHelmRun = {

@@ -12,9 +12,9 @@ import type {JsonValue} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {findUnfinishedHelmRun, type UnfinishedHelmRun} from './local-helm.ts';
-import {commonRunnerNamespaces, findRunners, type HelmClientQuery} from './runner-pods.ts';
-import type {RunnerSearchResult} from './types.ts';
+import {findUnfinishedHelmRun, type UnfinishedHelmRun} from '../detect/locks/local-helm.ts';
+import {commonRunnerNamespaces, findRunners, type HelmClientQuery} from '../detect/locks/runner-pods.ts';
+import type {RunnerSearchResult} from '../detect/locks/types.ts';
 
 const maxOutcomeAgeMs = 24 * 60 * 60 * 1000;
 
