@@ -72,7 +72,7 @@ const bindSkipWatch = (state: ReleaseState): Binding => {
 };
 
 /** Binds Enter for the selected line of the Triage tab. */
-const bindTriageEnter = (line: TriageLine | null: ReleaseState['release']): Binding => {
+const bindTriageEnter = (line: TriageLine | null): Binding => {
 	switch (line?.kind) {
 		case undefined: {
 			return bind('open', {unavailable: 'nothing is selected'});
@@ -115,7 +115,7 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		(state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
 	const noFindingReason = finding === null ? 'there are no findings' : null;
 	return [
-		bindTriageEnter(line, state.release),
+		bindTriageEnter(line),
 		bind('upstream', {hint: true, unavailable: finding?.upstream ? null : 'no other release causes this finding'}),
 		bind('logs', {hint: true}),
 		bindLockOverride(state),
