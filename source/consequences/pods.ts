@@ -17,7 +17,7 @@ import {labelSelectorMatches} from '../kubernetes/selectors.ts';
 import {findRolloutObstacle, formatWorkload, getDesiredPods, isBelowPartition} from '../kubernetes/workloads.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {isApiObject, type ApiObject} from '../shared/json.ts';
-import type {Deletion} from './deletions.ts';
+import {isCustomResource, type Deletion} from './deletions.ts';
 import {claimType, describeEffect, getAddress, getNamespace, getOrAssume, listOwnedPods, listPods} from './lookup.ts';
 import {hasReplica, isStatefulSet, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
@@ -45,8 +45,10 @@ export const listPodRemovals = (changes: readonly ResourceChange[], lookup: Rela
 			return [];
 		}
 
+		// A custom workload may own its pods through other resources, so its template stands in for them.
+		const owned = isCustomResource(source) ? null : listOwnedPods(lookup, source);
 		if (after === null) {
-			return [{source, pods: listOwnedPods(lookup, source), isReplaced: false}];
+			return [{source, pods: owned, isReplaced: false}];
 		}
 
 		const isReplaced = restarts && findRolloutObstacle(after) === null;
@@ -55,7 +57,7 @@ export const listPodRemovals = (changes: readonly ResourceChange[], lookup: Rela
 		const isRemoved = (pod: ApiObject): boolean =>
 			!isStatefulSet(source) || !hasReplica(after, pod) || (isReplaced && !isBelowPartition(pod, after));
 		return isReplaced || isScaledDown
-			? [{source, pods: listOwnedPods(lookup, source)?.filter(pod => isRemoved(pod)) ?? null, isReplaced}]
+			? [{source, pods: owned?.filter(pod => isRemoved(pod)) ?? null, isReplaced}]
 			: [];
 	});
 

@@ -161,6 +161,12 @@ describe('pods', () => {
 		expect(predict([restart(statefulSet(2, {}, {updateStrategy: {type: 'OnDelete'}}))], objects)).toEqual([]);
 	});
 
+	it('finds a terminating claim in the template of a custom workload', () => {
+		expect(predict([restart(database('main', {template: holders[0]}))], objects)).toMatchObject([
+			{impact: 'outage'},
+		]);
+	});
+
 	it('only notes the loss of an emptyDir', () => {
 		expect(predict([restart(statefulSet(1))], [pod('db-0', [{name: 'cache', emptyDir: {}}])])).toMatchObject([
 			{impact: 'note', message: 'StatefulSet/db loses the contents of emptyDir volume cache.'},
