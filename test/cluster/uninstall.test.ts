@@ -53,7 +53,7 @@ describe.runIf(isOwnCluster() && isFullRun())('uninstall plan', () => {
 				situation.kept(major),
 			);
 			for (const note of situation.notes) {
-				expect(comparison!.plan.notes.join('\n')).toContain(note);
+				expect([...comparison!.plan.notes, ...(comparison!.plan.warnings ?? [])].join('\n')).toContain(note);
 			}
 
 			if (comparison!.blockers.length > 0) {

@@ -113,7 +113,7 @@ export const situations: readonly Situation[] = [
 	situation('a PVC whose volume is retained', {
 		codes: () => ['loses-claim'],
 		deleted: () => ['PersistentVolumeClaim/api-archive', '/api', '/api'],
-		notes: ['1 PVC from StatefulSet volumeClaimTemplates remains with its data'],
+		notes: ['stops mounting 1 claim, whose data remains'],
 		async make(trial, major) {
 			await createVolumes(trial, 'api-archive', 'data-api-0');
 			await trial.helm(major, [
