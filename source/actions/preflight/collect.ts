@@ -19,7 +19,7 @@ import type {HelmContext} from './facts.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
 
 /** A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue. */
-export const findHelmForPlan = async (
+const findHelmForPlan = async (
 	{helm}: Pick<Session, 'helm'>,
 	signal: AbortSignal,
 ): Promise<Pick<RollbackFacts, 'helm' | 'helmProblem'>> => {

@@ -3,6 +3,7 @@ import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {compareManifests, resolveManifestObjects, type ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget, predictPrunedRecords} from '../../release/history/revisions.ts';
+import {isHelmRecordManager} from '../../release/history/writers.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {
@@ -94,6 +95,7 @@ const describeOverwrittenFields = (objects: readonly PlannedObject[]): readonly 
 					!forcedFields &&
 					owner !== null &&
 					owner.manager !== helmManager &&
+					!isHelmRecordManager(owner.manager ?? '') &&
 					owner.label?.startsWith('perhaps ') !== true,
 			)
 			.map(
