@@ -10,10 +10,10 @@ export type FailureKind = {
 };
 
 export const nameResolutionErrorPattern =
-	/no such host|ENOTFOUND|EAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|name resolution/iv;
+	/no such host|\bENOTFOUND|\bEAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|name resolution/iv;
 
 export const connectionErrorPattern =
-	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|ECONN|ETIMEDOUT|EHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iv;
+	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|\bECONN|\bETIMEDOUT|\bEHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iv;
 
 export const authenticationErrorPattern =
 	/authentication ?(?:fail|required|error)|access[ _](?:denied|refused)|wrongpass|noauth|no password|invalid (?:username|password|credentials|token|signature)|unauthorized|decrypt|pg_hba|role \S+ does not exist/iv;
@@ -36,7 +36,7 @@ const port = /(?<![a-z])port|Port|PORT|listen|LISTEN|bind|BIND/v;
 const mount = /\.volumeMounts|\.volumes/v;
 
 export const failureKinds: readonly FailureKind[] = [
-	{label: 'a read-only file system', error: /read-only file ?system|EROFS/iv, settings: [/readOnly/v, mount]},
+	{label: 'a read-only file system', error: /read-only file ?system|\bEROFS/iv, settings: [/readOnly/v, mount]},
 	{
 		label: 'wrong file permissions',
 		error: fileModeErrorPattern,
@@ -44,7 +44,7 @@ export const failureKinds: readonly FailureKind[] = [
 	},
 	{
 		label: 'a permission error',
-		error: /permission denied(?! for)|EACCES|EPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iv,
+		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iv,
 		settings: [
 			identity,
 			/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/v,
@@ -78,7 +78,7 @@ export const failureKinds: readonly FailureKind[] = [
 	},
 	{
 		label: 'a failure to listen',
-		error: /already in use|EADDR|assign requested address|address family|(?:bind|listen).*denied/iv,
+		error: /already in use|\bEADDR|assign requested address|address family|(?:bind|listen).*denied/iv,
 		settings: [/hostNetwork/v, port],
 		neighborSettings: port,
 	},
@@ -115,7 +115,7 @@ export const failureKinds: readonly FailureKind[] = [
 	},
 	{
 		label: 'a missing file',
-		error: /no such file|ENOENT|FileNotFound|directory \S+ does not exist/iv,
+		error: /no such file|\bENOENT|FileNotFound|directory \S+ does not exist/iv,
 		settings: [/subPath|workingDir|\.items/v, mount],
 	},
 	{

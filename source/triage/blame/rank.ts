@@ -159,13 +159,32 @@ export const listPaths = (text: string): readonly string[] => text.match(/(?<![\
 export const mentionsPath = (text: string, directory: string): boolean =>
 	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/v, '')}/`));
 
+/** A read-only root file system affects every path that is not on a volume, however the application words its error. */
+function findUnwritablePath({path, after, documents}: FieldChange, {text}: ParsedError): string | undefined {
+	if (
+		path.at(-1) !== 'readOnlyRootFilesystem' ||
+		after !== true ||
+		!/writ|creat|mkdir|te?mp|lock|\.pid|denied/iv.test(text)
+	) {
+		return undefined;
+	}
+
+	const container = lookupField(documents.after?.value ?? null, path.slice(0, -2))?.value;
+	const mounts = listAt(isApiObject(container) ? container : null, 'volumeMounts');
+	return listPaths(text.split('\n')[0]!).find(
+		file => !mounts.some(mount => mentionsPath(file, textAt(mount, 'mountPath') ?? '')),
+	);
+}
+
 function findLocationClues(field: FieldChange, error: ParsedError): readonly Clue[] {
 	const {line} = field.edit;
 	const file = getDataKey(field);
 	const isNamed = file.includes('.') && error.text.includes(file);
 	// A parser notices a missing delimiter only on the next line.
 	const distance = Math.min(...error.lineNumbers.map(number => Math.abs(number - (line ?? Infinity))));
+	const unwritable = findUnwritablePath(field, error);
 	return [
+		...(unwritable === undefined ? [] : [{score: 3, reason: `it makes ${unwritable} read-only`}]),
 		...(isNamed ? [{score: 2.5, reason: `the error mentions ${file}`}] : []),
 		...(distance <= 1
 			? [

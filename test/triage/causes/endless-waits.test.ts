@@ -24,6 +24,9 @@ it.each([
 	['nc -z -w 2 gone 5432', 'awaited-service-missing'],
 	['pg_isready -h $(DB)', 'awaited-service-missing'],
 	['probe gone.shop.svc.cluster.local', 'awaited-service-missing'],
+	['redis-cli -u redis://gone:6379 ping', 'awaited-service-missing'],
+	['mysqladmin ping -h gone', 'awaited-service-missing'],
+	['aws s3 sync s3://models/ /data', 'init-waiting'],
 	['nc -z db 5432', 'init-waiting'],
 	['curl https://example.test/ http://localhost:15021', 'init-waiting'],
 ])('diagnoses an init container that runs %s as %s', async (script, code) => {

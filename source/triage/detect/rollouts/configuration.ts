@@ -13,6 +13,7 @@ import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
+import {listLikelyChanges} from '../../blame/blame.ts';
 import {authenticationErrorPattern} from '../../blame/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
 import {readConfigData} from '../../resources/addresses.ts';
@@ -126,12 +127,19 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 	});
 }
 
-/** A wrong credential can explain only a failure of the application itself. */
-const failsAfterStart = (facts: Facts, workload: Workload): boolean =>
-	detectPodFailures(facts).some(
-		({code, resource, error}) =>
-			error?.isApplication && code !== 'oom-killed' && isSameResource(resource, workload),
+/** Without a login error, a crash is put down to the Secret only if something keeps the old value and no other change fits. */
+function failsOnSecret(facts: Facts, workload: Workload, isOldValueKept: boolean): boolean {
+	const failure = detectPodFailures(facts).find(
+		({resource, error}) => error?.isApplication && isSameResource(resource, workload),
 	);
+	return (
+		failure !== undefined &&
+		(authenticationErrorPattern.test(failure.error!.text) ||
+			(isOldValueKept &&
+				!['oom-killed', 'log-errors'].includes(failure.code) &&
+				listLikelyChanges(facts, failure).every(({resource}) => resource.kind === 'Secret')))
+	);
+}
 
 function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
 	const last = getLastRevision(facts.history);
@@ -146,12 +154,8 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 	);
 	const holders = staleUses.filter(use => use.keys.some(key => keys.includes(key)));
 	const persistent = consumers.filter(({pods}) => pods?.some(pod => listClaimNames(pod).length > 0));
-	const failing = consumers.filter(
-		workload =>
-			failsAfterStart(facts, workload) &&
-			(persistent.length > 0 ||
-				holders.some(use => use.workload !== workload) ||
-				workload.health.log.some(line => authenticationErrorPattern.test(line))),
+	const failing = consumers.filter(workload =>
+		failsOnSecret(facts, workload, persistent.length > 0 || holders.some(use => use.workload !== workload)),
 	);
 	if (
 		failing.length === 0 &&

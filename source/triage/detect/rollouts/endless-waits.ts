@@ -33,7 +33,8 @@ function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	const service = listAwaitedServices(workload).find(
 		target => findLive(facts, target) === null && !isInManifest(facts, target),
 	);
-	if (service === undefined || !isPastGracePeriod(facts, workload.live)) {
+	// Something may still create the Service, unless the upgrade has just removed it.
+	if (service === undefined || !(findStored(facts, service) || isPastGracePeriod(facts, workload.live))) {
 		return null;
 	}
 
