@@ -12,7 +12,7 @@ import {createExperiment, limitRenderTime, type RenderSession} from './experimen
 import {formatField, isChecksumField, type FieldChange} from './fields.ts';
 import {describeIgnoredValue} from './ignored.ts';
 import {findValueMistakes} from './mistakes.ts';
-import {formatValuePath, type ValuePath} from './paths.ts';
+import {formatValuePath, overlaps, type ValuePath} from './paths.ts';
 import {createValuesSubject} from './revisions.ts';
 
 /** Checksums come last. */
@@ -130,6 +130,10 @@ export async function* annotateValues(
 	const {path, note} = keys.findLast(key => key.line <= line) ?? {};
 	if (path === undefined || note !== undefined) {
 		return ok({marks, details: note === undefined ? [] : [note.message]});
+	}
+
+	if (keys.some(key => key.path.length > path.length && overlaps(key.path, path))) {
+		return ok({marks, details: ['Select a value to see the fields that it sets.']});
 	}
 
 	yield {kind: 'partial', value: {marks, details: null}};

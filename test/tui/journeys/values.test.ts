@@ -11,7 +11,10 @@ it('marks an ignored key and explains the selected value', async () => {
 	ui.press('open');
 	await ui.see('5 Values');
 	ui.type('5');
-	await ui.see('tga: b  # probably ignored', 'Cannot tell what image sets');
+	await ui.see('tga: b  # probably ignored', 'Select a value');
+	expect(ui.terminal.rows().findIndex(row => row.includes('Select a value'))).toBe(19);
+	ui.press('down');
+	await ui.see('Cannot tell what image.tag sets');
 	ui.press('last');
 	await ui.see('image.tga is probably ignored. Did you mean image.tag?');
 	expect(ui.terminal.rows().filter(row => row.includes('#'))).toHaveLength(1);
