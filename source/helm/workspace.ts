@@ -3,7 +3,8 @@ import {mkdir, mkdtemp, rm, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type {Writable} from 'node:stream';
-import type {HelmInputs} from './types.ts';
+import pLimit from 'p-limit';
+import type {ChartFiles, HelmInputs} from './types.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {chartPlaceholder, valuesPlaceholder} from './command.ts';
 import {describeFileError} from '../shared/files.ts';
@@ -23,6 +24,19 @@ export type Workspace = {
 /** Chart file names are untrusted: anyone who can write the release record controls them. */
 export const isSafeFileName = (name: string): boolean =>
 	!/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
+
+const maxConcurrentWrites = 32;
+
+/** Creates the folders first, so that no write can recreate one after a failure has removed the workspace. */
+const writeChart = async (directory: string, chart: ChartFiles): Promise<void> => {
+	for (const folder of new Set(Object.keys(chart).map(name => path.dirname(name)))) {
+		await mkdir(path.join(directory, folder), {recursive: true, mode: 0o700});
+	}
+
+	await pLimit(maxConcurrentWrites).map(Object.entries(chart), async ([name, data]) =>
+		writeFile(path.join(directory, name), Buffer.from(data, 'base64'), {mode: 0o600}),
+	);
+};
 
 export const createWorkspace = async ({chart = {}, values = {}}: Partial<HelmInputs>): Promise<Result<Workspace>> => {
 	const unsafe = Object.keys(chart).find(name => !isSafeFileName(name));
@@ -44,17 +58,12 @@ export const createWorkspace = async ({chart = {}, values = {}}: Partial<HelmInp
 			values: path.join(directory, 'values.yaml'),
 			lease,
 			async remove() {
-				await rm(directory, {recursive: true, force: true});
+				await rm(directory, {recursive: true, force: true, maxRetries: 3});
 				lease?.destroy();
 			},
 		};
 		await writeFile(workspace.values, printYaml(values), {mode: 0o600});
-		for (const [name, data] of Object.entries(chart)) {
-			const file = path.join(workspace.chart, name);
-			await mkdir(path.dirname(file), {recursive: true, mode: 0o700});
-			await writeFile(file, Buffer.from(data, 'base64'), {mode: 0o600});
-		}
-
+		await writeChart(workspace.chart, chart);
 		return ok(workspace);
 	} catch (error) {
 		await workspace?.remove();
