@@ -36,7 +36,11 @@ export async function traceValue(
 
 	const stored = readStoredValues(release);
 	const computed = computeReleaseValues(release);
-	const changed = replaceValue(computed, path, perturb(lookupField(computed, path)?.value ?? null));
+	const changed = replaceValue(
+		computed,
+		path,
+		perturb((lookupField(stored, path) ?? lookupField(computed, path))?.value ?? null),
+	);
 	// A list can only be overridden as a whole.
 	const listStart = path.findIndex(key => typeof key === 'number');
 	const key = listStart === -1 ? path : path.slice(0, listStart);

@@ -5,6 +5,8 @@
 import pLimit from 'p-limit';
 import {hasControlCharacters} from '../helm/command.ts';
 import type {ChartFiles, HelmRunner, Release} from '../helm/types.ts';
+import type {Cluster} from '../kubernetes/types.ts';
+import {readChartFiles} from '../release/record/chart-files.ts';
 import {scanManifestKinds} from '../manifest/objects.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
@@ -15,14 +17,18 @@ import {formatValuePath, listLeaves, readStoredValues} from './paths.ts';
 import {createSecretCheck, maskQuotedSecrets} from './secrets.ts';
 import {readStoredChart} from './subcharts.ts';
 
-export type RenderSession = {readonly helm: Pick<HelmRunner, 'template'> | null; readonly redactor: Redactor};
+export type RenderSession = {
+	readonly helm: Pick<HelmRunner, 'template'> | null;
+	readonly cluster?: Pick<Cluster, 'discover'> | null;
+	readonly redactor: Redactor;
+};
 
 export type Outcome = {
 	readonly fields: readonly FieldChange[];
 	/** Helm's error if the chart rejects the changed values. */
 	readonly error: string | null;
-	/** Whether fields that differ in every render were left out, which could hide an effect. */
-	readonly hasUnstableFields: boolean;
+	/** Whether an effect could lie in a field that differs in every render, or depend on the cluster. */
+	readonly mayHideEffect: boolean;
 };
 
 type TrialOptions = {
@@ -83,20 +89,37 @@ const isSameUnstableField = (unstable: FieldChange, field: FieldChange): boolean
 
 type Render = (values: Mapping, variant: 'plain' | 'later' | 'validated') => Promise<Result<string>>;
 
+const readTemplates = (release: Release): string =>
+	readChartFiles(release, name => name.startsWith('templates/'))
+		.map(({text}) => text)
+		.join('\n');
+
+/** Declares the served kinds that the templates mention. Without discovery, those in the manifest are known. */
+async function listCapabilityFlags(
+	cluster: RenderSession['cluster'],
+	release: Release,
+	signal: AbortSignal,
+): Promise<readonly string[]> {
+	const templates = readTemplates(release);
+	const discovery = templates.includes('.APIVersions') ? await cluster?.discover(signal) : undefined;
+	const mentioned =
+		discovery?.ok === true ? discovery.value.kinds.filter(({apiVersion}) => templates.includes(apiVersion)) : [];
+	const names = [...scanManifestKinds(joinManifests(release)), ...mentioned].flatMap(({apiVersion, kind}) => [
+		apiVersion,
+		`${apiVersion}/${kind}`,
+	]);
+	return [`--kube-version=${kubeVersion}`, ...new Set(names.map(name => `--api-versions=${name}`))];
+}
+
 function createRenderer(
-	{helm, redactor}: RenderSession,
+	{helm, cluster, redactor}: RenderSession,
 	release: Release,
 	signal: AbortSignal,
 	complete?: ChartFiles,
 ): Render {
 	const limit = pLimit(maxConcurrentRenders);
 	const files = complete ?? {...rebuildChart(release), ...stubSubcharts(readStoredChart(release).subcharts)};
-	// The kinds that the release has are the ones that its templates found to be served.
-	const served = scanManifestKinds(joinManifests(release)).flatMap(({apiVersion, kind}) => [
-		apiVersion,
-		`${apiVersion}/${kind}`,
-	]);
-	const capabilities = [`--kube-version=${kubeVersion}`, ...new Set(served.map(name => `--api-versions=${name}`))];
+	const capabilities = listCapabilityFlags(cluster, release, signal);
 	return async (values, variant) => {
 		const chart = prepareForTemplate(variant === 'later' ? shiftChartClock(files) : files, variant === 'validated');
 		const run = async (flags: readonly string[]): Promise<Result<string>> =>
@@ -109,7 +132,7 @@ function createRenderer(
 								values,
 								release: release.name ?? '',
 								namespace: release.namespace ?? 'default',
-								flags: [...capabilities, ...flags],
+								flags: [...(await capabilities), ...flags],
 							},
 							signal,
 						),
@@ -172,7 +195,7 @@ export function createExperiment(
 		const changed = await renderer!(values, validates ? 'validated' : 'plain');
 		if (!changed.ok) {
 			return changed.problem.code === 'usage'
-				? ok({fields: [], error: describeError(changed.problem.message, values), hasUnstableFields: false})
+				? ok({fields: [], error: describeError(changed.problem.message, values), mayHideEffect: false})
 				: changed;
 		}
 
@@ -185,7 +208,9 @@ export function createExperiment(
 		return ok({
 			fields: fields.filter(field => !unstable.some(other => isSameUnstableField(other, field))),
 			error: null,
-			hasUnstableFields: unstable.length > 0,
+			mayHideEffect:
+				unstable.length > 0 ||
+				(fields.length === 0 && /\blookup "|\.Release\.Is/v.test(readTemplates(release))),
 		});
 	};
 

@@ -15,7 +15,7 @@ import {
 import {inspectChart} from './inspect-chart.ts';
 import {findIntendedKey, isDocumented, isUnderDisabledFeature, type IntendedKey} from './intended.ts';
 import {formatValuePath, listChangedPaths, listLeaves, type Assignment, type ValuePath} from './paths.ts';
-import {readStoredChart} from './subcharts.ts';
+import {hasStoredChart, readStoredChart} from './subcharts.ts';
 import {getUsage} from './usage.ts';
 
 export type ValuesSubject = {
@@ -162,12 +162,7 @@ export function findSuspects(subject: ValuesSubject): readonly IgnoredValue[] {
 	const leaves = listLeaves(release.config, true).filter(
 		({path, value}) => typeof value !== 'object' && (isNewChart || !hasPath(defaults, path)),
 	);
-	if (leaves.length === 0) {
-		return [];
-	}
-
-	const {hasTemplates, subcharts} = readStoredChart(release);
-	if (!hasTemplates && subcharts.length === 0) {
+	if (leaves.length === 0 || !hasStoredChart(release)) {
 		return [];
 	}
 

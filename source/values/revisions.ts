@@ -1,4 +1,5 @@
 import type {Release} from '../helm/types.ts';
+import {getRollbackTarget} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import {isJsonSuperset, type Mapping} from '../shared/json.ts';
@@ -52,6 +53,11 @@ export function findDefaultsOrigin(history: History, release: Release): Release 
 
 export const createValuesSubject = (history: History, release: Release): ValuesSubject => ({
 	release,
-	previous: listPredecessors(history, release)[0] ?? null,
+	// A rollback restores older settings on purpose.
+	previous: history.revisions.some(
+		revision => revision.revision === release.version && getRollbackTarget(revision) !== null,
+	)
+		? null
+		: (listPredecessors(history, release)[0] ?? null),
 	defaults: findDefaultsOrigin(history, release).chartValues,
 });

@@ -114,3 +114,9 @@ export function readStoredChart(release: Release): StoredChart {
 /** Whether a value can change what a subchart renders. */
 export const addressesSubchart = (path: ValuePath, {key, dependency}: Subchart): boolean =>
 	[[key], ['global'], ...listConditions(dependency ?? {})].some(prefix => overlaps(prefix, path));
+
+/** An umbrella chart may have no templates of its own. */
+export function hasStoredChart(release: Release): boolean {
+	const {hasTemplates, subcharts} = readStoredChart(release);
+	return hasTemplates || subcharts.length > 0;
+}

@@ -34,6 +34,7 @@ type Analysis = {
 };
 
 const maxCalls = 20_000;
+const maxDictLength = 10_000;
 
 const isNode = (term: Term): term is UsageNode => typeof term === 'object' && term !== null && 'path' in term;
 const isDict = (term: Term): term is ReadonlyMap<string, Terms> => term instanceof Map;
@@ -102,6 +103,16 @@ function selectPath(terms: Terms, [keys, ...rest]: readonly Terms[], analysis: A
 const serializeTerms = (terms: Terms): string =>
 	JSON.stringify(terms, (_key, term: Term) => (isDict(term) ? [...term] : isNode(term) ? term.path : term));
 
+/** Nested dicts can double in size with every line of a template. */
+function limitSize(dict: Term, analysis: Analysis): Terms {
+	if (serializeTerms([dict]).length <= maxDictLength) {
+		return [dict];
+	}
+
+	mark([analysis.values, dict], 'isOpaque', analysis);
+	return [null];
+}
+
 const reaches = (terms: Terms, node: UsageNode): boolean =>
 	terms.some(term => term === node || (isDict(term) && reaches([...term.values()].flat(), node)));
 
@@ -155,12 +166,12 @@ function callFunction(name: string, inputs: readonly Terms[], analysis: Analysis
 				}
 			}
 
-			return [entries];
+			return limitSize(entries, analysis);
 		}
 
 		case 'list':
 		case 'tuple': {
-			return [new Map([[anyKey, all]])];
+			return limitSize(new Map([[anyKey, all]]), analysis);
 		}
 
 		case 'include':

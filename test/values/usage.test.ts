@@ -39,6 +39,11 @@ describe('the values that a template reads', () => {
 		expect(getVerdict(template, 'a.c')).toBe(verdict);
 	});
 
+	it('are unknown if a dict grows without bounds', () => {
+		const doubled = '{{ $d := dict "x" $d "y" $d }}'.repeat(60);
+		expect(getVerdict(`{{ $d := .Values.a }}${doubled}{{ include "t" $d }}`, 'a.c')).toBe('unknown');
+	});
+
 	it('are still found before invalid syntax', () => {
 		const tokens = '{{ }} ( ) | " ` /* end else with range define include dict index $v := = . .Values.x "t"'.split(
 			' ',

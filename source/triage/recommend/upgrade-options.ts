@@ -8,7 +8,7 @@ import {isJsonEqual, isList, type JsonValue, type Mapping} from '../../shared/js
 import {buildTriageCommand, buildUpgradeOption} from './options.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import {perturb, type Outcome} from '../../values/experiment.ts';
-import type {FieldChange} from '../../values/fields.ts';
+import {mentionsValue, type FieldChange} from '../../values/fields.ts';
 import {inspectChart} from '../../values/inspect-chart.ts';
 import {listKnownPaths} from '../../values/intended.ts';
 import {
@@ -20,7 +20,7 @@ import {
 	type ValuePath,
 } from '../../values/paths.ts';
 import {createSecretCheck} from '../../values/secrets.ts';
-import {addressesSubchart, readStoredChart, type Subchart} from '../../values/subcharts.ts';
+import {addressesSubchart, hasStoredChart, readStoredChart, type Subchart} from '../../values/subcharts.ts';
 import type {Facts, Option} from '../types.ts';
 
 /** Beyond these limits, a command is too long to review. */
@@ -58,7 +58,7 @@ function explainMissingChart(release: Release, needed = listNeededSubcharts(rele
 		return 'Helm does not store subcharts';
 	}
 
-	return readStoredChart(release).hasTemplates || needed.length > 0 ? null : 'the release record has no templates';
+	return hasStoredChart(release) ? null : 'the release record has no templates';
 }
 
 export const listValueFlags = (flags: readonly string[]): readonly string[] =>
@@ -69,7 +69,7 @@ export const findTrial = ({values}: Facts, flags: readonly string[]): Outcome | 
 	values?.trials.get(listValueFlags(flags).join(' '));
 
 export const isFailedTrial = (trial: Outcome | undefined): trial is Outcome =>
-	trial?.fields.length === 0 && !trial.hasUnstableFields;
+	trial?.fields.length === 0 && !trial.mayHideEffect;
 
 const hasUpgradableRevision = (facts: Facts): boolean =>
 	['deployed', 'failed', 'superseded'].includes(getLatestRelease(facts)?.status ?? '') &&
@@ -250,7 +250,11 @@ export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEd
 	});
 	const setsField = ({name, path, after}: FieldChange): boolean =>
 		name === resourceName &&
-		listLeaves([after], true).some(leaf => formatFieldPath([...path, ...leaf.path.slice(1)]).endsWith(field));
+		listLeaves([after], true).some(
+			leaf =>
+				formatFieldPath([...path, ...leaf.path.slice(1)]).endsWith(field) &&
+				(to === null || mentionsValue(leaf.value, to)),
+		);
 	const [proven] = rendered
 		.filter(({fields}) => fields.some(change => setsField(change)))
 		.toSorted((a, b) => a.fields.length - b.fields.length);

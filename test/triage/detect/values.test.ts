@@ -122,7 +122,7 @@ it('finds the value of a field by its render, whatever its name', async () => {
 	expect(offerValueEdit(facts, 'web', edit)?.candidates).toEqual(['--set=port=81', '--set=check=81']);
 
 	const fields = listChangedFields(configMap('80'), configMap('81'));
-	const outcome = {fields, error: null, hasUnstableFields: false};
+	const outcome = {fields, error: null, mayHideEffect: false};
 	const trials = new Map([
 		['--set=port=81', {...outcome, fields: []}],
 		['--set=check=81', outcome],

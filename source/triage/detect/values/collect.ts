@@ -9,7 +9,7 @@ import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '
 import type {FieldChange} from '../../../values/fields.ts';
 import type {ValuesSubject} from '../../../values/ignored.ts';
 import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../../values/paths.ts';
-import {addressesSubchart, readStoredChart} from '../../../values/subcharts.ts';
+import {addressesSubchart, hasStoredChart, readStoredChart} from '../../../values/subcharts.ts';
 import {listValueFlags} from '../../recommend/upgrade-options.ts';
 import type {Facts, Option, Triage} from '../../types.ts';
 import type {ValuesSubjectFacts} from './facts.ts';
@@ -99,7 +99,7 @@ export async function collectRenderedValues(
 	parentSignal: AbortSignal,
 ): Promise<ValuesSubjectFacts> {
 	const subject = getValuesSubject(facts);
-	if (subject === null || session.helm?.template === undefined || !readStoredChart(subject.release).hasTemplates) {
+	if (subject === null || session.helm?.template === undefined || !hasStoredChart(subject.release)) {
 		return {};
 	}
 
