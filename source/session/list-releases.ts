@@ -12,7 +12,7 @@ type ListReleasesInput = {
 	readonly namespace: string | null;
 	/** Also decodes the latest record of each release and verifies it against its labels. */
 	readonly check: boolean;
-	/** Checks without `check` too, if there are at most this many releases. */
+	/** Checks without `check` too, if there are at most this many releases. A failed read then does not fail the list. */
 	readonly checkUpTo?: number;
 	/** False skips building partial lists. */
 	readonly partial?: boolean;
@@ -84,7 +84,10 @@ export async function* listReleases(
 			yield {kind: 'partial', value: listed};
 		}
 
-		return yield* verifyLatestRecords(session, result.value, signal);
+		const verified = yield* verifyLatestRecords(session, result.value, signal);
+		return verified.ok || check || signal.aborted
+			? verified
+			: ok(buildFromCache({...result.value, readErrors: [...result.value.readErrors, verified.problem]}));
 	}
 }
 

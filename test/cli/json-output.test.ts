@@ -63,7 +63,7 @@ describe('list', () => {
 		const releases = list(result['releases']);
 		expect(releases.length).toBeGreaterThan(5);
 		expect(listKeySets(releases)).toEqual([
-			'namespace,name,revision,status,updated,source,faults,health,readyPods,desiredPods,problem',
+			'namespace,name,revision,status,updated,source,faults,health,verified,readyPods,desiredPods,problem',
 		]);
 		expectIn(
 			releases.map(({source}) => source),
