@@ -5,6 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
+import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {buildTriageCommand} from '../../triage/recommend/options.ts';
 import type {Facts} from '../../triage/types.ts';
 import {writeJournal} from '../execute/audit.ts';
@@ -71,7 +72,14 @@ export async function addFluxSteps(
 	};
 
 	const checked = await addPermissionBlockers(session, {...build([]), steps: added}, build, signal);
-	return {...checked, steps, suspend, followUp, warnings: [...(plan.warnings ?? []), ...warnings]};
+	return {
+		...checked,
+		steps,
+		suspend,
+		followUp,
+		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),
+		warnings: [...(plan.warnings ?? []), ...warnings],
+	};
 }
 
 /** Verifies that the plan is current, and runs its suspension if it has one. Flux may write until it is suspended. */

@@ -14,12 +14,12 @@ export type FluxOperation = (typeof fluxOperations)[number];
 const descriptions = {
 	suspend: {
 		effect: 'Flux starts no further upgrade or drift correction until the HelmRelease is resumed',
-		reverse: 'helm-triage flux NAME resume',
+		reverse: 'resume the HelmRelease',
 	},
-	resume: {effect: 'Flux deploys the current spec', reverse: 'helm-triage rollback NAME --suspend'},
+	resume: {effect: 'Flux deploys the current spec', reverse: 'roll back with --suspend'},
 	reset: {
 		effect: 'Flux clears its failure counts and deploys the current spec again',
-		reverse: 'helm-triage rollback NAME --suspend',
+		reverse: 'roll back with --suspend',
 	},
 };
 

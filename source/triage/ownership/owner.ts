@@ -173,7 +173,7 @@ export const toolDisplayNames: Readonly<Record<ExternalOwner['tool'], string>> =
 
 /** How to stop each tool from reverting a manual change. */
 export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
-	flux: 'suspend its HelmRelease (helm-triage flux NAME suspend)',
+	flux: 'suspend its HelmRelease (flux suspend helmrelease)',
 	argocd: 'disable automated sync on its Application',
 	terraform: 'make sure that no terraform apply is running or scheduled',
 	rancher: 'make sure that no Rancher operation is running',
@@ -185,7 +185,7 @@ export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> 
 
 /** How to hand the release back to each tool without losing the manual change. */
 export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
-	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (helm-triage flux NAME resume)',
+	flux: 'make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease)',
 	argocd: 'make the same change in the source so that Argo CD does not revert it, then re-enable automated sync',
 	terraform: 'make the same change in the Terraform configuration before the next apply',
 	rancher: 'make the same change in the Rancher app before its next upgrade',

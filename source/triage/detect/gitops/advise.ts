@@ -13,7 +13,14 @@ import {usesServerSideApply} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
 import type {Cause} from '../types.ts';
 import {isLockedByFlux} from './attempt.ts';
-import {buildControllerCheck, buildFluxOption, buildGitOption, buildRevertOption} from './options.ts';
+import {
+	buildControllerCheck,
+	buildFluxOption,
+	buildGitOption,
+	buildRevertOption,
+	offerManualSuspension,
+	offerRolloutUndo,
+} from './options.ts';
 import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from './remediation.ts';
 import {describeGitChange, listSpecChanges} from './spec-changes.ts';
 
@@ -22,13 +29,18 @@ const addPrerequisite = (option: Option, first: string): Option => ({
 	needs: option.needs === null ? first : `${first}; then ${option.needs}`,
 });
 
-/** Without knowing what the tool would do next, no action can be recommended. */
-function requirePause(owners: readonly ExternalOwner[], {options, avoid}: Advice): Advice {
+/** Without knowing what the tool would do next, only pausing it can be recommended. */
+function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, recommended, avoid}: Advice): Advice {
 	const {tool} = owners[0]!;
 	const pause = `${toolDisplayNames[tool]} paused first: ${pauseInstructions[tool]}`;
+	const next = options.find(({id}) => id === recommended && id !== 'upgrade' && id !== 'wait');
+	const suspension = next && tool === 'flux' && !isLockedByFlux(facts) ? offerManualSuspension(facts, next) : null;
 	return {
-		options: options.map(option => (option.id === 'wait' ? option : addPrerequisite(option, pause))),
-		recommended: null,
+		options: [
+			...(suspension ? [suspension] : []),
+			...options.map(option => (option.id === 'wait' ? option : addPrerequisite(option, pause))),
+		],
+		recommended: suspension?.id ?? null,
 		avoid: [`Do not act until ${toolDisplayNames[tool]} is paused: it can undo your changes.`, ...avoid],
 		evidence: owners.map(owner =>
 			createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
@@ -46,7 +58,7 @@ export function describeDriftCorrection({helmRelease}: FluxFacts): string {
 		: 'Drift correction is off: manual edits stay until the next upgrade.';
 }
 
-function adaptRollback(facts: Facts, flux: FluxFacts, option: Option): Option {
+function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
 	const {state} = flux.helmRelease;
 	if (option.revision === facts.history.believed.last && state === 'ready') {
 		const effect = 'Flux upgrades with the same spec, which restores missing resources and edited fields.';
@@ -55,7 +67,10 @@ function adaptRollback(facts: Facts, flux: FluxFacts, option: Option): Option {
 
 	const changes = listSpecChanges(facts, flux, option.revision);
 	if (wouldRollbackMisplaceResources(facts.history, option.revision!)) {
-		return buildRevertOption(flux, changes);
+		return (
+			(option.risk === 'high' ? null : offerRolloutUndo(facts, flux, cause, option.revision!)) ??
+			buildRevertOption(facts, flux, changes)
+		);
 	}
 
 	// With server-side apply, helm-controller owns every field that the rollback changes.
@@ -80,7 +95,7 @@ function adaptUpgrade(facts: Facts, flux: FluxFacts, {title, request}: Option): 
 	const subject = formatHelmRelease(flux.helmRelease);
 	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux);
 	if (changes.length > 0) {
-		return buildRevertOption(flux, changes);
+		return buildRevertOption(facts, flux, changes);
 	}
 
 	return buildGitOption(
@@ -93,13 +108,13 @@ function adaptUpgrade(facts: Facts, flux: FluxFacts, {title, request}: Option): 
 /** Flux answers any change to the records with an upgrade or a new install. */
 const recordOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'complete', 'set-aside', 'repair', 'uninstall']);
 
-function adaptOption(facts: Facts, flux: FluxFacts, option: Option): Option {
+function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
 	if (option.request?.release !== undefined) {
 		return option;
 	}
 
 	if (runsRollback(option)) {
-		return adaptRollback(facts, flux, option);
+		return adaptRollback(facts, flux, cause, option);
 	}
 
 	if (option.id === 'upgrade') {
@@ -144,7 +159,7 @@ function listWarnings(facts: Facts, {helmRelease}: FluxFacts): readonly string[]
 
 function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Advice): Advice {
 	const {helmRelease} = flux;
-	const adapted = advice.options.map(option => adaptOption(facts, flux, option));
+	const adapted = advice.options.map(option => adaptOption(facts, flux, cause, option));
 	const preferred = adapted[advice.options.findIndex(({id}) => id === advice.recommended)];
 	const isInfo = cause.severity === 'info';
 	const first = (isInfo ? undefined : findFirstStep(facts, flux, cause, preferred)) ?? preferred;
@@ -173,5 +188,5 @@ export function adviseForOwners(facts: Facts, cause: Cause, advice: Advice): Adv
 	const flux = facts.gitops?.flux;
 	const others = facts.owners.filter(({tool}) => tool !== 'flux' || !flux);
 	const adapted = flux ? adviseUnderFlux(facts, flux, cause, advice) : advice;
-	return others.length === 0 || cause.severity === 'info' ? adapted : requirePause(others, adapted);
+	return others.length === 0 || cause.severity === 'info' ? adapted : requirePause(facts, others, adapted);
 }

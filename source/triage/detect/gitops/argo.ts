@@ -1,7 +1,7 @@
 import {formatApplicationStatus, listApplicationErrors} from '../../../gitops/argo.ts';
 import {evaluateResourceHealth} from '../../../health/status.ts';
+import {quoteCommand} from '../../../helm/command.ts';
 import {getName, textAt} from '../../../kubernetes/fields.ts';
-import {buildTriageCommand} from '../../recommend/options.ts';
 import {buildInspection, createReleaseCause} from '../cause.ts';
 import {createEvidence, createUncheckedEvidence} from '../evidence.ts';
 import type {Detector} from '../types.ts';
@@ -39,7 +39,16 @@ export const detectArgoApplications: Detector = facts =>
 			fixes: [
 				buildInspection(
 					`Diagnose ${label}`,
-					buildTriageCommand(facts, 'triage', [], {namespace, name: label.toLowerCase()}),
+					{
+						command: quoteCommand([
+							'helm-triage',
+							'triage',
+							label.toLowerCase(),
+							...facts.connectionFlags,
+							`--namespace=${namespace}`,
+						]),
+						needs: null,
+					},
 					'Reads its pods, events and logs.',
 				),
 			],

@@ -2,6 +2,7 @@
 import {formatHelmRelease, isOverdue} from '../../../gitops/helm-release.ts';
 import {checkSuspensionHolds, formatFluxReference} from '../../../gitops/kustomization.ts';
 import type {FluxFacts} from '../../../gitops/types.ts';
+import {listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getConditions} from '../../../kubernetes/object-fields.ts';
 import {buildTriageCommand, buildWaitOption} from '../../recommend/options.ts';
 import type {Evidence, Facts} from '../../types.ts';
@@ -63,7 +64,7 @@ function describeSuspension(facts: Facts, flux: FluxFacts): FluxCauseInput {
 		evidence: [createEvidence('spec.suspend is true', subject)],
 		...(redeployment === undefined
 			? {fixes: [resume], recommended: isRolledBack ? resume.id : null}
-			: {fixes: [buildRevertOption(flux, listSpecChanges(facts, flux)), {...resume, risk: 'high'}]}),
+			: {fixes: [buildRevertOption(facts, flux, listSpecChanges(facts, flux)), {...resume, risk: 'high'}]}),
 	};
 }
 
@@ -120,6 +121,18 @@ const failuresByReason = new Map<string, readonly [string, string, string]>([
 	['ArtifactFailed', sourceFailure],
 ]);
 
+/** After an exact revert there is nothing to upgrade, and helm-controller 1.4.5 keeps reporting the old error. */
+function isErrorOutdated({helmRelease: {live, failure, latest}}: FluxFacts): boolean {
+	const [deployed] = listAt(live, 'status.history');
+	return (
+		failure?.reason === 'UpgradeFailed' &&
+		latest.status === 'deployed' &&
+		textAt(live, 'status.lastAttemptedConfigDigest') === textAt(deployed, 'configDigest') &&
+		textAt(live, 'status.lastAttemptedRevision') === textAt(deployed, 'chartVersion') &&
+		listAt(live, 'spec.postRenderers').length === 0
+	);
+}
+
 function describeEarlyFailure(facts: Facts, flux: FluxFacts, meaning: string): FluxCauseInput {
 	const {helmRelease} = flux;
 	const {reason, message} = helmRelease.failure!;
@@ -128,12 +141,24 @@ function describeEarlyFailure(facts: Facts, flux: FluxFacts, meaning: string): F
 		`cannot ${helmRelease.action} the release`,
 		/post.?render/iv.test(message) ? 'spec.postRenderers' : 'the chart and values',
 	];
+	const reset = buildFluxOption(facts, flux, 'reset', 'Clears an error that remains although its cause is fixed.');
+	if (isErrorOutdated(flux)) {
+		return {
+			code,
+			confidence: 'likely',
+			summary: `Flux still reports an earlier error: ${shortenFluxError(facts, message)}`,
+			meaning:
+				'The chart and values match the deployed revision, but the HelmRelease is not ready until it upgrades.',
+			fixes: [reset],
+		};
+	}
+
 	const instruction = `Fix what the error names. Start with ${field} of ${formatHelmRelease(helmRelease)}.`;
 	return {
 		code,
 		summary: `Flux ${what}: ${shortenFluxError(facts, message)}`,
 		meaning,
-		fixes: [buildGitOption(flux, `Fix ${field}`, instruction)],
+		fixes: [buildGitOption(flux, `Fix ${field}`, instruction), ...(reason === 'UpgradeFailed' ? [reset] : [])],
 	};
 }
 

@@ -93,7 +93,7 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 				...changes.slice(0, 5).map(change => createEvidence(formatSpecChanges([change]), change.holder)),
 			],
 			symptoms: isRunning ? ['operation-in-progress', 'uninstalled-kept'] : ['uninstalled-kept'],
-			fixes: listFixes(facts, flux, buildRevertOption(flux, changes), failing !== undefined),
+			fixes: listFixes(facts, flux, buildRevertOption(facts, flux, changes), failing !== undefined),
 		}),
 	];
 }

@@ -5,8 +5,7 @@ import {formatFluxReference} from '../../../gitops/kustomization.ts';
 import type {FluxFacts} from '../../../gitops/types.ts';
 import type {Release} from '../../../helm/types.ts';
 import {textAt} from '../../../kubernetes/fields.ts';
-import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../../release/history/revisions.ts';
-import {parseDescription} from '../../../release/history/status.ts';
+import {getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {formatPathScalar, lookupField} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
@@ -14,6 +13,7 @@ import {parseHelmYaml} from '../../../shared/go-yaml/read.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../../shared/json.ts';
 import {formatValuePath, listLeaves, parseValuePath, replaceValue, type ValuePath} from '../../../values/paths.ts';
 import {createRedactedLookup} from '../../../redact/types.ts';
+import {isRollback} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
 
 export type SpecFacts = Pick<Facts, 'history' | 'redactor'>;
@@ -122,9 +122,6 @@ function compareCharts({helmRelease, source}: FluxFacts, good: Release, bad: Rel
 		? []
 		: [{subject: 'the chart version', before, after, holder: `${field} of ${owner}`, remains}];
 }
-
-const isRollback = (revision: Revision): boolean =>
-	getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
 
 /** The latest install or upgrade, and the revision that replaced it or else the last that worked before it. */
 export function findLastAttempt(history: History): {
