@@ -249,17 +249,4 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await follow('resource-not-ready', rollback);
 		await setStatus(`widgets.${group}/one`, condition('Ready', 'True', 'Ready'));
 	},
-	async 'failures under Flux'({createClusterResources, deploy, follow, setStatus, trial}) {
-		const group = 'helm.toolkit.fluxcd.io';
-		await createClusterResources(crd(group, 'HelmRelease', 'v2'));
-		await deploy([workload({fate: 'crash'})]);
-		await apply(trial, resource(`${group}/v2`, 'HelmRelease', 'shop', {spec: {}}));
-		await setStatus('helmrelease/shop', condition('Stalled', 'True', 'RetriesExceeded'));
-		await follow('crash-loop', /^kubectl annotate .*resetAt/v);
-		await deploy([web, service()], '--wait');
-		await setStatus('helmrelease/shop', {conditions: null});
-		await deploy([web, service({selector: {app: 'site'}})]);
-		await follow('service-selects-no-pods', /^kubectl patch helmreleases.*suspend/v);
-		await follow('service-selects-no-pods', /helm rollback shop 2 /v);
-	},
 };

@@ -101,6 +101,18 @@ export const k9s: Tool = {
 	alike: 'minor',
 };
 
+/** Needed only by the Flux tests and the demo recorder. It cannot print its version, so it is always built. */
+export const helmController: Tool = {
+	id: 'helm-controller',
+	module: 'helm-controller',
+	package: 'github.com/fluxcd/helm-controller',
+	version: 'v1.4.5',
+	file: 'helm-controller',
+	stamp: '',
+	ask: ['--version'],
+	alike: 'patch',
+};
+
 export type ToolId = (typeof tools)[number]['id'];
 
 /** Binary paths by tool ID. */
