@@ -5,6 +5,7 @@
 import {mkdir, readFile, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
+import {execa} from 'execa';
 import pLimit from 'p-limit';
 import {parse} from 'yaml';
 import {buildPodEvents, buildPodStatus, findBehavior, type Pod} from '../source/offline/memory/kubelet.ts';
@@ -12,9 +13,11 @@ import {getChildMapping, removeFieldAtPath} from '../source/offline/memory/merge
 import {formatServerTimestamp} from '../source/offline/memory/objects.ts';
 import {simulationApiVersion, type ContainerBehavior, type Simulation} from '../source/offline/memory/simulation.ts';
 import type {Mapping} from '../source/shared/json.ts';
+import {installFlux, startFlux, type Flux} from '../test/cluster/harness/flux.ts';
 import {openClusterSession} from '../test/cluster/harness/session.ts';
 import {tools} from '../test/cluster/harness/tool-list.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
+import type {Trial} from '../test/cluster/harness/trial.ts';
 import {startDemoCluster, type DemoCluster, type Resource} from './demo/cluster.ts';
 import {demoFolder, demoNow, encodeBody, readBody, Recorder} from './demo/recorder.ts';
 import {stories} from './demo/releases.ts';
@@ -25,6 +28,8 @@ const recordedResources = {
 	'/apis/autoscaling/v2': ['horizontalpodautoscalers'],
 	'/apis/batch/v1': ['jobs'],
 	'/apis/discovery.k8s.io/v1': ['endpointslices'],
+	'/apis/helm.toolkit.fluxcd.io/v2': ['helmreleases'],
+	'/apis/source.toolkit.fluxcd.io/v1': ['helmcharts'],
 	'/apis/networking.k8s.io/v1': ['ingresses'],
 	'/apis/policy/v1': ['poddisruptionbudgets'],
 };
@@ -94,13 +99,10 @@ const trimManagedFields = (resource: Resource): unknown =>
 		? resource
 		: removeFieldAtPath(resource, ['metadata', 'managedFields']);
 
-const moveToDemoTime = (recorded: Resource, release: Recorder, isFlux: boolean): readonly Mapping[] => {
+const moveToDemoTime = (recorded: Resource, release: Recorder): readonly Mapping[] => {
 	const shift = (json: string): string => shiftTimes(json, time => release.toDemoTime(time));
 	const json = shift(JSON.stringify(trimManagedFields(recorded)));
-	// Flux runs the Helm SDK under its own field manager.
-	const resource = JSON.parse(
-		isFlux ? json.replaceAll(/"manager":"helm"/giv, '"manager":"helm-controller"') : json,
-	) as Resource;
+	const resource = JSON.parse(json) as Resource;
 	const {kind, metadata} = resource;
 	if (metadata.labels?.['owner'] === 'helm') {
 		const maxBytes = release.truncatedRecords.has(metadata.name) ? 3072 : undefined;
@@ -117,9 +119,9 @@ const moveToDemoTime = (recorded: Resource, release: Recorder, isFlux: boolean):
 const isExpiredEvent = ({kind, lastTimestamp, eventTime}: Mapping): boolean =>
 	kind === 'Event' && Date.parse((lastTimestamp ?? eventTime) as string) < demoNow - eventTtlMs;
 
-const recordRelease = async (cluster: DemoCluster, id: string): Promise<void> => {
+const recordRelease = async (cluster: DemoCluster, id: string, flux: Flux): Promise<void> => {
 	const story = stories[id]!;
-	const release = new Recorder(cluster, id, story);
+	const release = new Recorder(cluster, id, story, flux);
 	await story.record(release);
 	await release.settle();
 	const {namespace, name, renders, runningUpgrades} = release;
@@ -128,14 +130,14 @@ const recordRelease = async (cluster: DemoCluster, id: string): Promise<void> =>
 			plurals.map(async plural => cluster.list(`${group}/namespaces/${namespace}/${plural}`)),
 		),
 	);
-	const ownName = new RegExp(String.raw`^(?:sh\.helm\.release\.v1\.|data-)?${name}\b`, 'v');
+	const ownName = new RegExp(String.raw`^(?:sh\.helm\.release\.v1\.|data-|${namespace}-)?${name}\b`, 'v');
 	const own = lists.flat().filter(({metadata}) => ownName.test(metadata.name));
 	const allVolumes = await cluster.list('/api/v1/persistentvolumes');
 	const volumes = allVolumes.filter(({spec}) =>
 		own.some(({metadata}) => metadata.uid === getChildMapping(spec, 'claimRef')['uid']),
 	);
 	const resources = [...own, ...volumes]
-		.flatMap(resource => moveToDemoTime(resource, release, story.client === 'flux'))
+		.flatMap(resource => moveToDemoTime(resource, release))
 		.filter(resource => !isExpiredEvent(resource));
 	await writeList(id, [...resources, buildSimulation(name, {renders, runningUpgrades})]);
 	log(`Recorded ${id}`);
@@ -174,6 +176,20 @@ const recordCluster = async (cluster: DemoCluster): Promise<void> => {
 	await writeFile(path.join(demoFolder, 'recording/scenario.json'), `${JSON.stringify(scenario, null, '\t')}\n`);
 };
 
+const startDemoFlux = async ({programs, folder, kubeconfigs: {admin}}: DemoCluster): Promise<Flux> => {
+	const namespace = 'monitoring';
+	const kubectl: Trial['kubectl'] = async (line, {input = ''} = {}) => {
+		const {stdout, stderr} = await execa(programs.kubectl, [`--namespace=${namespace}`, ...line], {
+			input,
+			env: {HOME: folder, KUBECONFIG: admin},
+		});
+		return {exitCode: 0, stdout, stderr};
+	};
+
+	await installFlux({kubectl});
+	return startFlux({kubeconfig: admin, namespace, home: folder, kubectl});
+};
+
 const allIds = Object.keys(stories);
 const ids = process.argv.length > 2 ? process.argv.slice(2) : allIds;
 const unknown = ids.find(id => !allIds.includes(id));
@@ -187,13 +203,15 @@ try {
 		await cluster.request('POST', '/api/v1/namespaces', {metadata: {name}});
 	}
 
+	const flux = await startDemoFlux(cluster);
 	const limit = pLimit(10);
 	const record = async (id: string): Promise<void> =>
-		recordRelease(cluster, id).catch((error: unknown) => {
+		recordRelease(cluster, id, flux).catch((error: unknown) => {
 			log(`Could not record ${id}: ${String(error)}`);
 			process.exitCode = 1;
 		});
 	await Promise.all(ids.map(async id => limit(record, id)));
+	await flux.stop();
 	await recordCluster(cluster);
 } finally {
 	await cluster.stop();

@@ -10,6 +10,7 @@ import {getChildMapping} from '../../source/offline/memory/merge.ts';
 import type {RecordedRender, RunningUpgrade} from '../../source/offline/memory/simulation.ts';
 import type {JsonValue, Mapping} from '../../source/shared/json.ts';
 import {parseDuration} from '../../source/shared/time.ts';
+import type {Flux} from '../../test/cluster/harness/flux.ts';
 import {until} from '../../test/cluster/harness/trial.ts';
 import type {DemoCluster, Resource} from './cluster.ts';
 
@@ -67,15 +68,17 @@ export class Recorder {
 	readonly #steps: Array<{readonly real: number; readonly demo: number}> = [];
 	readonly #cluster: DemoCluster;
 	readonly #story: Story;
+	readonly #flux: Flux | undefined;
 	#chart: string;
 	#values: Mapping;
 	#revision = 0;
 
-	constructor(cluster: DemoCluster, id: string, story: Story) {
+	constructor(cluster: DemoCluster, id: string, story: Story, flux?: Flux) {
 		this.namespace = path.dirname(id);
 		this.name = path.basename(id);
 		this.#cluster = cluster;
 		this.#story = story;
+		this.#flux = flux;
 		this.#chart = story.chart;
 		this.#values = setValues({replicaCount: 2}, story.values ?? {});
 	}
@@ -96,7 +99,10 @@ export class Recorder {
 	async deploy(age: string, changes: Mapping, ending: Ending = 'success'): Promise<void> {
 		this.#values = setValues(this.#values, changes);
 		this.#revision++;
-		await this.helm(age, `upgrade --install --history-max=0 ${await this.#writeChart(this.#values)}`, ending);
+		const chart = await this.#writeChart(this.#values);
+		await (this.#story.client === 'flux'
+			? this.#commit(age, ending)
+			: this.helm(age, `upgrade --install --history-max=0 ${chart}`, ending));
 		if (ending === 'running') {
 			this.runningUpgrades.push({namespace: this.namespace, name: this.name, revision: this.#revision});
 		} else if (ending === 'timeout') {
@@ -178,6 +184,19 @@ export class Recorder {
 			await setTimeout(4000);
 			return before === (await readPods()) && !before.includes('Unschedulable');
 		});
+	}
+
+	/** Has helm-controller deploy the current chart and values. */
+	async #commit(age: string, ending: Ending): Promise<void> {
+		const [chart = '', version = ''] = this.#chart.split('-');
+		await this.#run('helm', `package ./charts/${this.name}`, true);
+		await this.#startStep(age);
+		await this.#flux!.commit(this.name, {values: this.#values, upgrade: {timeout: '10s'}}, {chart, version});
+		if (this.#revision === 1) {
+			await this.#flux!.publishChart(this.name, path.join(this.#cluster.folder, `${this.#chart}.tgz`));
+		}
+
+		await this.#flux!.waitFor(this.name, ending === 'success' ? /^Ready=True/v : /^Stalled=True/v);
 	}
 
 	/** Server timestamps have whole seconds, so each step starts in a new one. */

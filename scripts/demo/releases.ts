@@ -1,11 +1,6 @@
 /** The story of each demo release. Ages count back from the moment at which the demo starts. */
 import type {Recorder, Story} from './recorder.ts';
 
-const fluxLabels = (name: string): Record<string, string> => ({
-	'helm.toolkit.fluxcd.io/name': name,
-	'helm.toolkit.fluxcd.io/namespace': 'monitoring',
-});
-
 /** Deploys one image tag after another. */
 const deployTags = async (release: Recorder, tagsByAge: Readonly<Record<string, string>>): Promise<void> => {
 	for (const [age, tag] of Object.entries(tagsByAge)) {
@@ -244,7 +239,7 @@ export const stories: Readonly<Record<string, Story>> = {
 		chart: 'prometheus-1.12.0',
 		client: 'flux',
 		defaults: {port: 9090},
-		values: {replicaCount: 1, commonLabels: fluxLabels('prometheus'), 'env.RETENTION': '15d'},
+		values: {replicaCount: 1, 'env.RETENTION': '15d'},
 		async record(release) {
 			await deployTags(release, {'17d5h40m': 'v3.5.0'});
 			await release.deploy('7h7m', {'env.RETENTION': '30days'}, 'timeout');
@@ -254,7 +249,7 @@ export const stories: Readonly<Record<string, Story>> = {
 		chart: 'grafana-2.1.3',
 		client: 'flux',
 		defaults: {port: 3000},
-		values: {replicaCount: 1, commonLabels: fluxLabels('grafana')},
+		values: {replicaCount: 1},
 		record: async release => deployTags(release, {'17d5h38m': '12.1.0'}),
 	},
 };
