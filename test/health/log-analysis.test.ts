@@ -27,6 +27,12 @@ describe('log entries', () => {
 		expect(parse([line])[0]?.request).toEqual({path: '/cart', status: 503});
 	});
 
+	it('drops the frames of a stack trace whose start was cut off', () => {
+		expect(parse(['    raise error', '  File "/app.py", line 1', 'KeyError: 1'])).toMatchObject([
+			{message: 'KeyError: 1'},
+		]);
+	});
+
 	it('keeps the order of lines and puts none in two entries', () => {
 		const prefix = fc.constantFrom(
 			'',
@@ -42,7 +48,7 @@ describe('log entries', () => {
 			.map(parts => parts.map(([start, text], index) => `${start}x${text} line ${index}`));
 		fc.assert(
 			fc.property(logs, lines => {
-				expect(parse(lines).flatMap(entry => entry.lines)).toEqual(lines);
+				expect(parse(['first', ...lines]).flatMap(entry => entry.lines)).toEqual(['first', ...lines]);
 			}),
 			{seed: 1},
 		);
@@ -177,6 +183,10 @@ describe('the reason for an exit', () => {
 			['Error: fetch failed', '    at x (/a.js:1:1) {', '  [cause]: Error: getaddrinfo ENOTFOUND cahce', '}'],
 		],
 		['no such kind', ['ERROR  setup  no such kind', 'main.main', '  /app/main.go:80']],
+		[
+			'Format 9',
+			['Format 9 is newer than this program.', 'Upgrade, or', 'bring back a copy.', 'The handbook has both.'],
+		],
 		['REGION', ['{"level":"fatal","msg":"missing setting","name":"REGION"}']],
 	])('is %s', (expected, lines) => {
 		expect(explainExit(parse(lines, 1))?.entry.message).toContain(expected);

@@ -119,7 +119,11 @@ async function readEitherRun(cluster: Cluster, choice: LogChoice, signal: AbortS
 	const responses = await Promise.all(
 		runs.map(async previous => readLog(cluster, {...choice, source: {...source, previous}}, signal)),
 	);
-	return responses.find(({log}) => log !== null && log.lines.length > 0) ?? responses[0]!;
+	return (
+		responses.find(({log}) => log !== null && log.lines.length > 0) ??
+		responses.find(({failure}) => failure !== null && pod.restarts > 0) ??
+		responses[0]!
+	);
 }
 
 /** `failing` reads the logs of unhealthy containers, and `all` adds a sample from ready pods. */

@@ -247,7 +247,12 @@ export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 		}
 	}
 
-	return groups.map(({time, lines, excerpt: source}) => {
+	// The tail of a log can begin inside a stack trace.
+	const {lines: first = []} = groups[0] ?? {};
+	const isCut =
+		stackFramePattern.test(first[0] ?? '') ||
+		(/^\s/v.test(first[0] ?? '') && first.some(line => stackFramePattern.test(line)));
+	return groups.slice(Number(isCut)).map(({time, lines, excerpt: source}) => {
 		const {level, message, context, request} = parseHeader(lines[0]!);
 		const hasStackTrace = lines.slice(1).some(line => stackFramePattern.test(line));
 		return {

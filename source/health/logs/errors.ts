@@ -116,8 +116,8 @@ function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
 
 /** `starting`, `Loaded 3 plugins` or `web v1.2.3`. */
 const progressPattern =
-	/^\W*(?!missing|nothing|refusing|expected|need)\w+(?:ing|ed)\b|^\S+ (?:version )?v?\d+\.\d|\b(?:starting|done|ok)\W*$|\.{3}$/iv;
-const maxParagraphLines = 6;
+	/^\W*(?!missing|nothing|refusing|expected)(?:\w{3,}(?:ing|ed)|using)\b\S*(?: \S+){0,5}$|^\S+ (?:version )?v?\d+\.\d|\b(?:starting|done|ok)\W*$|\.{3}$/iv;
+const maxParagraphLines = 10;
 const maxParagraphDurationMs = 100;
 
 /** A program that gives no error often prints a few plain lines at once, and starts with the cause. */

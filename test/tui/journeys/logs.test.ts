@@ -67,7 +67,7 @@ describe('logs', () => {
 		await ui.see('log: loading model');
 		expect(await ui.frame()).not.toContain('compiled rules');
 		ui.press('fold');
-		await ui.see('27Z compiled rules');
+		await ui.see('log: compiled rules');
 	});
 
 	it('opens the pod of a failed hook', async () => {

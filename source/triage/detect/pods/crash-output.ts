@@ -19,10 +19,13 @@ const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) res
 /** Errors that read alike in most applications. The first match gives the fix. */
 const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
 	[/exec format error/iv, "Use an image for the node's architecture, or set a kubernetes.io/arch nodeSelector"],
-	[/read-only file ?system/iv, 'Mount a writable volume, such as an emptyDir, at the path in the error'],
+	[
+		/read-only file ?system|no usable temp/iv,
+		'Mount a writable volume, such as an emptyDir, at the path in the error',
+	],
 	[/(?:bind|listen)\b.*permission denied/iv, 'Listen on a port above 1023, or add the NET_BIND_SERVICE capability'],
 	[
-		/permission denied(?! (?:for|to) )|EACCES|not writ[ae]+ble|AccessDeniedException: \//iv,
+		/permission denied(?! (?:for|to) )|\bEACCES\b|not writ[ae]+ble|AccessDeniedException: \//iv,
 		"Give the container's user access to the path: set fsGroup or runAsUser, or mount a writable volume",
 	],
 	[/operation not permitted/iv, 'Allow the operation in the securityContext, or disable the step that needs it'],
@@ -34,7 +37,7 @@ const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
 		"Set enableServiceLinks: false, because a Service's _PORT variable overrides a setting",
 	],
 	[
-		/authentication failed|access denied for|WRONGPASS|NOAUTH/iv,
+		/authentication failed|access denied for|WRONGPASS|\bNOAUTH\b/iv,
 		'Set the credentials that the server expects; a database keeps those from its first start',
 	],
 	[/x509:|certificate verify failed|PKIX path/iv, "Trust the server's CA, or reissue its certificate"],
@@ -147,7 +150,7 @@ export function explainFailure(
 			const fix = findCommonFix(entry.message) ?? failure.fix;
 			return {
 				failure: addError(failure, isError ? ':' : ' after logging:', entry, fix),
-				entries: [entry, ...related],
+				entries: [entry, ...(isError ? related : log.slice(0, Math.max(0, log.indexOf(entry))).slice(-1))],
 			};
 		}
 	}

@@ -207,7 +207,7 @@ const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext
 		podFields: ['volumes', 'replicas', 'strategy'],
 	}),
 	'init-waiting': ({container}) => ({
-		message: 'does not finish initializing',
+		message: 'keeps waiting',
 		fix: `Provide what ${container.title} is waiting for`,
 		isApplicationError: true,
 	}),

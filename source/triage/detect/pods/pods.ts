@@ -210,7 +210,7 @@ function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observ
 		findContainer(pod)?.lastRun?.message,
 	);
 	// A process that is killed reports no error. Its last entry says what it was doing.
-	const quoted = entries.length > 0 ? entries : output.slice(-1);
+	const quoted = entries.length > 0 ? entries : output.slice(failure.code === 'oom-killed' ? -2 : -1).toReversed();
 	const evidence = [
 		createEvidence(`pod ${pod.name}: ${pod.reason}`, formatResource(workload)),
 		...(log === undefined ? [] : quoteEntries(facts, log, quoted)),
