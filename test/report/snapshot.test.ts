@@ -12,6 +12,7 @@ import {splitManifest} from '../../source/manifest/split.ts';
 import {packSnapshot, type Snapshot} from '../../source/report/snapshot/archive.ts';
 import {takeSnapshot} from '../../source/report/snapshot/collect.ts';
 import {placeholderPattern} from '../../source/report/snapshot/redact.ts';
+import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';
 import type {JsonValue, Mapping} from '../../source/shared/json.ts';
 import {printYaml} from '../../source/shared/print-yaml.ts';
@@ -89,6 +90,20 @@ describe('replay', () => {
 			expect(await diagnose(replay, {...release, log})).toEqual(await diagnose(session, {...release, log}));
 		}
 	});
+
+	it.each(readdirSync(getRecordingPath('../real')))(
+		'%s gives the same causes from a snapshot of one release',
+		async name => {
+			const {session} = unwrapResult(
+				await openScenario(getRecordingPath(`../real/${name}`), sessionOptions(), stoppedClock(0)),
+			);
+			const {rows} = await valueOf(listReleases(session, {namespace: 'payments', check: false}, signal));
+			const release = {namespace: 'payments', name: (rows.find(row => row.name === 'shop') ?? rows[0]!).name};
+			const replay = await reopen(await valueOf(takeSnapshot(session, release, signal)));
+			const {findings} = await diagnose(session, release);
+			expect(await diagnose(replay, release)).toHaveProperty('findings', findings);
+		},
+	);
 
 	it('does not diagnose a neighboring release that was not saved', async () => {
 		expect(await run('triage', 'payments/fraud', '--from', formatOne)).toMatchObject({
