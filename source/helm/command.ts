@@ -191,63 +191,17 @@ export const validateTriageCommandTarget = ({
 	validateCommandTarget({release, namespace, context: null}) ??
 	(connectionFlags.some(flag => hasControlCharacters(flag)) ? 'a connection flag contains control characters' : null);
 
-export const buildUnlockCommand = ({
-	release,
-	namespace,
-	strategy,
-	connectionFlags,
-}: TriageCommandTarget & {readonly strategy: string}): string[] => [
-	'helm-triage',
-	'unlock',
-	release,
-	`--to=${strategy}`,
-	...connectionFlags,
-	`--namespace=${namespace}`,
-];
+type ActionCommand = TriageCommandTarget & {readonly more: readonly string[]};
 
-export const buildRepairCommand = ({
-	release,
-	namespace,
-	fix,
-	more: extraArguments,
-	connectionFlags,
-}: TriageCommandTarget & {readonly fix: string; readonly more: readonly string[]}): string[] => [
-	'helm-triage',
-	'repair',
-	release,
-	`--fix=${fix}`,
-	...extraArguments,
-	...connectionFlags,
-	`--namespace=${namespace}`,
-];
+export const buildActionCommand = (
+	action: string,
+	{release, namespace, more, connectionFlags}: ActionCommand,
+): string[] => ['helm-triage', action, release, ...more, ...connectionFlags, `--namespace=${namespace}`];
 
-export const buildTriageUninstallCommand = ({
-	release,
-	namespace,
-	more: extraArguments,
-	connectionFlags,
-}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => [
-	'helm-triage',
-	'uninstall',
-	release,
-	...extraArguments,
-	...connectionFlags,
-	`--namespace=${namespace}`,
-];
+export const buildRepairCommand = ({fix, more, ...target}: ActionCommand & {readonly fix: string}): string[] =>
+	buildActionCommand('repair', {...target, more: [`--fix=${fix}`, ...more]});
 
-export const buildAdoptCommand = ({
-	release,
-	namespace,
-	more: extraArguments,
-	connectionFlags,
-}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => [
-	'helm-triage',
-	'adopt',
-	release,
-	...extraArguments,
-	...connectionFlags,
-	`--namespace=${namespace}`,
-];
+export const buildAdoptCommand = (command: ActionCommand): string[] => buildActionCommand('adopt', command);
 
 /** The values accepted by `repair --fix CODE`. Scripts rely on them. */
 export const fixCodes = [

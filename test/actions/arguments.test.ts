@@ -2,13 +2,7 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
-import {
-	buildAdoptCommand,
-	buildRepairCommand,
-	buildTriageUninstallCommand,
-	buildUnlockCommand,
-	quoteCommand,
-} from '../../source/helm/command.ts';
+import {buildActionCommand, buildAdoptCommand, buildRepairCommand, quoteCommand} from '../../source/helm/command.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect/facts.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
@@ -19,10 +13,12 @@ const target = {release: 'api', namespace: 'payments', connectionFlags: ['--cont
 
 describe('parseSuggestedCommand', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', strategy => {
-		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...target, strategy})), release)).toEqual({
-			kind: 'unlock',
-			strategy,
-		});
+		expect(
+			parseSuggestedCommand(
+				quoteCommand(buildActionCommand('unlock', {...target, more: [`--to=${strategy}`]})),
+				release,
+			),
+		).toEqual({kind: 'unlock', strategy});
 	});
 
 	it.each([
@@ -31,7 +27,7 @@ describe('parseSuggestedCommand', () => {
 		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
 		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
 	] as const)('parses an uninstall with flags %j', (extraFlags, request) => {
-		expect(parseSuggestedCommand(buildTriageUninstallCommand({...target, more: extraFlags}), release)).toEqual(
+		expect(parseSuggestedCommand(buildActionCommand('uninstall', {...target, more: extraFlags}), release)).toEqual(
 			request,
 		);
 	});
@@ -87,7 +83,7 @@ describe('parseSuggestedCommand', () => {
 	});
 
 	it('returns null for a command about another release', () => {
-		const command = buildUnlockCommand({...target, strategy: 'failed'});
+		const command = buildActionCommand('unlock', {...target, more: ['--to=failed']});
 		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({

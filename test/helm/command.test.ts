@@ -3,9 +3,9 @@ import fc, * as fastCheckFc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {policyDefaultsByOperation} from '../../source/config/policy.ts';
 import {
+	buildActionCommand,
 	buildHelmRollbackCommand,
 	buildHelmUninstallCommand,
-	buildTriageUninstallCommand,
 	quoteCommand,
 	splitCommand,
 	validateCommandTarget,
@@ -150,10 +150,10 @@ describe('buildHelmUninstallCommand', () => {
 	});
 });
 
-describe('buildTriageUninstallCommand', () => {
+describe('buildActionCommand', () => {
 	it('builds a helm-triage command with the same connection flags', () => {
 		expect(
-			buildTriageUninstallCommand({
+			buildActionCommand('uninstall', {
 				release: 'web',
 				namespace: 'shop',
 				more: ['--no-hooks'],
