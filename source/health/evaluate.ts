@@ -1,19 +1,8 @@
-import {
-	findConditionWithStatus,
-	getIntegerField,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-} from '../kubernetes/object-fields.ts';
+import {getName, isTerminating, listAt, textAt} from '../kubernetes/fields.ts';
+import {findConditionWithStatus, getIntegerField, getResourceStatus, getSpec} from '../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	isApiObject,
-	type ApiObject,
-	type JsonValue,
-} from '../shared/json.ts';
+import {getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {indexWarnings, mergeWarnings} from './events.ts';
 import {
 	formatStatusReason,
@@ -257,24 +246,22 @@ export type EvaluatedResource = HealthResult & {
 
 const noDependents: WorkloadDependents = {pods: [], between: []};
 
-const getMountedPvcNames = (pod: ApiObject): readonly string[] =>
-	getObjectList(getSpec(pod), 'volumes')
-		.map(volume => getStringField(getObjectField(volume, 'persistentVolumeClaim'), 'claimName'))
-		.filter(name => name !== null);
-
 const buildPvcContext = (pvc: ApiObject, {pods, classes}: NamespaceHealthInputs): PvcContext => {
-	const name = getStringField(getObjectField(pvc, 'metadata'), 'name') ?? '';
+	const name = getName(pvc);
 	const className = getStringField(getSpec(pvc), 'storageClassName');
-	const storageClass =
-		classes?.find(candidate => getStringField(getObjectField(candidate, 'metadata'), 'name') === className) ?? null;
+	const storageClass = classes?.find(candidate => getName(candidate) === className) ?? null;
 	return {
 		className,
 		binding: storageClass === null ? null : (getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate'),
 		classesKnown: classes !== null,
 		users:
 			pods
-				?.filter(pod => getMountedPvcNames(pod).includes(name))
-				.map(pod => getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') ?? null,
+				?.filter(pod =>
+					listAt(pod, 'spec.volumes').some(
+						volume => textAt(volume, 'persistentVolumeClaim.claimName') === name,
+					),
+				)
+				.map(pod => getName(pod)) ?? null,
 	};
 };
 
@@ -284,9 +271,7 @@ const evaluateLatestJob = (
 	evaluate: (job: ApiObject) => HealthResult,
 ): RelatedHealth['job'] => {
 	const job = getStringField(object, 'kind') === 'CronJob' ? findLatestJob(intermediateOwners) : null;
-	return job === null
-		? null
-		: {...evaluate(job), name: getStringField(getObjectField(job, 'metadata'), 'name') ?? ''};
+	return job === null ? null : {...evaluate(job), name: getName(job)};
 };
 
 /**
@@ -312,26 +297,17 @@ export const createHealthEvaluator = (inputs: NamespaceHealthInputs): ((value: J
 			warnings: own,
 			events: [...own, ...(isPod ? [] : dependents.pods.flatMap(pod => findWarnings(toEventTarget(pod))))],
 			job: evaluateLatestJob(object, dependents, job => evaluate(job)),
-			claim: isPvcKind({
-				apiVersion: getStringField(object, 'apiVersion') ?? '',
-				kind: getStringField(object, 'kind') ?? '',
-			})
-				? buildPvcContext(object, inputs)
-				: null,
+			claim: isPvcKind(getLiveObjectName(object)) ? buildPvcContext(object, inputs) : null,
 		};
 	};
 
 	const evaluate = (object: ApiObject): EvaluatedResource => {
-		const hasPods = mayHavePods({
-			apiVersion: getStringField(object, 'apiVersion') ?? '',
-			kind: getStringField(object, 'kind') ?? '',
-		});
+		const hasPods = mayHavePods(getLiveObjectName(object));
 		const {events, ...related} = collectRelatedHealth(object, hasPods ? findDependents(object) : noDependents);
 		const relatedHealth = hasPods ? related : {...related, pods: []};
 		const own = evaluateResourceHealth(object as JsonValue, {now, warnings: related.warnings});
-		const isTerminating = getNonEmptyStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
 		return {
-			...(isTerminating ? own : combineHealth(object, own, relatedHealth)),
+			...(isTerminating(object) ? own : combineHealth(object, own, relatedHealth)),
 			pods: relatedHealth.pods,
 			events: mergeWarnings(events),
 		};

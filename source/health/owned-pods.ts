@@ -189,12 +189,6 @@ const workloadKinds = new Set([
 export const mayHavePods = ({apiVersion, kind}: TypeMeta): boolean =>
 	isBuiltInGroup(getApiGroup(apiVersion)) ? workloadKinds.has(kind) : true;
 
-/** Whether the kind owns its pods through ReplicaSets. */
-export const hasReplicaSets = ({kind}: TypeMeta): boolean => kind === 'Deployment';
-
-/** Whether the kind owns its pods through Jobs. */
-export const hasJobs = ({kind}: TypeMeta): boolean => kind === 'CronJob';
-
 export const isBatchKind = (kind: string): boolean => kind === 'Job' || kind === 'CronJob';
 
 export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean =>

@@ -1,30 +1,29 @@
-import {getIntegerField, getObjectList} from '../kubernetes/object-fields.ts';
+import {getAnnotations, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
+import {getIntegerField} from '../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {loadHistory} from '../session/load-history.ts';
-import {toReadFailure} from '../session/read-errors.ts';
 import {readStoredManifest} from '../session/stored-objects.ts';
 import type {Session} from '../session/types.ts';
-import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {isApiObject, type ApiObject} from '../shared/json.ts';
 import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok} from '../shared/result.ts';
-import {maxEventsPerNamespace} from './collect.ts';
 import {getPodSeverity} from './containers.ts';
 import {parseEvent} from './events.ts';
 import {learnPodSecrets} from './logs/secrets.ts';
 import {
 	createDependentsFinder,
 	evaluatePods,
-	hasJobs,
-	hasReplicaSets,
 	mayHavePods,
 	toEventTarget,
 	type WorkloadDependents,
 } from './owned-pods.ts';
 import type {EvaluatedPod} from './pods.ts';
+import {listRelated} from './related.ts';
 import type {EventRecord, EventTarget, LogSource} from './types.ts';
 
 /** `previous` is set if the log that explains a failure is that of the container's previous run. */
@@ -47,37 +46,6 @@ export type ReleaseListing<T> = {
 };
 
 type ReleaseResource = WorkloadDependents & {readonly object: ApiObject; readonly isHook: boolean};
-
-/** Lists a kind in each namespace of the given resources. */
-async function listInNamespaces(
-	{cluster}: Session,
-	{
-		apiVersion,
-		kind,
-		limit = null,
-	}: {readonly apiVersion: string; readonly kind: string; readonly limit?: number | null},
-	resources: ReadonlyArray<{readonly namespace: string | null}>,
-	signal: AbortSignal,
-): Promise<Omit<ReleaseListing<ApiObject>, 'now'>> {
-	const lists = await Promise.all(
-		[...new Set(resources.flatMap(({namespace}) => namespace ?? []))].map(async namespace => {
-			const subject = `${kind}s in ${namespace}`;
-			const query = {apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit};
-			const result = (await cluster?.list(query, signal)) ?? fail('not-found', 'no cluster connection');
-			return result.ok
-				? {
-						items: result.value,
-						notChecked:
-							result.value.length === limit ? [`${subject}: only the first ${limit} were read`] : [],
-					}
-				: {items: [], notChecked: [toReadFailure(subject, `list ${kind.toLowerCase()}s`, result.problem).what]};
-		}),
-	);
-	return {
-		items: lists.flatMap(({items}) => items).filter(item => isApiObject(item)),
-		notChecked: lists.flatMap(({notChecked}) => notChecked),
-	};
-}
 
 /** Finds the resources and hooks of the latest and the deployed revision, with the pods that they own. */
 async function* readReleaseResources(
@@ -113,12 +81,9 @@ async function* readReleaseResources(
 	const stored = [
 		...new Map([...manifests.flatMap(({objects}) => objects), ...hooks].map(item => [item.address, item])).values(),
 	];
-	const [pods, replicaSets, jobs] = await Promise.all([
-		listInNamespaces(session, {apiVersion: 'v1', kind: 'Pod'}, stored.filter(mayHavePods), signal),
-		listInNamespaces(session, {apiVersion: 'apps/v1', kind: 'ReplicaSet'}, stored.filter(hasReplicaSets), signal),
-		listInNamespaces(session, {apiVersion: 'batch/v1', kind: 'Job'}, stored.filter(hasJobs), signal),
-	]);
-	const findDependents = createDependentsFinder(pods.items, [...replicaSets.items, ...jobs.items]);
+	const related = await listRelated(session.cluster, stored, ['pods', 'replicaSets', 'jobs'], signal);
+	const pods = related.getAll('pods');
+	const findDependents = createDependentsFinder(pods, related.getAll('replicaSets', 'jobs'));
 	const items = stored.map((resource): ReleaseResource => {
 		const {kind, namespace, name, document} = resource;
 		const object = {...(isApiObject(document.value) && document.value), metadata: {namespace, name}};
@@ -126,10 +91,7 @@ async function* readReleaseResources(
 			kind !== 'Pod' && mayHavePods(resource)
 				? findDependents(object)
 				: {
-						pods:
-							kind === 'Pod'
-								? pods.items.filter(pod => toKey(toEventTarget(pod)) === toKey(resource))
-								: [],
+						pods: kind === 'Pod' ? pods.filter(pod => toKey(toEventTarget(pod)) === toKey(resource)) : [],
 						between: [],
 					};
 		return {object, isHook: hooks.has(resource), ...dependents};
@@ -140,10 +102,7 @@ async function* readReleaseResources(
 		items.flatMap(item => item.pods),
 		signal,
 	);
-	const notChecked = [
-		...secretErrors.map(({what}) => what),
-		...[pods, replicaSets, jobs].flatMap(list => list.notChecked),
-	];
+	const notChecked = [...secretErrors, ...related.readErrors].map(({what}) => what);
 	return ok({items, notChecked, now: serverTime});
 }
 
@@ -153,17 +112,13 @@ const toKey = ({kind, namespace, name}: Omit<EventTarget, 'uid'>): string => `${
 function listContainers(health: EvaluatedPod, {object, isHook}: ReleaseResource): ReleaseContainer[] {
 	const pod = health.live;
 	const owner = toEventTarget(object);
-	const annotations = getObjectField(getObjectField(pod, 'metadata'), 'annotations');
-	const preferred = health.container ?? getStringField(annotations, 'kubectl.kubernetes.io/default-container');
+	const preferred = health.container ?? getAnnotations(pod)['kubectl.kubernetes.io/default-container'];
 	return ['container', 'initContainer', 'ephemeralContainer']
 		.flatMap(type =>
-			getObjectList(getObjectField(pod, 'spec'), `${type}s`).map((spec): ReleaseContainer => {
-				const container = getStringField(spec, 'name') ?? '';
-				const status =
-					getObjectList(getObjectField(pod, 'status'), `${type}Statuses`).find(
-						item => item['name'] === container,
-					) ?? {};
-				const state = getObjectField(status, 'state');
+			listAt(pod, `spec.${type}s`).map((spec): ReleaseContainer => {
+				const container = textAt(spec, 'name') ?? '';
+				const status = listAt(pod, `status.${type}Statuses`).find(item => item['name'] === container) ?? {};
+				const state = objectAt(status, 'state');
 				return {
 					namespace: health.namespace ?? '',
 					pod: health.name,
@@ -173,8 +128,8 @@ function listContainers(health: EvaluatedPod, {object, isHook}: ReleaseResource)
 					isHook,
 					isInit: type === 'initContainer',
 					state:
-						getStringField(getObjectField(state, 'waiting'), 'reason') ??
-						getStringField(getObjectField(state, 'terminated'), 'reason') ??
+						textAt(state, 'waiting.reason') ??
+						textAt(state, 'terminated.reason') ??
 						('running' in state ? 'Running' : (health.phase ?? 'Unknown')),
 					restarts: getIntegerField(status, 'restartCount') ?? 0,
 				};
@@ -219,7 +174,7 @@ export async function* listReleaseEvents(
 
 	const targets = resources.value.items
 		.flatMap(({object, pods, between}) => [object, ...between, ...pods])
-		.map(object => toEventTarget(object));
+		.map(object => getLiveObjectName(object));
 	const keys = new Set(targets.map(target => toKey(target)));
 	// Events outlive their pods, so a deleted pod is recognized by its generated name.
 	const isDeletedPod = ({kind, namespace, name}: EventTarget): boolean =>
@@ -227,16 +182,16 @@ export async function* listReleaseEvents(
 		['Job', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].some(owner =>
 			keys.has(toKey({kind: owner, namespace, name: name.replace(/-(?:[\da-z]{5}|\d+)$/v, '')})),
 		);
-	const events = await listInNamespaces(
-		session,
-		{apiVersion: 'v1', kind: 'Event', limit: maxEventsPerNamespace},
-		targets,
-		signal,
-	);
-	const items = events.items
+	const events = await listRelated(session.cluster, targets, ['events'], signal);
+	const items = events
+		.getAll('events')
 		.map(event => ({...parseEvent(event), isWarning: event['type'] === 'Warning'}))
 		.filter(({about}) => keys.has(toKey(about)) || isDeletedPod(about))
 		.toSorted((a, b) => b.at - a.at)
 		.map(event => ({...event, message: session.redactor.text(event.message)}));
-	return ok({...resources.value, items, notChecked: [...events.notChecked, ...resources.value.notChecked]});
+	return ok({
+		...resources.value,
+		items,
+		notChecked: [...events.readErrors.map(({what}) => what), ...resources.value.notChecked],
+	});
 }

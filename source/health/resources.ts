@@ -1,9 +1,9 @@
+import {getAnnotations, listAt, textAt} from '../kubernetes/fields.ts';
 import {
 	findCondition,
 	findConditionWithStatus,
 	getConditions,
 	getIntegerField,
-	getObjectList,
 	getResourceStatus,
 	getSpec,
 	getStringList,
@@ -12,7 +12,14 @@ import {
 	type Condition,
 } from '../kubernetes/object-fields.ts';
 import {formatCount} from '../shared/format.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	isApiObject,
+	parseJson,
+	type ApiObject,
+} from '../shared/json.ts';
 import {
 	formatStatusReason,
 	joinReasons,
@@ -45,16 +52,8 @@ export const evaluateApiService: KindEvaluator = object => {
 const autoscalerConditionsAnnotation = 'autoscaling.alpha.kubernetes.io/conditions';
 
 const getAutoscalerConditions = (object: ApiObject): readonly Condition[] => {
-	const text = getStringField(
-		getObjectField(getObjectField(object, 'metadata'), 'annotations'),
-		autoscalerConditionsAnnotation,
-	);
-	try {
-		const list: unknown = text === null ? [] : JSON.parse(text);
-		return [...getConditions(object), ...(Array.isArray(list) ? parseConditions(list.filter(isApiObject)) : [])];
-	} catch {
-		return getConditions(object);
-	}
+	const list = parseJson(getAnnotations(object)[autoscalerConditionsAnnotation] ?? '[]');
+	return [...getConditions(object), ...(Array.isArray(list) ? parseConditions(list.filter(isApiObject)) : [])];
 };
 
 /** Failures that new metrics cannot resolve. */
@@ -186,11 +185,14 @@ export const evaluateDisruptionBudget: KindEvaluator = object => {
 			);
 };
 
+const listLoadBalancerAddresses = (object: ApiObject): readonly string[] =>
+	listAt(object, 'status.loadBalancer.ingress').flatMap(
+		entry => textAt(entry, 'ip') ?? textAt(entry, 'hostname') ?? [],
+	);
+
 /** As in kstatus, an Ingress is always ready, because many controllers never publish an address. */
 export const evaluateIngress: KindEvaluator = object => {
-	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress')
-		.map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname'))
-		.filter(address => address !== null);
+	const addresses = listLoadBalancerAddresses(object);
 	return reportReady(
 		addresses.length === 0
 			? 'no ingress controller has published an address'
@@ -222,9 +224,7 @@ export const evaluateService: KindEvaluator = object => {
 		return reportUnknown('it has no status, so its load balancer address is unknown');
 	}
 
-	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress')
-		.map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname'))
-		.filter(address => address !== null);
+	const addresses = listLoadBalancerAddresses(object);
 	return addresses.length === 0
 		? reportProgressing('waiting for a load balancer address')
 		: reportReady(`its address is ${addresses.join(', ')}`);

@@ -67,6 +67,9 @@ export const evaluateDaemonSet: KindEvaluator = object => {
 /** The Deployment controller treats `math.MaxInt32` as no deadline. */
 const noProgressDeadline = 2_147_483_647;
 
+const describeSurplus = (current: number, desired: number): string =>
+	`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`;
+
 /** Checks the replica counts in the same order as kstatus. Returns null if they all match. */
 const describeReplicaMismatch = (
 	desired: number,
@@ -81,7 +84,7 @@ const describeReplicaMismatch = (
 	}
 
 	if (status.all > desired) {
-		return `waiting for ${formatCount(status.all - desired, 'extra replica')} to terminate (${status.all} current, ${desired} desired)`;
+		return describeSurplus(status.all, desired);
 	}
 
 	if (status.updated > status.available) {
@@ -220,9 +223,7 @@ export const evaluateReplicaSet: KindEvaluator = object => {
 	}
 
 	return current > desired
-		? reportProgressing(
-				`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`,
-			)
+		? reportProgressing(describeSurplus(current, desired))
 		: reportReady(desired === 0 ? 'scaled to 0 replicas' : `${desired} of ${desired} replicas are ready`);
 };
 
@@ -249,9 +250,7 @@ export const evaluateStatefulSet: KindEvaluator = object => {
 	}
 
 	if (current > desired) {
-		return reportProgressing(
-			`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`,
-		);
+		return reportProgressing(describeSurplus(current, desired));
 	}
 
 	const updated = count('updatedReplicas');

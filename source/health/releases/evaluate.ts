@@ -14,7 +14,7 @@ import {evaluatePod, type EvaluatedPod} from '../pods.ts';
 import type {EventSummary, PodSummary, WorkloadSummary} from './summaries.ts';
 
 /** Worst first. `none` means that the release has no Deployment, StatefulSet or DaemonSet. */
-export const releaseHealthStatuses = ['down', 'degraded', 'progressing', 'unknown', 'ready', 'none'] as const;
+const releaseHealthStatuses = ['down', 'degraded', 'progressing', 'unknown', 'ready', 'none'] as const;
 
 export type ReleaseHealth = {
 	readonly status: (typeof releaseHealthStatuses)[number];
@@ -38,8 +38,6 @@ export type HealthIndex = {
 	readonly existing: ReadonlyMap<string, ReadonlySet<string>>;
 	readonly readErrors: readonly AppError[];
 };
-
-export type RowWithHealth = ReleaseRow & {readonly health: ReleaseHealth};
 
 export const unknownHealth: ReleaseHealth = {
 	status: 'unknown',

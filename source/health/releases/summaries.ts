@@ -10,6 +10,7 @@ import {
 	timeAt,
 } from '../../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import {getDesiredPods} from '../../kubernetes/workloads.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseEvent} from '../events.ts';
 import {isBatchKind} from '../owned-pods.ts';
@@ -80,17 +81,16 @@ function getBatchState(object: ApiObject, kind: string): WorkloadState {
 
 function getRolloutState(object: ApiObject, kind: string, changedAt: number, now: number): WorkloadState {
 	const counts = getResourceStatus(object);
-	const {status} = evaluateResourceHealth({apiVersion: 'apps/v1', kind, ...object});
-	const isDaemonSet = kind === 'DaemonSet';
+	// The items of a list have no kind.
+	const workload = {apiVersion: 'apps/v1', kind, ...object};
+	const {status} = evaluateResourceHealth(workload);
 	const findFailure = (): string | null =>
 		findConditionWithStatus(object, 'ReplicaFailure', 'True')?.reason ??
 		findConditionWithStatus(object, 'Progressing', 'False')?.reason ??
 		(getSpec(object)['paused'] === true ? 'rollout paused' : null);
 	return {
-		ready: getIntegerField(counts, isDaemonSet ? 'numberReady' : 'readyReplicas') ?? 0,
-		desired: isDaemonSet
-			? (getIntegerField(counts, 'desiredNumberScheduled') ?? 0)
-			: (getIntegerField(getSpec(object), 'replicas') ?? 1),
+		ready: getIntegerField(counts, kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas') ?? 0,
+		desired: getDesiredPods(workload),
 		status,
 		failure: status === 'ready' ? null : findFailure(),
 		needsPods: status === 'ready' ? mayBeBetweenCrashes(object, changedAt, now) : status !== 'unknown',

@@ -23,7 +23,7 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 export type Exchange<Query, Value> = {readonly query: Query; readonly result: Result<Value>};
 
 /** Sizes and errors describe the original record. `release` is null if it could not be decoded. */
-export type SnapshotRecord = Omit<DecodedRecord, 'release'> & {readonly release: JsonValue};
+type SnapshotRecord = Omit<DecodedRecord, 'release'> & {readonly release: JsonValue};
 
 /** A stored format: a change to any type in it needs a new `formatVersion`, unless it adds an optional field. */
 export type Snapshot = {

@@ -1,10 +1,11 @@
 import type {JournalEntry} from '../../audit/journal-format.ts';
-import {maxEventsPerNamespace} from '../../health/collect.ts';
 import {listContainers} from '../../health/containers.ts';
 import {logLimits} from '../../health/logs/collect.ts';
 import {learnPodSecrets} from '../../health/logs/secrets.ts';
+import {listRelated} from '../../health/related.ts';
 import {parseLogLine, selectLogLines} from '../../kubernetes/log-lines.ts';
-import type {Cluster} from '../../kubernetes/types.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {Cluster, LogQuery} from '../../kubernetes/types.ts';
 import {createRedactor} from '../../redact/redactor.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {maxInputBytes} from '../../release/input/parse-input.ts';
@@ -17,13 +18,12 @@ import {readReleaseJournal} from '../../session/journal.ts';
 import {listReleases} from '../../session/list-releases.ts';
 import {readStoredManifest} from '../../session/stored-objects.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
-import {parseJson, truncateToDisplayDepth, type JsonValue} from '../../shared/json.ts';
+import {parseJson, truncateToDisplayDepth, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {createProgressStep, drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {getWorkloads} from '../../triage/detect/pods/workloads.ts';
+import {getWorkloads, listLiveResources} from '../../triage/detect/pods/workloads.ts';
 import {collectReleaseFacts, triageRelease, type TriageQuery} from '../../triage/collect/facts.ts';
 import {triage} from '../../triage/evaluate.ts';
-import {getName} from '../../kubernetes/fields.ts';
 import type {Facts, LogFacts, Triage} from '../../triage/types.ts';
 import {formatReleaseName, mapWithProgress, visitReleases} from '../../scan/shared-reads.ts';
 import {failSnapshotTooLarge, type Snapshot} from './archive.ts';
@@ -148,6 +148,22 @@ class Recorder {
 	}
 }
 
+/** The logs of a pod's unready or restarted containers. */
+function listFurtherLogs(pod: ApiObject): readonly LogQuery[] {
+	const {namespace, name} = getLiveObjectName(pod);
+	return listContainers(pod)
+		.filter(({restarts, status}) => restarts > 0 || status['ready'] !== true)
+		.flatMap(({name: container, restarts}) =>
+			(restarts > 0 ? [false, true] : [false]).map(previous => ({
+				namespace: namespace ?? '',
+				pod: name,
+				container,
+				previous,
+				...logLimits,
+			})),
+		);
+}
+
 /**
  * Reads what other commands and screens show: resources of older revisions, normal events and further logs.
  * @returns Warnings about Secrets whose values cannot be removed from the logs.
@@ -159,48 +175,23 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 		namespace: getTargetNamespace(facts.release) ?? session.location.namespace,
 		served: discovery.ok ? discovery.value.kinds : null,
 	};
-	const namespaces = new Set([scope.namespace, ...getWorkloads(facts).flatMap(({namespace}) => namespace ?? [])]);
-	const logs = getWorkloads(facts).flatMap(({pods, namespace}) =>
-		(pods ?? []).flatMap(pod =>
-			listContainers(pod).flatMap(({name, restarts, status}) =>
-				(restarts > 0 ? [false, true] : status['ready'] === true ? [] : [false]).map(previous => ({
-					namespace: namespace ?? scope.namespace,
-					pod: getName(pod),
-					container: name,
-					previous,
-					...logLimits,
-				})),
-			),
-		),
-	);
+	const pods = getWorkloads(facts)
+		.flatMap(workload => workload.pods ?? [])
+		.filter(pod => listContainers(pod).some(({startedAt, lastRun}) => startedAt !== null || lastRun !== null));
+	const logs = pods.flatMap(pod => listFurtherLogs(pod));
 	const [secretErrors] = await Promise.all([
-		learnPodSecrets(
-			session,
-			getWorkloads(facts)
-				.flatMap(({pods}) => pods ?? [])
-				.filter(pod =>
-					listContainers(pod).some(({startedAt, lastRun}) => startedAt !== null || lastRun !== null),
-				),
-			signal,
-		),
+		learnPodSecrets(session, pods, signal),
 		...facts.history.revisions
 			.flatMap(({record}) => record.decoded?.release ?? [])
 			.map(async release => {
 				const {objects, hooks} = await readStoredManifest(session, release, scope, signal);
 				return cluster.read([...objects, ...hooks], signal);
 			}),
-		...[...namespaces].map(async namespace =>
-			cluster.list(
-				{
-					apiVersion: 'v1',
-					kind: 'Event',
-					namespace,
-					labelSelector: null,
-					fieldSelector: null,
-					limit: maxEventsPerNamespace,
-				},
-				signal,
-			),
+		listRelated(
+			cluster,
+			[...listLiveResources(facts), ...pods.map(pod => getLiveObjectName(pod))],
+			['events'],
+			signal,
 		),
 		...logs.slice(0, maxExtraLogsPerRelease).map(async query => cluster.log(query, signal)),
 	]);
