@@ -28,15 +28,23 @@ export const lockErrorPattern =
 export const dataVersionErrorPattern =
 	/(?:column|relation|table) \S+ (?:.* )?does(?: not|n't) exist|(?:unknown|no such|undefined) ?(?:column|table)|schema|migrat|incompatible|downgrad|(?:newer|later) (?:than|version)|format version|locate revision/iv;
 
+const anyOf = (...patterns: readonly RegExp[]): RegExp =>
+	new RegExp(patterns.map(({source}) => source).join('|'), 'iv');
+
 const image = /\.image /v;
 const identity = /runAs(?:User|Group)/v;
 const credentials = /passw|requirepass|[\W_]pass\b|pwd|token|credential|(?:api|secret|access|encryption).?key/iv;
 const address = /host|addr|url\b|uri\b|dsn|endpoint|upstream|proxy_pass|:\/\//iv;
 const port = /(?<![a-z])port|Port|PORT|listen|LISTEN|bind|BIND/v;
+const location = /(?:dir|director|file|socket|\bpid|(?:storage|data|db)\S*path|home)\w*\W{1,4}\//iv;
 const mount = /\.volumeMounts|\.volumes/v;
 
 export const failureKinds: readonly FailureKind[] = [
-	{label: 'a read-only file system', error: /read-only file ?system|\bEROFS/iv, settings: [/readOnly/v, mount]},
+	{
+		label: 'a read-only file system',
+		error: /read-only file ?system|\bEROFS/iv,
+		settings: [/readOnly/v, mount, location],
+	},
 	{
 		label: 'wrong file permissions',
 		error: fileModeErrorPattern,
@@ -47,7 +55,7 @@ export const failureKinds: readonly FailureKind[] = [
 		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iv,
 		settings: [
 			identity,
-			/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/v,
+			anyOf(/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/v, location),
 			/securityContext/v,
 		],
 	},
@@ -55,7 +63,7 @@ export const failureKinds: readonly FailureKind[] = [
 		label: 'an authentication failure',
 		error: authenticationErrorPattern,
 		settings: [credentials, /^Secret |secret(?:Key)?Ref|(?<!runAs)user|auth/iv],
-		neighborSettings: new RegExp(`${credentials.source}|auth|hba|acl`, 'iv'),
+		neighborSettings: anyOf(credentials, /auth|hba|acl/v),
 	},
 	{
 		label: 'an RBAC denial',
@@ -116,7 +124,7 @@ export const failureKinds: readonly FailureKind[] = [
 	{
 		label: 'a missing file',
 		error: /no such file|\bENOENT|FileNotFound|directory \S+ does not exist/iv,
-		settings: [/subPath|workingDir|\.items/v, mount],
+		settings: [anyOf(/subPath|workingDir|\.items/v, location), mount],
 	},
 	{
 		label: 'an HTTP error',

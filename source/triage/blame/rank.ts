@@ -32,7 +32,7 @@ const commonWords = parseWordSet(`
 	the and for not with from this that are was has use set get all any can yes off true false null none nil info debug
 	warn warning notice error errors err fatal failed fail log level msg message name value key type file line path data
 	config conf configuration default server service http https tcp app main usr bin lib etc var tmp spec env args
-	command exec exit start starting run running version invalid unknown enabled enable time timeout local probe container
+	command exec exit start starting run running version invalid unknown enabled enable time timeout local probe container utc gmt
 `);
 
 const isDistinctive = (token: string): boolean =>
@@ -57,9 +57,11 @@ const splitWords = (text: string): readonly string[] =>
 type ParsedError = {
 	readonly text: string;
 	readonly tokens: ReadonlySet<string>;
-	/** The tokens of the first line. Later lines are context, and may echo harmless settings. */
+	/** The tokens of the first line, which is the error in the headline. */
 	readonly leadingTokens: ReadonlySet<string>;
 	readonly words: readonly string[];
+	/** The words of all lines, which include the source code in a stack trace. */
+	readonly contextWords: readonly string[];
 	readonly lineNumbers: readonly number[];
 	readonly kinds: readonly FailureKind[];
 };
@@ -68,8 +70,13 @@ type ParsedError = {
 const incidentalNumbersPattern =
 	/\d{4}[\-\/]\d\d[\-\/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[\):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giv;
 
+/** The other lines around an error, such as a startup banner, echo settings that work. */
+const complaintPattern =
+	/err|exception|fail|fatal|panic|alert|emerg|warn|invalid|unknown|un(?:able|recognized|expected)|denied|missing|\b(?:no|not|cannot|must|bad)\b|n't|input:|>>>|OOM/iv;
+
 function parseError(error: string): ParsedError {
-	const text = error.slice(0, maxTextLength);
+	const [first = '', ...others] = error.slice(0, maxTextLength).split('\n');
+	const text = [first, ...others.filter(line => complaintPattern.test(line))].join('\n');
 	const message = text.replaceAll(incidentalNumbersPattern, ' ');
 	const locations = text.matchAll(/(?<!\.py", )\bline:? (\d+)|\.(?:conf|cfg|cnf|ya?ml|json|toml|ini|sh): ?(\d+)/gv);
 	return {
@@ -77,6 +84,7 @@ function parseError(error: string): ParsedError {
 		tokens: tokenize(message),
 		leadingTokens: tokenize(message.split('\n')[0]!),
 		words: splitWords(message),
+		contextWords: splitWords(others.join(' ')),
 		lineNumbers: Array.from(locations, ([, line, suffix]) => Number(line ?? suffix)),
 		kinds: failureKinds.filter(kind => kind.error.test(text)),
 	};
@@ -126,9 +134,10 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 			return {score, reason: `the error mentions ${token}`};
 		});
 	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
-	const value = edit.after?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/v, '').replaceAll(/^["']|["']?[,;]?$/gv, '');
-	const isQuoted = value !== undefined && [`"${value}"`, `'${value}'`].some(text => error.text.includes(text));
-	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes the new value'}] : clues;
+	const isQuoted = [edit.after, edit.before]
+		.flatMap(text => text?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/v, '').replaceAll(/^["'\[]|["'\]]?[,;]?$/gv, '') ?? [])
+		.some(value => error.text.includes(`"${value}"`) || error.text.includes(`'${value}'`));
+	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes this value'}] : clues;
 }
 
 function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] {
@@ -139,8 +148,13 @@ function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] 
 		return [{score: 5, reason: `the error mentions ${name}`}];
 	}
 
-	const shared = words.filter(word => (isDistinctive(word) || word === 'db') && error.words.includes(word));
-	return shared.map(word => ({score: (2.5 * shared.length) / words.length, reason: `the error mentions ${word}`}));
+	const weigh = (word: string): number =>
+		error.words.includes(word) ? 2.5 : error.contextWords.includes(word) ? 1.5 : 0;
+	const shared = words.filter(word => (isDistinctive(word) || word === 'db') && weigh(word) > 0);
+	return shared.map(word => ({
+		score: (weigh(word) * shared.length) / words.length,
+		reason: `the error mentions ${word}`,
+	}));
 }
 
 /** Lists where a changed mount or volume appears in the containers, before and after the change. */
@@ -180,8 +194,13 @@ function findLocationClues(field: FieldChange, error: ParsedError): readonly Clu
 	const {line} = field.edit;
 	const file = getDataKey(field);
 	const isNamed = file.includes('.') && error.text.includes(file);
+	const offset = isNamed ? /\bposition (\d+)/v.exec(error.text)?.[1] : undefined;
+	const lineNumbers =
+		offset === undefined
+			? error.lineNumbers
+			: [(formatValue(field.after) ?? '').slice(0, Number(offset)).split('\n').length];
 	// A parser notices a missing delimiter only on the next line.
-	const distance = Math.min(...error.lineNumbers.map(number => Math.abs(number - (line ?? Infinity))));
+	const distance = Math.min(...lineNumbers.map(number => Math.abs(number - (line ?? Infinity))));
 	const unwritable = findUnwritablePath(field, error);
 	return [
 		...(unwritable === undefined ? [] : [{score: 3, reason: `it makes ${unwritable} read-only`}]),
@@ -254,7 +273,7 @@ function getBaseScore(field: FieldChange): number {
 		return 0;
 	}
 
-	return path.endsWith('.image') ? 1.5 : field.change === 'added' ? 0.5 : 0.75;
+	return path.endsWith('.image') ? 1.5 : field.edit.before === null || path.includes('.resources') ? 0.5 : 0.75;
 }
 
 const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
