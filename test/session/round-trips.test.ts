@@ -1,3 +1,4 @@
+import {readdirSync} from 'node:fs';
 import {setImmediate} from 'node:timers/promises';
 import {describe, expect, it} from 'vitest';
 import {planRollback} from '../../source/actions/rollback/collect.ts';
@@ -15,7 +16,7 @@ type Run = (session: Session, release: {namespace: string | null; name: string})
 
 /** Holds back all requests until the task can do nothing more, then answers them together. Returns these rounds. */
 const recordRounds = async (scenario: string, run: Run): Promise<string[][]> => {
-	const opened = await openScenario(`fixtures/scenarios/${scenario}`, sessionOptions(), systemClock);
+	const opened = await openScenario(`fixtures/${scenario}`, sessionOptions(), systemClock);
 	if (!opened.ok) {
 		throw new Error(opened.problem.message);
 	}
@@ -59,7 +60,9 @@ const recordRounds = async (scenario: string, run: Run): Promise<string[][]> => 
 			checkAccess: delay('rules review', delay('access review', cluster.checkAccess)),
 		},
 	};
-	const task = drainSteps(run(delayed, {namespace: objects[0]!.namespace, name: objects[0]!.labels['name']!}));
+	// Recordings with a dependency have the failing release, shop, beside it.
+	const {namespace, labels} = objects.find(object => object.labels['name'] === 'shop') ?? objects[0]!;
+	const task = drainSteps(run(delayed, {namespace, name: labels['name']!}));
 	const rounds: string[][] = [];
 	while ((await Promise.race([task, setImmediate(null)])) === null) {
 		rounds.push(waiting.map(({request}) => request));
@@ -83,7 +86,7 @@ const scenarios = [
 	'taken-by-release',
 	'upgrade-killed',
 	'upgrade-timed-out',
-].map(name => `${name}-helm4`);
+].map(name => `scenarios/${name}-helm4`);
 
 describe.each<[string, number, Run]>([
 	['triage', 5, (session, release) => diagnoseRelease(session, {...release, live: true}, signal)],
@@ -97,5 +100,14 @@ describe.each<[string, number, Run]>([
 		const rounds = await recordRounds(scenario, run);
 		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(limit);
 		expect(rounds.flat().filter((request, index, all) => all.indexOf(request) < index)).toEqual([]);
+	});
+});
+
+describe('triage of real containers, with logs, dependencies and preflight', () => {
+	it.each(readdirSync('fixtures/real'))('takes at most 6 sequential round trips for %s', async name => {
+		const rounds = await recordRounds(`real/${name}`, (session, release) =>
+			diagnoseRelease(session, {...release, live: true}, signal),
+		);
+		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(6);
 	});
 });

@@ -58,14 +58,15 @@ const readPermissions = async (
 		.values()
 		.toArray();
 	const required = listRequiredPermissions(namespace, history.release.driver, kinds);
-	const results = await cluster.checkAccess(
-		required.map(({verb, resource, namespace: permissionNamespace}) => ({
-			verb,
-			...parseGroupResource(resource),
-			namespace: permissionNamespace,
-		})),
-		signal,
-	);
+	const queries = required.map(permission => ({
+		verb: permission.verb,
+		...parseGroupResource(permission.resource),
+		namespace: permission.namespace,
+	}));
+	// The preflight of a rollback that replaces stuck pods then finds these answers in the cache.
+	const podVerbs = kinds.some(({kind}) => kind === 'StatefulSet' || kind === 'DaemonSet') ? ['delete', 'get'] : [];
+	const podQueries = podVerbs.map(verb => ({verb, group: '', resource: 'pods', namespace}));
+	const results = await cluster.checkAccess([...queries, ...podQueries], signal);
 	return results.ok
 		? toKnown(required.map((permission, index) => ({...permission, allowed: results.value[index] ?? null})))
 		: toUnknown(results.problem, 'create selfsubjectrulesreviews.authorization.k8s.io');

@@ -129,6 +129,8 @@ export type TriageQuery = ReleaseQuery & {
 	readonly live?: boolean;
 	/** Whether `live` includes a sample of the logs of ready pods. It does by default. */
 	readonly sampleLogs?: boolean;
+	/** Whether `live` includes a search for the pod of a pending release's Helm client. It does by default. */
+	readonly findsClient?: boolean;
 	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
 	/** Activity observed between two samples of a pending release. */
@@ -212,13 +214,13 @@ async function* readClusterFacts(
 	const others = Promise.all([
 		readRelatedClusterFacts(session, loaded, signal, query.log),
 		collectSubjectFacts(session, loaded.history, signal),
-		drainSteps(readRunners(session, loaded.history, signal)),
+		query.findsClient === false ? notRequested : readRunners(session, loaded.history, signal),
 	]);
 	// Pods are judged by the server's clock, as in the detectors.
 	const clock = {...session.clock, now: () => loaded.serverTime ?? session.clock.now()};
 	const live = yield* forwardProgress(readLiveFacts({...session, clock}, loaded, query.sampleLogs ?? true, signal));
 	const [context, subjectFacts, runners] = await others;
-	return {...(live.ok && live.value), ...context, ...subjectFacts, ...(runners.ok && {runners: runners.value})};
+	return {...(live.ok && live.value), ...context, ...subjectFacts, runners};
 }
 
 /** Collects everything but the release records. Unreadable resources become unknown facts. */

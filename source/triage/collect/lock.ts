@@ -1,16 +1,13 @@
 import {buildAuditEntries, isMutation, type AuditEntry} from '../../audit/entries.ts';
-import type {Cluster} from '../../kubernetes/types.ts';
 import {getLastRevision, isRollbackTo} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
 import type {History} from '../../release/history/types.ts';
 import {getLastFieldManager} from '../../release/history/writers.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
-import {mapConcurrently} from '../../shared/concurrency.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {AsyncTask} from '../../shared/progress.ts';
-import {notRequested, ok, toKnown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
+import {notRequested, toKnown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {findUnfinishedHelmRun, type UnfinishedHelmRun} from '../detect/locks/local-helm.ts';
 import {commonRunnerNamespaces, findRunners, type HelmClientQuery} from '../detect/locks/runner-pods.ts';
@@ -73,26 +70,6 @@ const maxRunnerPodsPerNamespace = 500;
 
 type NamespacePodList = {readonly namespace: string; readonly result: Result<readonly JsonValue[]>};
 
-/** The release's own namespace is listed without a limit, so that the health check can share the cached response. */
-const listRunnerCandidates = async (
-	cluster: Cluster,
-	{namespace, isOwn: isReleaseNamespace}: {readonly namespace: string; readonly isOwn: boolean},
-	signal: AbortSignal,
-): Promise<NamespacePodList> => ({
-	namespace,
-	result: await cluster.list(
-		{
-			apiVersion: 'v1',
-			kind: 'Pod',
-			namespace,
-			labelSelector: null,
-			fieldSelector: null,
-			limit: isReleaseNamespace ? null : maxRunnerPodsPerNamespace,
-		},
-		signal,
-	),
-});
-
 const listFailedNamespaces = (
 	listed: readonly NamespacePodList[],
 	matches: (error: AppError) => boolean,
@@ -119,6 +96,8 @@ const summarizeRunnerSearch = (
 				: notRequested;
 	}
 
+	const report = (namespaces: readonly string[], describe: (where: string) => string, verb: string | null = null) =>
+		namespaces.length === 0 ? [] : [{what: describe(formatRunnerNamespaces(namespaces)), verb}];
 	const truncated = read
 		.filter(({namespace, pods}) => namespace !== criteria.namespace && pods.length >= maxRunnerPodsPerNamespace)
 		.map(({namespace}) => namespace);
@@ -126,25 +105,9 @@ const summarizeRunnerSearch = (
 		found: read.flatMap(({pods}) => findRunners(pods, criteria)),
 		searched: read.map(({namespace}) => namespace),
 		readErrors: [
-			...(forbidden.length === 0
-				? []
-				: [{what: `possible Helm client pods in ${formatRunnerNamespaces(forbidden)}`, verb: 'list pods'}]),
-			...(failed.length === 0
-				? []
-				: [
-						{
-							what: `possible Helm client pods in ${formatRunnerNamespaces(failed)}: the API server did not respond`,
-							verb: null,
-						},
-					]),
-			...(truncated.length === 0
-				? []
-				: [
-						{
-							what: `pods beyond the first ${maxRunnerPodsPerNamespace} in ${formatRunnerNamespaces(truncated)}`,
-							verb: null,
-						},
-					]),
+			...report(forbidden, where => `possible Helm client pods in ${where}`, 'list pods'),
+			...report(failed, where => `possible Helm client pods in ${where}: the API server did not respond`),
+			...report(truncated, where => `pods beyond the first ${maxRunnerPodsPerNamespace} in ${where}`),
 		],
 	});
 };
@@ -154,46 +117,37 @@ const summarizeRunnerSearch = (
  * lock. Skipped unless the latest revision is pending.
  * A missing namespace counts as empty. A denied list is reported with the required permission.
  */
-export async function* readRunners(
+export async function readRunners(
 	{cluster, location}: Pick<CachedSession, 'cluster' | 'location'>,
 	history: History,
 	signal: AbortSignal,
-): AsyncTask<MaybeKnown<RunnerSearchResult>> {
+): Promise<MaybeKnown<RunnerSearchResult>> {
 	const last = getLastRevision(history);
 	if (cluster === null || last === null || !isPending(last.status)) {
-		return ok(notRequested);
+		return notRequested;
 	}
 
 	const {object} = last.record;
 	const namespace = history.release.namespace ?? location.namespace;
-	const reads = mapConcurrently(
-		[...new Set([namespace, ...commonRunnerNamespaces])],
-		Infinity,
-		async name => listRunnerCandidates(cluster, {namespace: name, isOwn: name === namespace}, signal),
-		() => signal.aborted,
-	);
-	for (;;) {
-		const step = await reads.next();
-		if (!step.done) {
-			yield {
-				kind: 'progress',
-				what: 'searching for Helm client pods',
-				done: step.value,
-				total: commonRunnerNamespaces.length + 1,
+	const listed = await Promise.all(
+		[...new Set([namespace, ...commonRunnerNamespaces])].map(async name => {
+			// Without a limit, the health check can share the response for the release's own namespace.
+			const limit = name === namespace ? null : maxRunnerPodsPerNamespace;
+			const query = {
+				apiVersion: 'v1',
+				kind: 'Pod',
+				namespace: name,
+				labelSelector: null,
+				fieldSelector: null,
+				limit,
 			};
-			continue;
-		}
-
-		return ok(
-			summarizeRunnerSearch(
-				step.value.filter(listed => listed !== null),
-				{
-					release: history.release.name,
-					namespace,
-					since: parseTimestamp(object.createdAt),
-					writer: getLastFieldManager(object)?.manager ?? null,
-				},
-			),
-		);
-	}
+			return {namespace: name, result: await cluster.list(query, signal)};
+		}),
+	);
+	return summarizeRunnerSearch(listed, {
+		release: history.release.name,
+		namespace,
+		since: parseTimestamp(object.createdAt),
+		writer: getLastFieldManager(object)?.manager ?? null,
+	});
 }
