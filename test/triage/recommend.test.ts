@@ -1,12 +1,15 @@
 import {describe, expect, it} from 'vitest';
 import {splitCommand} from '../../source/helm/command.ts';
+import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildRollbackOption} from '../../source/triage/recommend/options.ts';
 import type {Facts, OptionId, Triage} from '../../source/triage/types.ts';
+import {valueOf} from '../scenarios/value-of.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {claimSpec, workload} from '../support/builders/manifests.ts';
 import {at, buildHistory, type RecordInput} from '../support/builders/record.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {collectFacts, container, diagnose, run, waiting} from './causes/situation.ts';
 
 const locked: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
@@ -131,5 +134,23 @@ describe('deleting a resource with an immutable field', () => {
 		const result = await diagnoseWith(checked);
 		expect(result.recommended?.id).toBe('upgrade');
 		expect(findOption(result, 'fix')?.command).toBeNull();
+	});
+});
+
+describe('an uninstall whose pre-delete hook has just failed', () => {
+	it('needs attention at once', async () => {
+		const session = await createRealSession({from: 'fixtures/real/pre-delete-hook-refuses'});
+		const {facts} = await valueOf(
+			collectReleaseFacts(
+				session,
+				{namespace: 'payments', name: 'shop', live: true},
+				new AbortController().signal,
+			),
+		);
+		expect(triage({...facts, nowIsFloor: false}).findings[0]).toMatchObject({
+			row: 'uninstall-stuck',
+			severity: 'critical',
+			confidence: 'certain',
+		});
 	});
 });

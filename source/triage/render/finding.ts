@@ -4,7 +4,7 @@ import {toReference} from '../detect/cause.ts';
 import {createEvidence} from '../detect/evidence.ts';
 import {quoteLogError} from '../detect/operations/log-errors.ts';
 import type {Cause} from '../detect/types.ts';
-import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
+import {compareImpact, isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
 import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
@@ -35,7 +35,7 @@ function listEvidence(
 			: state?.rule === 'hook-failed';
 	return [
 		...root.evidence,
-		...effects.flatMap(({summary, evidence}) => [createEvidence(summary), ...evidence]),
+		...effects.toSorted(compareImpact).flatMap(({summary, evidence}) => [createEvidence(summary), ...evidence]),
 		...(state?.evidence.filter(item => !isAnswered(item)) ?? []),
 		...logErrors.map(logError => quoteLogError(facts, logError)),
 		...(advice.evidence ?? []),
@@ -55,6 +55,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 	const {code, reason, resource, upstream} = root;
 	const [state] = states;
 	const isLock = lockRuleIds.includes(rule);
+
 	const summary =
 		root.summary + (duplicateCount === 0 ? '' : `; same for ${formatCount(duplicateCount, 'other workload')}`);
 	const hasCode =

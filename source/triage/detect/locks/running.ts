@@ -10,7 +10,6 @@ import {
 import type {Revision} from '../../../release/history/types.ts';
 import {getLastModifiedTime} from '../../../release/history/writers.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {describeUnfinishedHelmRun} from './local-helm.ts';
 import {buildWaitOption} from '../../recommend/options.ts';
 import type {Facts} from '../../types.ts';
 import {reportState} from '../cause.ts';
@@ -18,6 +17,8 @@ import {buildStatusAgeEvidence, buildWriterEvidence, createEvidence, createRecor
 import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
 import type {Cause, Detector} from '../types.ts';
 import {buildClientEvidence, getLockActivity} from './evidence.ts';
+import {describeUnfinishedHelmRun} from './local-helm.ts';
+import {hasUninstallStopped} from './uninstall.ts';
 
 const operationLabelsByStatus: Readonly<Record<string, string>> = {
 	'pending-install': 'The install',
@@ -130,7 +131,9 @@ export const detectOperationInProgress: Detector = facts => {
 	}
 
 	const since = getLastModifiedTime(last.record.object);
-	return last.status !== 'uninstalling' || facts.clientDead !== null || exceedsStaleThreshold(since, facts) !== false
+	return last.status !== 'uninstalling' ||
+		hasUninstallStopped(facts, since) ||
+		exceedsStaleThreshold(since, facts) !== false
 		? []
 		: buildInProgressFinding(facts, {
 				revision: last,

@@ -79,6 +79,15 @@ const recommendStuckUninstallOption = (facts: Facts): OptionId | null => {
 	return areAllResourcesIntact(facts) ? 'complete' : null;
 };
 
+/** Helm exits when a pre-delete hook fails. A hook older than the record's last write belongs to an earlier attempt. */
+export const hasUninstallStopped = ({clientDead, health}: Facts, lastWrite: number | null): boolean =>
+	clientDead !== null ||
+	(health.known &&
+		health.value.hooks.some(
+			({events, outcome, created}) =>
+				outcome === 'failed' && events.includes('pre-delete') && (created ?? 0) >= (lastWrite ?? 0),
+		));
+
 export const detectUninstallStuck: Detector = facts => {
 	const {history} = facts;
 	const last = getLastRevision(history);
@@ -87,7 +96,8 @@ export const detectUninstallStuck: Detector = facts => {
 	}
 
 	const since = getLastModifiedTime(last.record.object);
-	const overdue = facts.clientDead === null ? exceedsStaleThreshold(since, facts) : true;
+	const hasStopped = hasUninstallStopped(facts, since);
+	const overdue = hasStopped || exceedsStaleThreshold(since, facts);
 	if (overdue === false || facts.lock?.verdict === 'held') {
 		return [];
 	}
@@ -98,7 +108,7 @@ export const detectUninstallStuck: Detector = facts => {
 	return reportState(facts, {
 		rule: 'uninstall-stuck',
 		symptoms: ['no-deployed-release'],
-		confidence: overdue === null ? 'cannot-tell' : facts.clientDead === null ? 'likely' : 'certain',
+		confidence: overdue === null ? 'cannot-tell' : hasStopped ? 'certain' : 'likely',
 		summary:
 			'The uninstall did not ' +
 			`finish${age === null || facts.nowIsFloor ? '' : `: uninstalling for ${formatShortDuration(age, 'sentence')}`}`,
