@@ -66,14 +66,9 @@ if (selectedIncidents.length === 0) {
 		const kubeconfig = cluster.kubeconfigs.admin;
 		const session = await openClusterSession(kubeconfig);
 		for (const incident of selectedIncidents) {
-			for (const major of incident.majors) {
-				if (
-					!requestedNames.has(incident.name) &&
-					!findRecording(incident.name, major).endsWith(String(major))
-				) {
-					continue;
-				}
-
+			const isWanted = (major: Major): boolean =>
+				requestedNames.has(incident.name) || findRecording(incident.name, major).endsWith(String(major));
+			for (const major of incident.majors.filter(isWanted)) {
 				const startedAt = performance.now();
 				const name = await recordIncident(incident, major, programs, {kubeconfig, cluster: session.cluster!});
 				log(`recorded ${name} in ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);

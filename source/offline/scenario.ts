@@ -162,7 +162,9 @@ export const parseScenarioFacts = async (json: string, file: string): Promise<Re
 
 	const serverTime = Date.parse(asNonEmptyString(value['serverTime']) ?? '');
 	const kinds = Array.isArray(value['kinds'])
-		? [...(await readSharedKinds(value['kindsFrom'], file)), ...value['kinds']].map(kind => parseServedKind(kind))
+		? [...(await readSharedKinds(value['kindsFrom'], file)), ...(value['kinds'] as unknown[])].map(kind =>
+				parseServedKind(kind),
+			)
 		: [null];
 	const logs = Array.isArray(value['logs']) ? value['logs'].map(parseRecordedLog) : [];
 	const listed = Array.isArray(value['listed']) ? value['listed'].map(parseListedKind) : [];
