@@ -168,7 +168,7 @@ export const describeWorkloads = (sample: Sample, expectation: Expectation): rea
 function findSkippedHook({history, health}: Sample['facts'], {action, from}: Expectation): Hook | undefined {
 	const getHooks = ({record}: Revision): readonly Hook[] => record.decoded?.release?.hooks ?? [];
 	const [latest, ...older] = getRevisionsVisibleToHelm(history);
-	if (latest?.status !== 'deployed' || (latest.revision === from && action !== 'unlock')) {
+	if (latest === undefined || (action !== 'unlock' && (latest.status !== 'deployed' || latest.revision === from))) {
 		return undefined;
 	}
 
@@ -220,17 +220,23 @@ function describeUnfinishedRollout({facts, pods}: Sample): string | null {
 		: `${formatResource(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
 }
 
+/** The failed status is then the purpose of the action, not a new problem. */
+const wasMarkedFailed = ({history}: Sample['facts'], {action}: Expectation): boolean =>
+	action === 'unlock' && getLastRevision(history)?.status === 'failed';
+
 function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {
 	const [original] = expectation.symptoms.findings;
 	const problems = listProblems(sample.triage);
 	const same = problems.find(
 		({row, cause}) => row === original?.row || (cause !== undefined && cause.code === original?.cause?.code),
 	);
+	const isIntended = (finding: Finding): boolean =>
+		wasMarkedFailed(sample.facts, expectation) && finding.cause === undefined && !affectsUsers(finding);
 	// Errors that were already logged before the latest revision are only a note in triage.
 	const sameErrors = sample.triage.findings.find(
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
-	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding));
+	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding) && !isIntended(finding));
 	if (problem !== undefined) {
 		// Old pods keep failing until the rollout replaces them.
 		const isReplacing =
@@ -293,7 +299,10 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 	}
 
 	const [other] = listProblems(sample.triage);
-	const gone = expectation.symptoms.findings.length === 0 ? '' : 'The problem is gone. ';
+	const gone =
+		expectation.symptoms.findings.length === 0
+			? ''
+			: `The ${expectation.action === 'unlock' ? 'lock' : 'problem'} is gone. `;
 	return (
 		findRemainingProblem(sample, expectation) ??
 		findDoubt(sample, expectation) ?? {

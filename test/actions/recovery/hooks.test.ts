@@ -1,6 +1,7 @@
 import {expect, it} from 'vitest';
 import {assessRecovery} from '../../../source/actions/recovery/evaluate.ts';
 import {toKnown} from '../../../source/shared/result.ts';
+import {triage} from '../../../source/triage/evaluate.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {buildTestHistory} from '../plan/release.ts';
 
@@ -26,4 +27,16 @@ it.each([
 	const symptoms = {findings: [{row: 'hook-failed' as const}], survivedSeconds: {}, podUids: []};
 	const expectation = {symptoms, action, from, revision: from + 1, settleSeconds: 10};
 	expect(assessRecovery({facts, triage: {findings: []}, pods: null}, expectation).verdict).toBe(verdict);
+});
+
+it.each([
+	['recovered', []],
+	['not-recovered', [hook('post-install', '')]],
+])('an install that was unlocked as failed is %s with the hooks %j', (verdict, hooks) => {
+	const description = 'Marked failed by helm-triage, was pending-install';
+	const history = buildTestHistory({revision: 1, status: 'failed', description, hooks});
+	const facts = buildFacts(history, {health: toKnown({objects: [], hooks: [], workloads: []})});
+	const symptoms = {findings: [{row: 'first-install-stuck' as const}], survivedSeconds: {}, podUids: []};
+	const expectation = {symptoms, action: 'unlock', from: 1, revision: 1, settleSeconds: 10};
+	expect(assessRecovery({facts, triage: triage(facts), pods: null}, expectation).verdict).toBe(verdict);
 });
