@@ -1,4 +1,5 @@
 /** Decides from one diagnosis whether a release has recovered. */
+import {findErrorTrend} from '../../health/logs/trends.ts';
 import {isBatchKind} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
 import {
@@ -19,12 +20,13 @@ import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
 import {formatResource} from '../../triage/detect/cause.ts';
-import {evaluateWorkloadPods, getWorkloads} from '../../triage/detect/pods/workloads.ts';
+import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
+import {evaluateWorkloadPods, getWorkloads, isSameResource} from '../../triage/detect/pods/workloads.ts';
 import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 
 export type Sample = {
-	readonly facts: Pick<Facts, 'history' | 'health' | 'now'>;
+	readonly facts: Pick<Facts, 'history' | 'health' | 'now' | 'redactor'>;
 	readonly triage: Pick<Triage, 'findings'>;
 	readonly pods: PodProgress | null;
 };
@@ -52,6 +54,7 @@ const minMarginSeconds = 10;
 
 /** Errors in a new pod's log need some time to count as sustained. */
 const logWindowSeconds = 30;
+const fadedErrorMs = 12_000;
 
 export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
 	findings.filter(({severity}) => severity !== 'info');
@@ -157,7 +160,9 @@ export const describeWorkloads = (sample: Sample, expectation: Expectation): rea
 	measureWorkloads(sample, expectation).map(({name, pods, restarts, uptime, survived}) => {
 		const running = uptime === null || uptime.passed === 0 ? '' : `, running for ${formatDuration(uptime.passed)}`;
 		const earlier =
-			survived === null || uptime === null ? '' : ` The failing container lasted ${formatDuration(survived)}.`;
+			survived === null || uptime === null
+				? ''
+				: ` The failing container ${survived < 1 ? 'exited at once' : `lasted ${formatDuration(survived)}`}.`;
 		return `${name}: ${pods.ready}/${pods.total} pods ready${running}${restarts === 0 ? '' : `, ${formatCount(restarts, 'restart')}`}.${earlier}`;
 	});
 
@@ -224,6 +229,23 @@ function describeUnfinishedRollout({facts, pods}: Sample): string | null {
 const wasMarkedFailed = ({history}: Sample['facts'], {action}: Expectation): boolean =>
 	action === 'unlock' && getLastRevision(history)?.status === 'failed';
 
+/** Whether the finding rests on the log of ready pods, which have logged no error for a while. */
+function hasFaded({facts}: Sample, {cause, evidence}: Finding): boolean {
+	const workload = getWorkloads(facts).find(
+		candidate => cause !== undefined && isSameResource(candidate, cause.resource),
+	);
+	if (workload?.health.status !== 'ready' || evidence.every(({kind}) => kind !== 'log')) {
+		return false;
+	}
+
+	const context = {now: facts.now, startedAt: null, earlier: []};
+	const errors = (workload.logs ?? []).flatMap(
+		log => findErrorTrend(getLogEntries(facts, log), context)?.errors ?? [],
+	);
+	const latest = findMaxOrNull(errors.map(({time}) => time));
+	return latest !== null && (facts.now ?? latest) - latest > fadedErrorMs;
+}
+
 function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {
 	const [original] = expectation.symptoms.findings;
 	const problems = listProblems(sample.triage);
@@ -237,6 +259,14 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
 	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding) && !isIntended(finding));
+	if (problem !== undefined && hasFaded(sample, problem)) {
+		return notConfirmed(
+			'pending',
+			'unsettled',
+			`${formatResource(problem.cause!.resource)} has stopped logging errors, but too recently to be sure.`,
+		);
+	}
+
 	if (problem !== undefined) {
 		// Old pods keep failing until the rollout replaces them.
 		const isReplacing =
@@ -314,11 +344,13 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 	);
 }
 
-/** Whether the revision itself fails. A manual edit or another release says nothing about it. */
+/** Whether the revision fails, even if older pods still serve. Manual edits and dependencies do not count. */
 export const findRevisionFailure = (triage: Sample['triage']): Finding | undefined =>
 	listProblems(triage).find(
 		finding =>
-			affectsUsers(finding) && finding.row !== 'dependency-failed' && finding.changes?.[0]?.revision !== null,
+			(affectsUsers(finding) || (finding.row === 'not-ready' && finding.cause !== undefined)) &&
+			finding.row !== 'dependency-failed' &&
+			finding.changes?.[0]?.revision !== null,
 	);
 
 /** Whether every workload is ready and has not crashed recently. One good sample between crashes is not enough. */

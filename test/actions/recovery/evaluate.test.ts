@@ -1,7 +1,8 @@
 import {expect, it} from 'vitest';
-import {assessRecovery} from '../../../source/actions/recovery/evaluate.ts';
+import {assessRecovery, findRevisionFailure, type Sample} from '../../../source/actions/recovery/evaluate.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
+import type {Finding} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {buildTestHistory} from '../plan/release.ts';
 
@@ -39,4 +40,32 @@ it.each([
 	const symptoms = {findings: [{row: 'first-install-stuck' as const}], survivedSeconds: {}, podUids: []};
 	const expectation = {symptoms, action: 'unlock', from: 1, revision: 1, settleSeconds: 10};
 	expect(assessRecovery({facts, triage: triage(facts), pods: null}, expectation).verdict).toBe(verdict);
+});
+
+it.each([
+	[2, 'not-recovered'],
+	[40, 'not-confirmed'],
+])('a ready pod whose last logged error is %i seconds old is %s', (age, verdict) => {
+	const base = buildFacts(buildTestHistory({revision: 1, status: 'deployed'}));
+	const lines = Array.from(
+		{length: 10},
+		(_, index) => `${new Date(base.now! - (age + 9 - index) * 1000).toISOString()} ERROR connection timed out`,
+	);
+	const resource = {kind: 'Deployment', namespace: 'shop', name: 'web'};
+	const workload = {...resource, health: {status: 'ready'}, pods: [], logs: [{lines}]};
+	const facts = {...base, health: toKnown({objects: [], hooks: [], workloads: [workload]})};
+	const finding = {row: 'log-errors', severity: 'critical', cause: {resource}, evidence: [{kind: 'log'}]};
+	const symptoms = {findings: [], survivedSeconds: {}, podUids: []};
+	const expectation = {symptoms, action: 'restart', from: 1, revision: 1, settleSeconds: 10};
+	const sample = {facts, triage: {findings: [finding]}, pods: null} as unknown as Sample;
+	expect(assessRecovery(sample, expectation).verdict).toBe(verdict);
+});
+
+it.each([
+	['a stuck rollout', {row: 'not-ready', impact: {level: 'blocked'}}, true],
+	['a manual edit', {row: 'not-ready', impact: {level: 'outage'}, changes: [{revision: null}]}, false],
+	['a failed dependency', {row: 'dependency-failed', impact: {level: 'outage'}}, false],
+])('decides whether %s counts against the revision', (_, fields, counts) => {
+	const finding = {severity: 'warning', cause: {}, ...fields} as Finding;
+	expect(findRevisionFailure({findings: [finding]}) === finding).toBe(counts);
 });
