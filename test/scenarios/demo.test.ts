@@ -148,11 +148,12 @@ describe('following the recommendation', () => {
 		await expectHealthy(release, 2);
 	});
 
-	it('heals the Flux release with an acknowledged rollback', async () => {
+	it('heals the Flux release by suspending it and rolling back', async () => {
 		const release = await openRelease('monitoring/prometheus');
 		const {recommended} = await release.triage();
-		expect(recommended?.title).toContain('Suspend HelmRelease');
-		await release.run('helm-triage rollback prometheus 1 --acknowledge=owned-elsewhere --force-conflicts');
+		expect(recommended?.title).toBe('Suspend Flux and roll back to revision 1');
+		const {stdout} = await release.run(recommended!.command!);
+		expect(stdout).toContain('set env.RETENTION back to 15d');
 		await expectHealthy(release, 1);
 	});
 });
