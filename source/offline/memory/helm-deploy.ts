@@ -4,7 +4,6 @@ import type {ServedKind} from '../../kubernetes/types.ts';
 import {isNamespaced} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {isReleaseStatus} from '../../release/history/status.ts';
 import type {Clock} from '../../shared/clock.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {
@@ -18,7 +17,6 @@ import {reconcileIntervalMs, type Controllers} from './controllers.ts';
 import {completeRevertedRollout} from './deployment.ts';
 import {
 	createReleaseRecords,
-	createTransitionCheck,
 	getCustomLabels,
 	runHooks,
 	selectReleasesToPrune,
@@ -173,9 +171,7 @@ export type DeployResult = {readonly error: string} | {readonly signal: 'SIGINT'
 /** Delays that make each step of the demo visible. */
 const delaysMs = {build: 900, apply: 700, wait: 1400};
 
-const checkRollbackTransition = createTransitionCheck('rollback');
-
-const findUnservedResource = (
+export const findUnservedResource = (
 	objects: readonly ManifestObject[],
 	kinds: readonly ServedKind[],
 ): ManifestObject | undefined =>
@@ -203,10 +199,8 @@ const selectApplyMethod = (
  * After a rejected apply, Helm marks the previous revision superseded regardless of its status (verified with 3.22.0
  * and 4.3.1).
  */
-const markSuperseded = ({release: {json, status}}: SimulatedRelease): string =>
-	isReleaseStatus(status) && status !== 'superseded'
-		? setReleaseFields(json, {'info.status': checkRollbackTransition('last', status, 'superseded')})
-		: json;
+const markSuperseded = ({release}: SimulatedRelease): string =>
+	setReleaseFields(release.json, {'info.status': 'superseded'});
 
 export const listManifestObjects = (
 	{release, object}: SimulatedRelease,

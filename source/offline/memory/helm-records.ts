@@ -2,8 +2,6 @@ import type {Hook, Release} from '../../helm/types.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {matchesHelmSelector} from '../../release/history/identity.ts';
 import {selectRecordsToPrune} from '../../release/history/revisions.ts';
-import {statusTransitions, type TransitionTarget} from '../../release/history/transitions.ts';
-import type {ReleaseStatus} from '../../release/history/types.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteJson, toGoJson} from '../../release/record/edit-json.ts';
 import {encodeRelease} from '../../release/record/encode.ts';
@@ -177,24 +175,3 @@ export const runHooks = async (event: string, body: string, context: HookContext
 
 	return json;
 };
-
-/**
- * Returns a function that checks a status change against Helm's known transitions. An unknown transition is a bug in
- * the simulation, so it throws.
- */
-export const createTransitionCheck =
-	(operation: 'rollback' | 'uninstall') =>
-	(record: TransitionTarget, from: ReleaseStatus, to: ReleaseStatus): ReleaseStatus => {
-		const isKnown = statusTransitions.some(
-			candidate =>
-				candidate.operation === operation &&
-				candidate.record === record &&
-				candidate.from === from &&
-				candidate.to === to,
-		);
-		if (!isKnown) {
-			throw new Error(`Invalid status transition for ${operation}: ${from} to ${to}`);
-		}
-
-		return to;
-	};

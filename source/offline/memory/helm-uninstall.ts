@@ -6,16 +6,8 @@ import {
 	type ManifestObject,
 } from '../../manifest/objects.ts';
 import {blocksHelmBuild, splitManifest} from '../../manifest/split.ts';
-import {isReleaseStatus} from '../../release/history/status.ts';
-import {
-	createReleaseRecords,
-	createTransitionCheck,
-	getCustomLabels,
-	runHooks,
-	setReleaseFields,
-	type ReleaseName,
-} from './helm-records.ts';
-import type {HelmSimulation} from './helm-deploy.ts';
+import {findUnservedResource, type HelmSimulation} from './helm-deploy.ts';
+import {createReleaseRecords, getCustomLabels, runHooks, setReleaseFields, type ReleaseName} from './helm-records.ts';
 import {deleteObject, formatServerTimestamp} from './objects.ts';
 
 export type SimulatedUninstallRequest = ReleaseName & {
@@ -33,8 +25,6 @@ type SimulatedUninstallResult =
 	| {readonly signal: 'SIGINT'};
 
 const uninstallDelaysMs = {before: 700, delete: 900};
-
-const checkUninstallTransition = createTransitionCheck('uninstall');
 
 const failUninstall = (error: string, lines: readonly string[] = []): SimulatedUninstallResult => ({lines, error});
 
@@ -69,13 +59,11 @@ const deleteManifestResources = (
 	const {live, kinds, clock} = simulation;
 	const documents = splitManifest(manifest);
 	const objects = resolveManifestObjects(documents, request.namespace, kinds);
-	const kept = objects.filter(object => !hasNoResourcePolicy(object) && isKeptAtUninstall(object.document));
+	const kept = objects.filter(object => isKeptAtUninstall(object.document));
 	const candidates = objects.filter(object => hasNoResourcePolicy(object));
-	const isServed = ({apiVersion, kind}: ManifestObject): boolean =>
-		kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
 	const canBuild =
 		documents.every(({faults}) => !faults.some(fault => blocksHelmBuild(fault))) &&
-		candidates.every(object => isServed(object));
+		findUnservedResource(candidates, kinds) === undefined;
 	if (!canBuild) {
 		return null;
 	}
@@ -154,10 +142,7 @@ export const simulateUninstall = async (
 
 	const labels = getCustomLabels(last.object);
 	let json = setReleaseFields(last.release.json, {
-		'info.status':
-			isReleaseStatus(status) && status !== 'uninstalling'
-				? checkUninstallTransition('last', status, 'uninstalling')
-				: 'uninstalling',
+		'info.status': 'uninstalling',
 		'info.deleted': new Date(clock.now()).toISOString(),
 		'info.description': 'Deletion in progress (or silently failed)',
 	});
@@ -200,21 +185,10 @@ export const simulateUninstall = async (
 	}
 
 	if (keepHistory) {
-		const others = release
-			.history()
-			.filter(({object, version}) => object.labels['status'] === 'deployed' && version !== last.version);
-		for (const record of others) {
-			release.update(
-				setReleaseFields(record.release.json, {
-					'info.status': checkUninstallTransition('every-deployed', 'deployed', 'superseded'),
-				}),
-				record.object.labels,
-			);
-		}
-
+		release.supersedeDeployed();
 		save(
 			setReleaseFields(json, {
-				'info.status': checkUninstallTransition('last', 'uninstalling', 'uninstalled'),
+				'info.status': 'uninstalled',
 				'info.description': request.description ?? 'Uninstallation complete',
 			}),
 		);

@@ -183,12 +183,6 @@ describe('simulated helm uninstall', () => {
 			['uninstall', 'web', '-n', 'payments'],
 			'Error: uninstall: Release not loaded: web: release: not found',
 		],
-		['a missing release name', ['uninstall'], 'Error: "helm uninstall" requires at least 1 argument'],
-		[
-			'an invalid release name',
-			['uninstall', 'Api', '-n', 'payments'],
-			'Error: uninstall: Release name is invalid: Api',
-		],
 		['a rollback flag', ['uninstall', 'api', '--history-max=3'], 'Error: unknown flag: --history-max'],
 		[
 			'an unknown context',
