@@ -206,4 +206,7 @@ printLatencies(`${name} bottom and top`, await pressRepeatedly(screen, 'Gg', 100
 const filter = 'release-9 status:failed';
 await screen.press('/');
 printLatencies(`${name} typing a filter`, await pressRepeatedly(screen, filter + '\u{7F}'.repeat(filter.length), 200));
+process.stdout.write(
+	`  peak memory ${(process.resourceUsage().maxRSS / 1024).toFixed(0)} MiB, with the in-memory cluster\n`,
+);
 await screen.close();

@@ -89,7 +89,7 @@ export const truncateMiddle = (text: SafeText, columns: number): SafeText => {
 export const fitToWidth = (text: SafeText, columns: number, align: 'left' | 'right' = 'left'): SafeText => {
 	const shortened = truncateEnd(text, columns);
 	const padding = repeatSafeText(space, columns - getDisplayWidth(shortened));
-	return joinSafeText(align === 'left' ? [shortened, padding] : [padding, shortened]);
+	return (align === 'left' ? shortened + padding : padding + shortened) as SafeText;
 };
 
 /** Continuation lines keep the indentation, unless it would leave too little room for text. */

@@ -10,7 +10,6 @@ import {
 	justifyLine,
 	line,
 	measurePieces,
-	mergePieces,
 	piece,
 	truncatePieces,
 	type LineSpec,
@@ -74,12 +73,12 @@ export const Line = memo(
 		const palette = usePalette();
 		// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
 		const pieces = truncatePieces(
-			spec.pieces.map(({text, tone}) => piece(draw(text), tone)),
+			spec.pieces.map(part => (draw(part.text) === part.text ? part : piece(draw(part.text), part.tone))),
 			columns,
 		);
 		let plain = '';
 		let styled = '';
-		for (const {text, tone} of mergePieces(pieces)) {
+		for (const {text, tone} of pieces) {
 			plain += draw(text);
 			styled += applyStyle(draw(text), palette[tone]);
 		}

@@ -43,25 +43,6 @@ export const truncatePieces = (pieces: readonly TextPiece[], columns: number): T
 	return visible;
 };
 
-const isBlankPiece = ({text}: TextPiece): boolean => /^ *$/v.test(text);
-
-/** Merges adjacent pieces that share a style or are blank, because each piece adds rendering time. */
-export const mergePieces = (pieces: readonly TextPiece[]): TextPiece[] => {
-	const merged: TextPiece[] = [];
-	for (const next of pieces) {
-		const last = merged.at(-1);
-		if (last !== undefined && (last.tone === next.tone || isBlankPiece(next))) {
-			merged[merged.length - 1] = {text: joinSafeText([last.text, next.text]), tone: last.tone};
-		} else if (last !== undefined && isBlankPiece(last)) {
-			merged[merged.length - 1] = {text: joinSafeText([last.text, next.text]), tone: next.tone};
-		} else {
-			merged.push(next);
-		}
-	}
-
-	return merged;
-};
-
 /** Aligns one group left and the other right. The left group is truncated if both do not fit. */
 export const justifyLine = (left: readonly TextPiece[], right: readonly TextPiece[], columns: number): LineSpec => {
 	const availableColumns = columns - measurePieces(right);

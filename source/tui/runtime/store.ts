@@ -5,7 +5,7 @@ type Dispatch<M> = (message: M) => void;
 /** Keeps the UI state outside React. */
 export type Store<S, M> = {
 	readonly state: () => S;
-	/** Calls the listener after each state change. Returns a function that unsubscribes. */
+	/** Calls the listener once a message and those that it caused have changed the state. Returns a function that unsubscribes. */
 	readonly subscribe: (listener: () => void) => () => void;
 	readonly dispatch: Dispatch<M>;
 };
@@ -28,16 +28,9 @@ export const createStore = <S, M, C>({initial, update, perform}: StoreOptions<S,
 
 	const processMessage = (message: M): void => {
 		const {state: next, commands} = update(state, message);
-		const hasChanged = next !== state;
 		state = next;
 		for (const command of commands) {
 			perform(command, dispatch);
-		}
-
-		if (hasChanged) {
-			for (const listener of listeners) {
-				listener();
-			}
 		}
 	};
 
@@ -47,6 +40,7 @@ export const createStore = <S, M, C>({initial, update, perform}: StoreOptions<S,
 			return;
 		}
 
+		const before = state;
 		isDispatching = true;
 		try {
 			for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
@@ -55,6 +49,12 @@ export const createStore = <S, M, C>({initial, update, perform}: StoreOptions<S,
 		} finally {
 			isDispatching = false;
 			queue.length = 0;
+		}
+
+		if (state !== before) {
+			for (const listener of listeners) {
+				listener();
+			}
 		}
 	};
 
