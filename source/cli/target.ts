@@ -30,7 +30,7 @@ export const readReleaseOrOwner = async <T>(
 		return direct.ok ? ok({target: null, found: direct.value}) : direct;
 	}
 
-	const resolved = await resolveTarget(session, {namespace: options.namespace, name: positionals[0]!}, signal);
+	const resolved = await resolveTarget(session, positionals[0]!, options, signal);
 	if (!resolved.ok) {
 		// A dotted release name, or a namespace named like a kind, deserves the suggestions for releases.
 		const hasSuggestion = resolved.problem.code === 'not-found' && direct.problem.code === 'not-found';

@@ -12,6 +12,7 @@ import type {CachedSession, Session} from '../../session/types.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import type {SessionOptions} from '../../shared/session-options.ts';
 import {findRoutes, isNamedAfter, listOwnerKinds, looksLikePodName, parseHost} from './match.ts';
 
 export type TriageTarget = {
@@ -276,7 +277,8 @@ const failAmbiguous = (text: string, choices: readonly TriageTarget[]): Result<n
  */
 export const resolveTarget = async (
 	session: Session,
-	{namespace, name: text}: ReleaseQuery,
+	text: string,
+	{namespace, allNamespaces}: Pick<SessionOptions, 'namespace' | 'allNamespaces'>,
 	signal: AbortSignal,
 ): Promise<Result<TriageTarget | null>> => {
 	const discovery = await session.cluster?.discover(signal);
@@ -289,17 +291,20 @@ export const resolveTarget = async (
 	const current = namespace ?? session.location.namespace;
 	const nearby = await findInScope(search, text, current);
 	// Several namespaces can serve one host.
-	const isWide =
-		namespace === null && isResource && (nearby.length === 0 || isHost || session.location.allNamespaces);
+	const isSettled = !isHost && !allNamespaces && nearby.some(({isInferred}) => isInferred !== true);
+	const isWide = session.location.allNamespaces && isResource && !isSettled;
 	const wideSearch: Search = {...search, errors: []};
 	const found = [...nearby, ...(isWide ? await findInScope(wideSearch, text, null) : [])];
-	const choices = [...Map.groupBy(found, formatChoice).values()].map(([choice]) => choice!);
+	const live = found.filter(({isInferred}) => isInferred !== true);
+	const choices = [...Map.groupBy(live.length > 0 && !isHost ? live : found, formatChoice).values()].map(
+		([choice]) => choice!,
+	);
 	if (choices.length > 1) {
 		return failAmbiguous(text, choices);
 	}
 
 	const [target] = choices;
-	const [error] = [...search.errors, ...wideSearch.errors];
+	const [error] = [...search.errors, ...(nearby.length === 0 ? wideSearch.errors : [])];
 	if (target !== undefined) {
 		return ok(target.release === null && error !== undefined ? {...target, readError: error.message} : target);
 	}
