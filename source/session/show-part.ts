@@ -158,13 +158,13 @@ export const readRevisionPart = async (
 		return failUnreadableRevision(history, revision);
 	}
 
-	const read = extractReleasePart(release, revision, input, session);
+	const value = extractReleasePart(release, revision, input, session);
 	return signal.aborted
 		? fail('interrupted', 'Reading the record was interrupted.')
 		: ok({
 				release: {...history.release, revision: revision.revision},
 				part: input.part,
-				value: read.value,
+				value,
 				contents: null,
 				fault: revision.fault,
 			});
@@ -176,7 +176,7 @@ function extractReleasePart(
 	revision: Revision,
 	{part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>,
 	{redactor}: Pick<Session, 'redactor'>,
-): {readonly value: JsonValue} {
+): JsonValue {
 	function redactYaml(text: string): string {
 		return reveal ? text : redactor.yaml(text);
 	}
@@ -185,43 +185,22 @@ function extractReleasePart(
 		return reveal ? value : redactor.json(value, path);
 	}
 
-	switch (part) {
-		case 'values': {
-			return {
-				value: all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config'),
-			};
-		}
-
-		case 'manifest': {
-			return {value: redactYaml(release.manifest)};
-		}
-
-		case 'crds': {
-			return {value: redactYaml(readChartCrds(release))};
-		}
-
-		case 'hooks': {
-			return {value: release.hooks.map(hook => ({...hook, manifest: redactYaml(hook.manifest)}))};
-		}
-
-		case 'notes': {
-			return {value: release.notes};
-		}
-
-		case 'metadata': {
-			return {value: buildReleaseMetadata(release, revision)};
-		}
-
-		case 'record': {
-			return {
-				value: buildRedactedRecord(release, {
-					yaml: redactYaml,
-					json: redactJson,
-					whole: text => (reveal ? text : redactor.fingerprint(text)),
-				}),
-			};
-		}
-	}
+	const readers: Record<ReleasePart, () => JsonValue> = {
+		values: () =>
+			all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config'),
+		manifest: () => redactYaml(release.manifest),
+		crds: () => redactYaml(readChartCrds(release)),
+		hooks: () => release.hooks.map(hook => ({...hook, manifest: redactYaml(hook.manifest)})),
+		notes: () => release.notes,
+		metadata: () => buildReleaseMetadata(release, revision),
+		record: () =>
+			buildRedactedRecord(release, {
+				yaml: redactYaml,
+				json: redactJson,
+				whole: text => (reveal ? text : redactor.fingerprint(text)),
+			}),
+	};
+	return readers[part]();
 }
 
 const buildReleaseMetadata = (release: Release, {record: {object}, created, writer}: Revision): JsonValue => ({

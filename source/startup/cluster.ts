@@ -24,30 +24,12 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): Required<HelmRun
 	};
 
 	return {
-		async find(signal) {
-			const runner = await getRunner();
-			return runner.find(signal);
-		},
-		async running() {
-			const runner = await getRunner();
-			return runner.running();
-		},
-		async help(subcommand, signal) {
-			const runner = await getRunner();
-			return runner.help!(subcommand, signal);
-		},
-		async render(request, signal) {
-			const runner = await getRunner();
-			return runner.render!(request, signal);
-		},
-		async template(request, signal) {
-			const runner = await getRunner();
-			return runner.template!(request, signal);
-		},
-		async fetchChart(request, signal) {
-			const runner = await getRunner();
-			return runner.fetchChart!(request, signal);
-		},
+		find: async (...input) => getRunner().then(async runner => runner.find(...input)),
+		running: async (...input) => getRunner().then(async runner => runner.running(...input)),
+		help: async (...input) => getRunner().then(async runner => runner.help!(...input)),
+		render: async (...input) => getRunner().then(async runner => runner.render!(...input)),
+		template: async (...input) => getRunner().then(async runner => runner.template!(...input)),
+		fetchChart: async (...input) => getRunner().then(async runner => runner.fetchChart!(...input)),
 		async *run(arguments_, signal, inputs) {
 			const runner = await getRunner();
 			return yield* runner.run(arguments_, signal, inputs);

@@ -23,13 +23,10 @@ import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
 type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const sanitizeOptionalText = (text: string | null, {output}: RenderContext): SafeJson =>
-	text === null ? null : output.text(text);
-
 const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({
-	name: sanitizeOptionalText(name, context),
-	version: sanitizeOptionalText(version, context),
-	appVersion: sanitizeOptionalText(appVersion, context),
+	name: context.output.text(name),
+	version: context.output.text(version),
+	appVersion: context.output.text(appVersion),
 });
 
 const serializeDiffChange = (
@@ -44,7 +41,7 @@ const serializeDiffChange = (
 });
 
 const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, context: RenderContext): SafeJson => ({
-	address: sanitizeOptionalText(address, context),
+	address: context.output.text(address),
 	path: context.output.text(formatFieldPath(path)),
 	before: toSafeJson(before, context.output.text),
 	after: toSafeJson(after, context.output.text),
@@ -53,11 +50,11 @@ const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, c
 const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): SafeJson => {
 	const redactChange = createObjectDiffRedactor(context.redactor, object);
 	return {
-		address: sanitizeOptionalText(object.address, context),
+		address: context.output.text(object.address),
 		hook: object.hook,
-		source: sanitizeOptionalText(object.source, context),
+		source: context.output.text(object.source),
 		state: safeLiteral(object.state),
-		why: sanitizeOptionalText(object.why, context),
+		why: context.output.text(object.why),
 		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
 		faults: object.faults.map(({side, code, message, line, column}) => ({
 			side: safeLiteral(side),
@@ -82,7 +79,7 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 		replicas: diff.replicas.map(change => serializeSummaryChange(change, context)),
 		values: {
 			computed: diff.values.computed,
-			why: sanitizeOptionalText(diff.values.why, context),
+			why: context.output.text(diff.values.why),
 			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
 		},
 		objects: diff.objects.map(object => serializeResourceDiff(object, context)),

@@ -37,14 +37,8 @@ const serializeDriftReport = (
 	objects: objects.map(object => serializeResourceDrift(object, context)),
 	summary,
 	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, context)),
-	unknown: unknown.map(({what, verb}) => ({
-		what: context.output.text(what),
-		verb: verb === null ? null : context.output.text(verb),
-	})),
+	unknown: unknown.map(({what, verb}) => ({what: context.output.text(what), verb: context.output.text(verb)})),
 });
-
-const sanitizeOptionalText = (text: string | null, {output}: Pick<RenderContext, 'output'>): SafeJson =>
-	text === null ? null : output.text(text);
 
 /**
  * The effect of a `drift.ignore` rule. `folded` counts the differences it ignored, and `idle` explains why it matched
@@ -56,10 +50,10 @@ const serializeIgnoreRuleUsage = (
 	context: RenderContext,
 ): SafeJson => ({
 	rule: number,
-	file: sanitizeOptionalText(file, context),
+	file: context.output.text(file),
 	line,
 	paths: paths.map(path => context.output.text(path)),
-	reason: sanitizeOptionalText(reason, context),
+	reason: context.output.text(reason),
 	objects,
 	folded,
 	idle: idle === null ? null : safeLiteral(idle),
@@ -76,7 +70,7 @@ const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): Sa
 	return {
 		address: output.text(object.address),
 		state: safeLiteral(object.state),
-		why: sanitizeOptionalText(object.why, context),
+		why: context.output.text(object.why),
 		method: safeLiteral(object.method),
 		changes: object.changes.map(change => serializeDriftChange(change, serializers, context)),
 		folded: object.folded.map(folded => serializeIgnoredDifference(folded, serializers, context)),
@@ -99,11 +93,11 @@ export const serializeFieldManager = (
 ): Readonly<Record<string, SafeJson>> => {
 	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
 	return {
-		manager: sanitizeOptionalText(manager, context),
-		operation: sanitizeOptionalText(operation, context),
-		subresource: sanitizeOptionalText(subresource, context),
-		time: sanitizeOptionalText(time, context),
-		writer: sanitizeOptionalText(label, context),
+		manager: context.output.text(manager),
+		operation: context.output.text(operation),
+		subresource: context.output.text(subresource),
+		time: context.output.text(time),
+		writer: context.output.text(label),
 	};
 };
 
@@ -150,20 +144,20 @@ const serializeExtraField = (
 
 const serializeHealth = ({status, reason, pods, events, log}: Health, context: RenderContext): SafeJson => ({
 	status: safeLiteral(status),
-	reason: sanitizeOptionalText(reason, context),
+	reason: context.output.text(reason),
 	pods: pods.map(pod => ({
 		name: context.output.name(pod.name),
-		phase: sanitizeOptionalText(pod.phase, context),
+		phase: context.output.text(pod.phase),
 		ready: pod.ready,
 		restarts: pod.restarts,
-		reason: sanitizeOptionalText(pod.reason, context),
+		reason: context.output.text(pod.reason),
 	})),
 	events: events.map(event => ({
 		object: context.output.text(event.object),
 		reason: context.output.text(event.reason),
 		message: context.output.text(event.message),
 		count: event.count,
-		time: sanitizeOptionalText(event.time, context),
+		time: context.output.text(event.time),
 	})),
 	log: log.map(context.output.text),
 });

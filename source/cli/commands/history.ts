@@ -40,10 +40,10 @@ const formatJournalTable = async (entries: readonly JournalEntry[], output: Outp
 					journalColumns,
 					auditEntries.map(entry => [
 						createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
-						createTableCell(entry.person === null ? unknownMarker : output.line(entry.person)),
+						createTableCell(output.line(entry.person) ?? unknownMarker),
 						createTableCell(output.line(entry.action)),
 						createTableCell(output.line(formatAuditResult(entry))),
-						createTableCell(entry.backupId === null ? unknownMarker : output.command(entry.backupId)),
+						createTableCell(output.command(entry.backupId) ?? unknownMarker),
 					]),
 					output,
 				),
@@ -54,12 +54,12 @@ const formatJournalTable = async (entries: readonly JournalEntry[], output: Outp
 const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson =>
 	entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
 		time: output.text(time),
-		person: person === null ? null : output.text(person),
+		person: output.text(person),
 		action: output.text(action),
-		digest: digest === null ? null : output.name(digest),
-		step: step === null ? null : output.text(step),
+		digest: output.name(digest),
+		step: output.text(step),
 		result: output.text(result),
-		reason: reason === null ? null : output.text(reason),
+		reason: output.text(reason),
 		details: details.map(detail => output.text(detail)),
 	}));
 

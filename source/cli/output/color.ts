@@ -57,19 +57,10 @@ export const sanitizeReleaseStatus = (status: string | null, {line}: Output): Sa
 };
 
 // `before` and `after` avoid red and green, because neither side of a diff is good or bad.
-const tonesByLineRole: Readonly<Record<LineStyle, Tone>> = {
-	good: 'good',
-	attention: 'attention',
-	bad: 'bad',
-	quiet: 'quiet',
-	strong: 'strong',
-	before: 'progress',
-	after: 'attention',
-	plain: 'plain',
-};
+const getLineTone = (role: LineStyle): Tone => (role === 'before' ? 'progress' : role === 'after' ? 'attention' : role);
 
 export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] =>
 	lines.map(({text, role}) => {
 		const line = output.text(text);
-		return output.color ? colorize(line, tonesByLineRole[role]) : line;
+		return output.color ? colorize(line, getLineTone(role)) : line;
 	});

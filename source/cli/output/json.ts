@@ -32,12 +32,7 @@ export const formatDecodeErrorCell = ({code, layer, offset}: DecodeError): SafeT
 export const serializeReleaseReference = (
 	{namespace, name, revision, driver}: ReleaseReference,
 	output: Output,
-): SafeJson => ({
-	namespace: namespace === null ? null : output.name(namespace),
-	name: output.name(name),
-	revision,
-	driver: safeLiteral(driver),
-});
+): SafeJson => ({namespace: output.name(namespace), name: output.name(name), revision, driver: safeLiteral(driver)});
 
 /** Formats a release as `NAMESPACE/NAME`. */
 export const formatReleaseReference = (

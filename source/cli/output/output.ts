@@ -115,24 +115,30 @@ const createProgressLine = (host: Host): ProgressLine => {
 	};
 };
 
+/** Null passes through, as it stands for an unknown value in JSON. */
+type Sanitizer = <T extends string | null>(data: T) => T extends string ? SafeText : null;
+
+const allowNull = (sanitize: (data: string) => SafeText): Sanitizer =>
+	(data => (data === null ? null : sanitize(data))) as Sanitizer;
+
 /**
  * Writes all CLI output, and only prints `SafeText`. Data goes to standard output, everything else to standard error.
  */
 export type Output = {
 	/** Redacts text, keeping line breaks. */
-	readonly text: (data: string) => SafeText;
+	readonly text: Sanitizer;
 	/** Redacts text and collapses its whitespace to a single line. */
-	readonly line: (data: string) => SafeText;
+	readonly line: Sanitizer;
 	/**
 	 * Sanitizes a resource, namespace or release name. A valid Kubernetes name is never redacted, even if it equals a
 	 * Secret value.
 	 */
-	readonly name: (data: string) => SafeText;
+	readonly name: Sanitizer;
 	/**
 	 * Sanitizes a suggested command without redacting it. It contains only names and our flags, and redacting a name
 	 * would change the command.
 	 */
-	readonly command: (data: string) => SafeText;
+	readonly command: Sanitizer;
 	/** Writes to standard output, with a line break at the end. */
 	readonly print: (text: SafeText) => void;
 	readonly json: (value: SafeJson) => void;
@@ -175,10 +181,10 @@ export const createOutput = (host: Host, redactor: Redactor, color: boolean): Ou
 	};
 
 	return {
-		text,
-		line,
-		name: data => (isKubernetesName(data) ? (data as SafeText) : line(data)),
-		command: data => stripControlCharacters(data, 'mark') as SafeText,
+		text: allowNull(text),
+		line: allowNull(line),
+		name: allowNull(data => (isKubernetesName(data) ? (data as SafeText) : line(data))),
+		command: allowNull(data => stripControlCharacters(data, 'mark') as SafeText),
 		print,
 		json(value) {
 			print(stringifySafeJson(value));

@@ -136,8 +136,8 @@ const serializeManifestContents = (
 	output: Output,
 ): Readonly<Record<string, SafeJson>> => ({
 	objects: objects.map(({address, source, line, faults: errors}) => ({
-		address: address === null ? null : output.text(address),
-		source: source === null ? null : output.text(source),
+		address: output.text(address),
+		source: output.text(source),
 		line,
 		faults: errors.map(error => ({
 			code: safeLiteral(error.code),

@@ -23,60 +23,45 @@ const serializeDecodedRecord = (
 ): SafeJson => ({
 	object: {
 		kind: object.kind === null ? null : safeLiteral(object.kind),
-		namespace: sanitizeOptionalName(object.namespace, output),
-		name: sanitizeOptionalName(object.name, output),
+		namespace: output.name(object.namespace),
+		name: output.name(object.name),
 	},
 	driver: driver === null ? null : safeLiteral(driver),
 	ok,
-	release: release === null ? serializeHelm2Release(helm2, output) : serializeDecodedRelease(release, output),
+	release: serializeDecodedRelease(release ?? helm2, output),
 	layers: layers.map(layer => ({layer: safeLiteral(layer.layer), ok: layer.ok, bytes: layer.bytes})),
 	sizes: {payload: sizes.payload, json: sizes.json, parts: {...sizes.parts}},
 	mismatches: mismatches.map(mismatch => serializeMismatch(mismatch, output)),
 	fault: serializeDecodeError(fault, output),
 });
 
-const serializeDecodedRelease = (release: Release, output: Output): SafeJson => ({
-	name: sanitizeOptionalName(release.name, output),
-	namespace: sanitizeOptionalName(release.namespace, output),
-	version: release.version,
-	status: sanitizeReleaseStatus(release.status, output),
-	description: sanitizeOptionalText(release.description, output),
-	firstDeployed: toUtcTimestamp(release.firstDeployed),
-	lastDeployed: toUtcTimestamp(release.lastDeployed),
-	applyMethod: sanitizeOptionalName(release.applyMethod, output),
-	chart: {
-		name: sanitizeOptionalName(release.chart.name, output),
-		version: sanitizeOptionalName(release.chart.version, output),
-		appVersion: sanitizeOptionalName(release.chart.appVersion, output),
-	},
-});
-
-/** Only the labels of a Helm 2 record are read, not its body. */
-const serializeHelm2Release = (facts: Helm2Metadata | null, output: Output): SafeJson =>
-	facts === null
-		? null
-		: {
-				name: sanitizeOptionalName(facts.name, output),
-				namespace: null,
-				version: facts.version,
-				status: sanitizeReleaseStatus(facts.status, output),
-				description: null,
-				firstDeployed: null,
-				lastDeployed: null,
-				applyMethod: null,
-				chart: {name: null, version: null, appVersion: null},
-			};
+/** Only the labels of a Helm 2 record are read, so it lacks most fields. */
+const serializeDecodedRelease = (
+	release: (Helm2Metadata & Partial<Release>) | Release | null,
+	output: Output,
+): SafeJson =>
+	release && {
+		name: output.name(release.name),
+		namespace: output.name(release.namespace ?? null),
+		version: release.version,
+		status: sanitizeReleaseStatus(release.status, output),
+		description: output.text(release.description ?? null),
+		firstDeployed: toUtcTimestamp(release.firstDeployed ?? null),
+		lastDeployed: toUtcTimestamp(release.lastDeployed ?? null),
+		applyMethod: output.name(release.applyMethod ?? null),
+		chart: {
+			name: output.name(release.chart?.name ?? null),
+			version: output.name(release.chart?.version ?? null),
+			appVersion: output.name(release.chart?.appVersion ?? null),
+		},
+	};
 
 const serializeMismatch = ({field, body, label, object}: RecordMismatch, output: Output): SafeJson => ({
 	field: safeLiteral(field),
-	body: sanitizeOptionalName(body, output),
-	label: sanitizeOptionalName(label, output),
-	object: sanitizeOptionalName(object, output),
+	body: output.name(body),
+	label: output.name(label),
+	object: output.name(object),
 });
-
-const sanitizeOptionalName = (data: string | null, {name}: Output): SafeJson => (data === null ? null : name(data));
-
-const sanitizeOptionalText = (data: string | null, {text}: Output): SafeJson => (data === null ? null : text(data));
 
 const unknownMarker = safeLiteral('·');
 const slash = safeLiteral('/');
@@ -217,17 +202,12 @@ const formatRecordDetails = (record: DecodedRecord, output: Output): SafeText =>
 	);
 };
 
-const formatMismatch = ({field, body, label, object}: RecordMismatch, output: Output): SafeText => {
-	const values = [
-		...formatMismatchValue(safeLiteral('body'), body, output),
-		...formatMismatchValue(safeLiteral('label'), label, output),
-		...formatMismatchValue(safeLiteral('object'), object, output),
-	];
-	return safeText`${safeLiteral(field)} mismatch: ${joinSafeText(values, safeLiteral(', '))}`;
+const formatMismatch = (mismatch: RecordMismatch, {name}: Output): SafeText => {
+	const values = (['body', 'label', 'object'] as const).flatMap(source =>
+		mismatch[source] === null ? [] : [safeText`${safeLiteral(source)} has ${name(mismatch[source])}`],
+	);
+	return safeText`${safeLiteral(mismatch.field)} mismatch: ${joinSafeText(values, safeLiteral(', '))}`;
 };
-
-const formatMismatchValue = (source: SafeText, value: string | null, {name}: Output): SafeText[] =>
-	value === null ? [] : [safeText`${source} has ${name(value)}`];
 
 const formatLayer = ({layer, ok, bytes: size}: LayerReport): SafeText => {
 	if (!ok) {

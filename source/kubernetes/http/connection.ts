@@ -130,7 +130,7 @@ export type Connection = {
 };
 
 /** A write to one resource. `PATCH` bodies use JSON Patch. */
-export type ApiWriteRequest = {
+type ApiWriteRequest = {
 	readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 	readonly path: string;
 	readonly text: string;

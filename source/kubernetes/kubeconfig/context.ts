@@ -1,6 +1,7 @@
 import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import type {SessionOptions} from '../../shared/session-options.ts';
 import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
 import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-connection.ts';
 import {
@@ -55,15 +56,10 @@ export const resolveDriver = (
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Command-line flags that select the cluster. Omitted flags are null. */
-export type ClusterSelectionFlags = {
-	readonly kubeconfig: string | null;
-	readonly context: string | null;
-	readonly asUser?: string | null;
-	readonly asGroups?: readonly string[];
-	readonly namespace: string | null;
-	readonly allNamespaces: boolean;
-	readonly driver: string | null;
-};
+export type ClusterSelectionFlags = Pick<
+	SessionOptions,
+	'kubeconfig' | 'context' | 'asUser' | 'asGroups' | 'namespace' | 'allNamespaces' | 'driver'
+>;
 
 /** The session's cluster, namespace and storage driver, resolved once for all API requests and Helm processes. */
 export type KubernetesTarget = {

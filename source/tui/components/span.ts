@@ -1,4 +1,4 @@
-import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeLeadingColumns, truncateEnd} from '../../shared/text-layout.ts';
 import type {Tone} from '../theme.ts';
 

@@ -4,14 +4,7 @@ import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
 import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type ViewProperties} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
 import type {Question} from '../state/intent.ts';
-import {
-	applyEditKey,
-	createTextInput,
-	emptyTextInput,
-	pasteIntoInput,
-	splitAtCaret,
-	type TextInput,
-} from '../state/line-edit.ts';
+import {applyEditEvent, createTextInput, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {useGlyphs, type Glyphs} from '../theme.ts';
 
@@ -68,26 +61,16 @@ const submitAnswer = (state: PromptState): ModalUpdate<PromptState> => {
 };
 
 const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<PromptState> => {
-	switch (event.kind) {
-		case 'key': {
-			const edited = applyEditKey(state.line, event.key);
-			return keepModalOpen(edited === null ? state : {...state, line: edited, inputError: null});
-		}
-
-		case 'paste': {
-			return keepModalOpen({...state, line: pasteIntoInput(state.line, event.text), inputError: null});
-		}
-
-		case 'verb': {
-			if (event.verb === 'open') {
-				return submitAnswer(state);
-			}
-
-			return event.verb === 'back'
-				? closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'})
-				: keepModalOpen(state);
-		}
+	if (event.kind !== 'verb') {
+		const edited = applyEditEvent(state.line, event);
+		return keepModalOpen(edited === null ? state : {...state, line: edited, inputError: null});
 	}
+
+	if (event.verb === 'back') {
+		return closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'});
+	}
+
+	return event.verb === 'open' ? submitAnswer(state) : keepModalOpen(state);
 };
 
 export const promptModal: Modal<

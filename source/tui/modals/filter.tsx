@@ -2,7 +2,7 @@ import type {ReactElement} from 'react';
 import {Lines, renderInputLine} from '../components/lines.tsx';
 import type {ViewProperties} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
-import {applyEditKey, createTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {applyEditEvent, createTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {useGlyphs} from '../theme.ts';
 
@@ -31,12 +31,8 @@ const applyFilterEdit = (state: FilterState, line: TextInput | null): ModalUpdat
 
 /** Applies each edit to the screen immediately. Enter keeps the query and Escape restores the previous one. */
 const updateFilter = (state: FilterState, event: ModalEvent): ModalUpdate<FilterState> => {
-	if (event.kind === 'key') {
-		return applyFilterEdit(state, applyEditKey(state.line, event.key));
-	}
-
-	if (event.kind === 'paste') {
-		return applyFilterEdit(state, pasteIntoInput(state.line, event.text));
+	if (event.kind !== 'verb') {
+		return applyFilterEdit(state, applyEditEvent(state.line, event));
 	}
 
 	switch (event.verb) {

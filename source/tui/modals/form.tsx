@@ -5,7 +5,7 @@ import {Lines, renderCursor, renderInputLine, renderParagraph} from '../componen
 import {gap, line, piece, type ViewProperties} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
 import type {Intent} from '../state/intent.ts';
-import {applyEditKey, createTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {applyEditEvent, createTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent} from '../state/screen.ts';
 import {useGlyphs} from '../theme.ts';
 
@@ -50,7 +50,7 @@ const choiceOffsets: Readonly<Record<string, number>> = {right: 1, space: 1, lef
 
 const editField = ({choices}: FormField, value: TextInput, event: Exclude<ModalEvent, {kind: 'verb'}>): TextInput => {
 	if (choices === undefined) {
-		return event.kind === 'paste' ? pasteIntoInput(value, event.text) : (applyEditKey(value, event.key) ?? value);
+		return applyEditEvent(value, event) ?? value;
 	}
 
 	const offset = event.kind === 'key' ? (choiceOffsets[event.key.name] ?? 0) : 0;

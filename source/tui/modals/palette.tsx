@@ -1,10 +1,10 @@
 import type {ReactElement} from 'react';
 import {safeLiteral, safeText} from '../../shared/safe-text.ts';
 import {fitToWidth} from '../../shared/text-layout.ts';
-import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {Lines, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
 import {gap, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
 import {bind, formatKeyName, type Binding} from '../keys/table.ts';
-import {applyEditKey, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
 import {useGlyphs} from '../theme.ts';
@@ -104,12 +104,8 @@ const setPaletteQuery = (state: PaletteState, line: TextInput | null): ModalUpda
 	);
 
 const updatePalette = (state: PaletteState, event: ModalEvent, height: number): ModalUpdate<PaletteState> => {
-	if (event.kind === 'key') {
-		return setPaletteQuery(state, applyEditKey(state.line, event.key));
-	}
-
-	if (event.kind === 'paste') {
-		return setPaletteQuery(state, pasteIntoInput(state.line, event.text));
+	if (event.kind !== 'verb') {
+		return setPaletteQuery(state, applyEditEvent(state.line, event));
 	}
 
 	const found = searchCommands(state.bindings, state.line.text);
@@ -158,9 +154,7 @@ export const PaletteView = ({model, columns, height}: ViewProperties<PaletteMode
 		{
 			selected: current,
 			pieces: [
-				gap(1),
-				current ? piece(glyphs.cursor) : gap(1),
-				gap(1),
+				...renderCursor(current, glyphs),
 				piece(fitToWidth(keys, paletteKeyColumnWidth), unavailable === null ? 'accent' : 'quiet'),
 				gap(1),
 				piece(label, unavailable === null ? 'plain' : 'quiet'),

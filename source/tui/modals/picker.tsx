@@ -4,7 +4,7 @@ import {fitToWidth, getDisplayWidth, takeTrailingColumns} from '../../shared/tex
 import {Lines, renderCursor, renderInputLine} from '../components/lines.tsx';
 import {gap, line, piece, type ViewProperties} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
-import {applyEditKey, emptyTextInput, pasteIntoInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
 import {useGlyphs} from '../theme.ts';
@@ -21,11 +21,7 @@ type PickerInput = {
 	readonly unlisted?: RegExp;
 };
 
-export type PickerState = PickerInput & {
-	readonly kind: 'picker';
-	readonly input: TextInput;
-	readonly position: ListPosition;
-};
+type PickerState = PickerInput & {readonly kind: 'picker'; readonly input: TextInput; readonly position: ListPosition};
 
 type PickerModel = {
 	readonly kind: 'picker';
@@ -60,8 +56,7 @@ export function replaceChoices(state: PickerState, choices: readonly Choice[]): 
 
 function updatePicker(state: PickerState, event: ModalEvent, height: number): ModalUpdate<PickerState> {
 	if (event.kind !== 'verb') {
-		const input =
-			event.kind === 'key' ? applyEditKey(state.input, event.key) : pasteIntoInput(state.input, event.text);
+		const input = applyEditEvent(state.input, event);
 		return keepModalOpen(input === null ? state : {...state, input, position: initialListPosition});
 	}
 

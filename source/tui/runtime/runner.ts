@@ -9,36 +9,6 @@ export type EffectHandlers = {
 	) => AsyncTask<EffectSignatures[U]['value']>;
 };
 
-/** Describes each running effect in error messages. */
-const effectDescriptions: Readonly<Record<EffectName, string>> = {
-	'find-helm': 'looking for Helm',
-	'list-releases': 'listing releases',
-	'watch-releases': 'watching releases',
-	'watch-health': 'watching workloads',
-	'check-releases': 'reading release records',
-	'triage-release': 'diagnosing the release',
-	'read-part': 'reading the release record',
-	'annotate-values': 'checking the values',
-	'read-drift': 'checking for drift',
-	'read-sequence': 'reading the order',
-	'read-object': 'formatting a resource',
-	'read-diff': 'comparing two revisions',
-	'read-acts': 'reading the journal',
-	'list-containers': 'listing containers',
-	'list-events': 'listing events',
-	'read-log': 'reading a log',
-	'describe-revisions': 'comparing revisions',
-	'write-report': 'writing the report',
-	'list-namespaces': 'listing namespaces',
-	'list-changes': 'reading recent changes',
-	'list-repairs': 'checking for available repairs',
-	'list-backups': 'listing backups',
-	planAction: 'planning an action',
-	'plan-group': 'planning a group action',
-	'execute-group': 'running a group plan',
-	execute: 'running a plan',
-};
-
 type ActiveEffect = {readonly effect: Effect; readonly controller: AbortController};
 
 export type EffectRunner = {
@@ -58,8 +28,7 @@ export type EffectRunner = {
 const toInternalError = (use: EffectName, error: unknown): Result<never> =>
 	fail(
 		'bug',
-		`Internal error while ${effectDescriptions[use]}: ` +
-			(error instanceof Error ? `${error.name}: ${error.message}` : String(error)),
+		`Internal error in ${use}: ` + (error instanceof Error ? `${error.name}: ${error.message}` : String(error)),
 		'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
 	);
 
@@ -135,7 +104,7 @@ export const createEffectRunner = (
 			if (activeWrite !== undefined) {
 				const {problem} = fail(
 					'declined',
-					`Not started: already ${effectDescriptions[activeWrite.effect.use]}. Only one action can run at a time.`,
+					'Not started: already running a plan. Only one action can run at a time.',
 					'Wait for it to finish.',
 				);
 				emit(effect, {kind: 'refused', problem});

@@ -1,4 +1,5 @@
 import type {Keystroke} from '../keys/keystroke.ts';
+import type {ModalEvent} from './screen.ts';
 
 /** A single-line text input. `at` is the caret position in graphemes. */
 export type TextInput = {readonly text: string; readonly at: number};
@@ -40,6 +41,15 @@ export const pasteIntoInput = (line: TextInput, text: string): TextInput =>
 			.filter(part => part !== '')
 			.join(' '),
 	);
+
+/** Returns null for an event that does not edit text. */
+export const applyEditEvent = (line: TextInput, event: ModalEvent): TextInput | null => {
+	if (event.kind === 'paste') {
+		return pasteIntoInput(line, event.text);
+	}
+
+	return event.kind === 'key' ? applyEditKey(line, event.key) : null;
+};
 
 /** Returns null if the key is not an editing key. */
 export const applyEditKey = (line: TextInput, key: Keystroke): TextInput | null => {
