@@ -218,6 +218,11 @@ describe('errors of a running container', () => {
 		['the container has just started', times(7, error), 0],
 		['a retry succeeded', [...times(30, error), 'INFO connected'], 0],
 		['they ended silently', times(30, error), 15],
+		[
+			'a request succeeded after them',
+			[error, ...times(5, request(200)), ...times(12, error, request(500)), request(200)],
+			0,
+		],
 		['they are rare', times(10, ...times(19, success), error), 0],
 		['requests succeed again', [...times(30, request(502)), request(200)], 0],
 	])('are not sustained if %s', (_title, lines, silence) => {

@@ -147,7 +147,7 @@ function parseHeader(line: string): EntryHeader {
 const stackFramePattern =
 	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$)/v;
 const detailPattern = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LINE \d+|Caused by|Require stack|Stack trace):/v;
-const tracebackPattern = /^Traceback \(most recent/v;
+const tracebackPattern = /^Traceback \((?:most recent call|innermost) last/v;
 const chainedTracebackPattern = /^(?:During handling of|The above exception was)/v;
 
 const causePattern = /^\s*(?:Caused by|\[cause\]): |^ *-{3}> |^(?=(?:\w+\.)+\w*(?:Exception|Error)(?::|$))/v;

@@ -42,7 +42,9 @@ const listSpecificWords = ({message}: LogEntry): readonly string[] =>
 export const isSpecific = (entry: LogEntry): boolean => listSpecificWords(entry).length > 0;
 
 export const reportsSuccess = (entry: LogEntry): boolean =>
-	successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry);
+	entry.request === null
+		? successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry)
+		: entry.request.status < 400;
 
 const mentionsError = ({message}: LogEntry): boolean =>
 	errorPattern.test(message.replaceAll(harmlessMentionPattern, ''));

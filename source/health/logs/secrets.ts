@@ -1,9 +1,9 @@
 import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {Session} from '../../session/types.ts';
-import type {ApiObject, JsonValue} from '../../shared/json.ts';
+import type {ApiObject} from '../../shared/json.ts';
 
-type SecretReference = {readonly namespace: string | null; readonly name: string; readonly isOptional: boolean};
+type SecretReference = {readonly namespace: string | null; readonly name: string; readonly mayBeAbsent: boolean};
 
 /** The Secrets that a pod's containers can read, through variables or volumes. */
 function listSecretReferences(pod: ApiObject): readonly SecretReference[] {
@@ -21,7 +21,11 @@ function listSecretReferences(pod: ApiObject): readonly SecretReference[] {
 		const name = textAt(source, 'name') ?? textAt(source, 'secretName');
 		return name === null
 			? []
-			: {namespace: textAt(pod, 'metadata.namespace'), name, isOptional: source['optional'] === true};
+			: {
+					namespace: textAt(pod, 'metadata.namespace'),
+					name,
+					mayBeAbsent: source['optional'] === true || textAt(pod, 'status.phase') === 'Pending',
+				};
 	});
 }
 
@@ -41,7 +45,7 @@ export async function learnPodSecrets(
 			listAt(pod, 'spec.containers').map(({env, args, command}) => [env, args, command]),
 		]);
 	for (const [pod] of Map.groupBy(pods, getTemplateKey).values()) {
-		redactor.learnJson({...pod, metadata: {...objectAt(pod, 'metadata'), managedFields: null}} as JsonValue);
+		redactor.learnJson({...pod, metadata: {...objectAt(pod, 'metadata'), managedFields: null}});
 	}
 
 	for (const pod of pods) {
@@ -52,7 +56,7 @@ export async function learnPodSecrets(
 		pods.flatMap(pod => listSecretReferences(pod)).map(item => [`${item.namespace}/${item.name}`, item]),
 	);
 	const failures = await Promise.all(
-		references.values().map(async ({namespace, name, isOptional}) => {
+		references.values().map(async ({namespace, name, mayBeAbsent}) => {
 			// A batch would be served by listing every Secret in the namespace, including release records.
 			const [result] = (await cluster?.read([{apiVersion: 'v1', kind: 'Secret', namespace, name}], signal)) ?? [];
 			const subject = `logs may show values of Secret/${name}`;
@@ -66,7 +70,7 @@ export async function learnPodSecrets(
 			}
 
 			const isAbsent = result?.value.found === 'absent';
-			return isAbsent && isOptional
+			return isAbsent && mayBeAbsent
 				? []
 				: {what: `${subject}: it ${isAbsent ? 'does not exist' : 'is not in the input'}`, verb: null};
 		}),

@@ -51,14 +51,16 @@ function measureSeries(
 	errors: readonly LogEntry[],
 ): {readonly share: number; readonly trailing: readonly LogEntry[]; readonly hasPaused: boolean} {
 	const positions = errors.slice(-maxRecentErrors).map(error => series.indexOf(error));
-	const longestRun = Math.max(0, ...positions.slice(1).map((position, index) => position - positions[index]! - 1));
+	const runs = positions.slice(1).map((position, index) => position - positions[index]! - 1);
+	// The longest run may separate two incidents.
+	const usualRun = runs.toSorted((a, b) => b - a)[1] ?? 0;
 	const trailing = series.slice(positions.at(-1)! + 1);
 	const getShare = (count: number): number => count / (series.length - positions.at(-count)!);
 	return {
 		// An isolated error long ago must not dilute a trend that has just begun.
 		share: Math.max(getShare(positions.length), getShare(Math.min(minErrors, positions.length)) / 2),
 		trailing,
-		hasPaused: trailing.length > 2 * longestRun,
+		hasPaused: trailing.length > 2 * usualRun,
 	};
 }
 
@@ -92,7 +94,10 @@ function areErrorsSustained(
 		return false;
 	}
 
-	const {share, trailing, hasPaused} = measureSeries(entries, errors);
+	const {share, trailing, hasPaused} = measureSeries(
+		entries.filter(entry => entry.request === null || !isError(entry)),
+		errors,
+	);
 	if (
 		!isFrequent(share, errors, earlier) ||
 		(hasPaused && (trailing.length >= 3 || trailing.some(entry => reportsSuccess(entry))))
