@@ -1,4 +1,4 @@
-import {maxEventsPerNamespace} from '../../health/collect.ts';
+import {maxEventsPerNamespace} from '../../health/related.ts';
 import {parseWarningEvents} from '../../health/events.ts';
 import type {EventRecord} from '../../health/types.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';

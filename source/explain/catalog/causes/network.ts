@@ -48,6 +48,10 @@ export const networkCauses: CauseEntries = {
 		title: 'The application cannot resolve a Service that does not exist',
 		fix: 'Create it, or correct the host',
 	},
+	'dependency-restarted': {
+		title: 'A client logged errors until its server was ready again',
+		fix: 'Send a request, then run triage again',
+	},
 	'connection-lost': {title: 'A client keeps failing after its server restarted', fix: 'Run helm-triage restart'},
 	'autoscaler-target-missing': {title: 'scaleTargetRef cannot be resolved', fix: 'Patch the target'},
 	'autoscaler-request-missing': {title: 'A container lacks the measured request', fix: 'Set the request'},

@@ -1,4 +1,5 @@
 /** Traces the failure of a client to the server that it uses. */
+import {isError} from '../../../health/logs/errors.ts';
 import {
 	getContainerStartTime,
 	getName,
@@ -16,7 +17,7 @@ import {
 	connectionErrorPattern,
 	nameResolutionErrorPattern,
 } from '../../blame/failure-kinds.ts';
-import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
+import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../recommend/options.ts';
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
 import {
 	findStored,
@@ -28,6 +29,7 @@ import {
 import {selects} from '../../resources/services.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../cause.ts';
+import {getLogEntries} from '../pods/crash-output.ts';
 import {isSameResource} from '../pods/workloads.ts';
 import {buildRestartFix} from '../rollouts/configuration.ts';
 import type {Cause} from '../types.ts';
@@ -35,6 +37,7 @@ import {explainFailure, quoteError} from './explain-failure.ts';
 
 /** Errors that begin this long after a server's restart have another cause. */
 const maxReconnectDelayMs = 10 * 60_000;
+const maxRoutingDelayMs = 15_000;
 
 const cannotReach = ({code, error}: Cause): boolean => code === 'init-waiting' || isUnavailableError(error?.text ?? '');
 
@@ -160,6 +163,17 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 	});
 }
 
+/** A Service takes a moment to route to a new pod, so the first connection errors after `readyAt` prove nothing. */
+const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boolean =>
+	(findWorkload(facts, resource)?.logs ?? [])
+		.flatMap(log => getLogEntries(facts, log))
+		.filter(entry => isError(entry))
+		.some(({time, message, request}) => {
+			const mayBeRouting =
+				request !== null || isUnavailableError(message) || /starting up|loading/iv.test(message);
+			return (time ?? Infinity) > readyAt + (mayBeRouting ? maxRoutingDelayMs : 1000);
+		});
+
 /** A client that connects only at startup stays broken after its server restarts. */
 function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Dependency): Cause | null {
 	const {rule, resource, error, since} = client;
@@ -168,8 +182,8 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 	const restarted = Math.max(
 		...(pods ?? [])
 			.filter(server => isPodReady(server))
-			.flatMap(server => listAt(server, 'status.containerStatuses'))
-			.map(status => timeAt(status, 'state.running.startedAt') ?? 0),
+			.flatMap(server => listAt(server, 'status.conditions').filter(({type}) => type === 'Ready'))
+			.map(condition => timeAt(condition, 'lastTransitionTime') ?? 0),
 	);
 	const text = error?.text ?? '';
 	if (
@@ -184,6 +198,20 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 	}
 
 	const name = formatResource(resource);
+	if (!hasFailedSince(facts, client, restarted)) {
+		return explainFailure(client, {
+			code: 'dependency-restarted',
+			rule: 'dependency-failed',
+			summary: `${name} failed while ${formatResource(service)} restarted, and may have reconnected since`,
+			fixes: [
+				buildWaitOption(
+					'another request to the client',
+					'Run triage again. If the errors continue, restart the client.',
+				),
+			],
+		});
+	}
+
 	return explainFailure(client, {
 		code: 'connection-lost',
 		rule: 'dependency-failed',
@@ -191,7 +219,7 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 		evidence: [
 			observe(
 				service,
-				`restarted at ${formatUtcTime(restarted)} and is ready; the client has run since ${formatUtcTime(started)}`,
+				`ready again since ${formatUtcTime(restarted)}; the client has run since ${formatUtcTime(started)}`,
 			),
 		],
 		fixes: [buildRestartFix(facts, [name], 'The new pods open new connections.')],
