@@ -1,23 +1,38 @@
-import {getAllContainers, getContainerStatuses, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
+import {getAllContainers, getContainerStatuses, getName, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {formatResource} from '../detect/cause.ts';
 import {findStartedHooks} from '../detect/hooks/hook-runs.ts';
 import {getWorkloads} from '../detect/pods/workloads.ts';
 import {getCommandLine} from '../resources/addresses.ts';
 import type {DecodedRevision} from '../revisions.ts';
-import type {Facts} from '../types.ts';
+import type {Facts, Workload} from '../types.ts';
 import {listStoredResources} from './scope.ts';
 
 const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :\-]upgrade|upgrade[ \-]?db|alter table/iv;
 
 const warning = 'may have migrated data, which a rollback does not undo.';
 
-const hasCompleted = (pod: ApiObject, {name}: ApiObject): boolean =>
-	getContainerStatuses(pod).some(
+const migrationLogPattern =
+	/(?:applying|applied|executing|running) (?:[1-9]\d* |database |db )?migration|migrating (?:schema|database)|Running upgrade \w* ->|Applying \w+\.\d{4}_/iv;
+
+/** Whether a container has logged a migration, or is meant to run one and has finished. */
+function hasMigrated({logs = []}: Workload, pod: ApiObject, container: ApiObject): boolean {
+	const name = textAt(container, 'name') ?? '';
+	const hasCompleted = getContainerStatuses(pod).some(
 		status => status['name'] === name && textAt(status, 'state.terminated.exitCode') === '0',
 	);
+	return (
+		(hasCompleted && migrationPattern.test(`${name} ${getCommandLine(container)}`) && !/wait|check/v.test(name)) ||
+		logs.some(
+			({source, lines}) =>
+				source.pod === getName(pod) &&
+				source.container === name &&
+				lines.some(line => migrationLogPattern.test(line)),
+		)
+	);
+}
 
-/** Warns of a hook, Job or init container that may have migrated data in `revisions`, which came after `baseline`. */
+/** Warns of a hook or workload that may have migrated data in `revisions`, which came after `baseline`. */
 export function findMigration(
 	facts: Facts,
 	baseline: DecodedRevision,
@@ -37,14 +52,10 @@ export function findMigration(
 			.flatMap(({value}) => getAllContainers(getPodTemplate(value)))
 			.map(({image}) => image),
 	);
-	const workload = getWorkloads(facts).find(({pods}) =>
-		pods?.some(pod =>
+	const workload = getWorkloads(facts).find(item =>
+		item.pods?.some(pod =>
 			getAllContainers(pod).some(
-				container =>
-					!oldImages.has(container['image']) &&
-					hasCompleted(pod, container) &&
-					migrationPattern.test(`${textAt(container, 'name')} ${getCommandLine(container)}`) &&
-					!/wait|check/v.test(textAt(container, 'name') ?? ''),
+				container => !oldImages.has(container['image']) && hasMigrated(item, pod, container),
 			),
 		),
 	);
