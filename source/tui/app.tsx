@@ -4,6 +4,7 @@ import {createFrameSelector, type ModelSanitizer} from './frame-model.ts';
 import {Frame} from './frame.tsx';
 import {splitKeystrokes} from './keys/keystroke.ts';
 import type {RootState, UiMessage} from './root/state.ts';
+import {relaxHeapWhileTyping} from './runtime/heap.ts';
 import type {Store} from './runtime/store.ts';
 import {GlyphProvider, type Glyphs} from './theme.ts';
 
@@ -32,6 +33,7 @@ export const App = ({store, show, glyphs, now, onControls}: AppProperties): Reac
 	}, [exit, suspendTerminal, onControls]);
 
 	useInput((input, flags) => {
+		relaxHeapWhileTyping();
 		for (const key of splitKeystrokes(input, flags)) {
 			store.dispatch({kind: 'key', key, now: now()});
 		}
