@@ -230,11 +230,11 @@ const wasMarkedFailed = ({history}: Sample['facts'], {action}: Expectation): boo
 	action === 'unlock' && getLastRevision(history)?.status === 'failed';
 
 /** Whether the finding rests on the log of ready pods, which have logged no error for a while. */
-function hasFaded({facts}: Sample, {cause, evidence}: Finding): boolean {
+function hasFaded({facts}: Sample, {cause, evidence, survivedMs = null}: Finding): boolean {
 	const workload = getWorkloads(facts).find(
 		candidate => cause !== undefined && isSameResource(candidate, cause.resource),
 	);
-	if (workload?.health.status !== 'ready' || evidence.every(({kind}) => kind !== 'log')) {
+	if (workload?.health.status !== 'ready' || survivedMs !== null || evidence.every(({kind}) => kind !== 'log')) {
 		return false;
 	}
 
@@ -259,6 +259,10 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
 	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding) && !isIntended(finding));
+	if (problem?.cause?.code === 'dependency-restarted') {
+		return notConfirmed('pending', 'unsettled', problem.title);
+	}
+
 	if (problem !== undefined && hasFaded(sample, problem)) {
 		return notConfirmed(
 			'pending',

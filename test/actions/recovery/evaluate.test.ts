@@ -49,7 +49,8 @@ it.each([
 	const base = buildFacts(buildTestHistory({revision: 1, status: 'deployed'}));
 	const lines = Array.from(
 		{length: 10},
-		(_, index) => `${new Date(base.now! - (age + 9 - index) * 1000).toISOString()} ERROR connection timed out`,
+		(_, index) =>
+			`${new Date(base.now! - (age + 9 - index) * 1000).toISOString().replace('Z', '000000Z')} ERROR connection timed out`,
 	);
 	const resource = {kind: 'Deployment', namespace: 'shop', name: 'web'};
 	const workload = {...resource, health: {status: 'ready'}, pods: [], logs: [{lines}]};
