@@ -49,7 +49,11 @@ try {
 			const results = [];
 			for (let run = 0; run < runs; run++) {
 				const trial = await openTrial(programs, node.kubeconfig);
-				results.push(await measure(trial, major, name).finally(trial.end));
+				try {
+					results.push(await measure(trial, major, name));
+				} finally {
+					await trial.end();
+				}
 			}
 
 			const verdict = results.every(({watch}) => watch <= targetSeconds) ? 'met' : 'missed';

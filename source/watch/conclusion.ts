@@ -15,7 +15,7 @@ import {
 	listFindingDetails,
 	rateEvidence,
 } from './attempt.ts';
-import {ReleaseFollower} from './follow.ts';
+import type {ReleaseFollower} from './follow.ts';
 
 type Section = {readonly title: string; readonly lines: readonly string[]};
 

@@ -94,7 +94,9 @@ export class ReleaseFollower {
 		}
 
 		const {objects} = listed.value;
-		const latest = Math.max(...objects.map(({labels}) => Number(labels['version']) || 0));
+		const latest = Math.max(
+			...objects.map(({labels}) => Number(labels['version'])).filter(version => !Number.isNaN(version)),
+		);
 		const isFollowed = ({labels}: StoredObject): boolean =>
 			includesRunning && Number(labels['version']) === latest && isRunning({status: labels['status'] ?? null});
 		this.#oldRecords = new Set(objects.filter(object => !isFollowed(object)).map(object => identifyRecord(object)));
