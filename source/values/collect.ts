@@ -16,7 +16,7 @@ import {
 	type ValuesSubject,
 } from './ignored.ts';
 import {readStoredValues, replaceValue, type Assignment, type ValuePath} from './paths.ts';
-import {addressesSubchart, readStoredChart} from './subcharts.ts';
+import {addressesSubchart, hasStoredChart, readStoredChart} from './subcharts.ts';
 
 export type ValuesCheck = {readonly ignored: readonly IgnoredValue[]; readonly notChecked: readonly string[]};
 
@@ -142,6 +142,10 @@ export async function checkValues(
 	experiment: Experiment = createExperiment(session, subject.release, signal, subject.chart),
 ): Promise<ValuesCheck> {
 	const {release, chart} = subject;
+	if (!hasStoredChart(release) || readStoredChart(release).isRedacted) {
+		return {ignored: [], notChecked: ['ignored values: this record has no templates, as in a snapshot']};
+	}
+
 	const suspects = findSuspects(subject);
 	const {ignored, notChecked} = await confirmSuspects(
 		experiment,

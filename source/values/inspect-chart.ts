@@ -74,6 +74,8 @@ function listSources(
 
 function buildUsage(release: Release, chart: ChartFiles | undefined): UsageNode {
 	const root = createUsageNode();
+	// Without the templates, any value may be read.
+	root.isPrinted = readStoredChart(release).isRedacted;
 	const files =
 		chart === undefined
 			? readChartFiles(release, name => !name.startsWith('crds/'))

@@ -1,4 +1,5 @@
 /** What a release record says about its subcharts. Helm stores their names, but not their files. */
+import {Buffer} from 'node:buffer';
 import type {Release} from '../helm/types.ts';
 import {getObjectList} from '../kubernetes/object-fields.ts';
 import {
@@ -26,6 +27,8 @@ export type Subchart = {
 type StoredChart = {
 	readonly metadata: Mapping;
 	readonly hasTemplates: boolean;
+	/** A snapshot replaces every template with a fingerprint. */
+	readonly isRedacted: boolean;
 	readonly subcharts: readonly Subchart[];
 	/** The names of disabled subcharts. Only the lock file has them, without their aliases and conditions. */
 	readonly disabled: readonly string[];
@@ -98,6 +101,11 @@ function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 	return {
 		metadata,
 		hasTemplates: getObjectList(chart, 'templates').length > 0,
+		isRedacted: getObjectList(chart, 'templates').some(file =>
+			/[\da-f]{32}-redacted\n?$/iv.test(
+				Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString(),
+			),
+		),
 		subcharts: [...declared, ...undeclared],
 		disabled: lock.filter(locked => !matches.includes(locked)).map(locked => getSubchartKey(locked)),
 	};

@@ -80,7 +80,7 @@ describe.each(majors)('values with Helm %i', major => {
 				`hosts is no longer read: ${change}. Did you mean domain?`,
 			]);
 			await deploy('--set=hosts={shop}');
-			await expectFix(`no longer reads hosts: ${change}`, '--set=domain=shop');
+			await expectFix(`no longer reads hosts: ${change}`, '--set=domain=shop --unset=hosts');
 		}),
 	);
 
@@ -202,7 +202,7 @@ describe.each(majors)('values with Helm %i', major => {
 				await deploy('--set=mdoe=b');
 				expect(await triage()).toHaveProperty(
 					'findings.0.options.0.command',
-					expect.stringContaining("--set='mode=b' --dependency-update"),
+					expect.stringContaining("--set='mode=b' --unset=mdoe --dependency-update"),
 				);
 				await act('upgrade', 'web', '--set=mode=b', '--dependency-update', noWait);
 				expect(await preview('--set=mode=c', '--dependency-update')).toMatchObject({reasons: []});

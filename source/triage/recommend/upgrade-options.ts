@@ -14,6 +14,7 @@ import {listKnownPaths} from '../../values/intended.ts';
 import {
 	formatValuePath,
 	listLeaves,
+	overlaps,
 	parseValuePath,
 	replaceValue,
 	type Assignment,
@@ -291,14 +292,16 @@ export function offerAssignments(
 	assignments: ReadonlyArray<Assignment & {readonly source: ValuePath}>,
 ): Option {
 	const config = getLatestRelease(facts)?.config ?? {};
-	const flags = assignments.flatMap(({source, path, value}) => {
+	const set = assignments.flatMap(({source, path, value}) => {
 		const isSecret = createSecretCheck(facts.redactor, config, replaceValue(config, path, value) as Mapping);
 		const hasSecretSource = listLeaves(valueAt(config, source), true, source).some(leaf => isSecret(leaf.path));
 		return listLeaves(value, true, path).map(leaf =>
 			hasSecretSource || isSecret(leaf.path) ? null : formatSetFlag(formatValuePath(leaf.path), leaf.value),
 		);
 	});
-	return flags.length > 0 && flags.length <= maxValueFlags && flags.every(flag => isPrintable(facts, flag))
+	const moved = assignments.filter(({source, path}) => !overlaps(source, path));
+	const flags = [...set, ...moved.map(({source}) => `--unset=${formatValuePath(source)}`)];
+	return set.length > 0 && set.length <= maxValueFlags && flags.every(flag => isPrintable(facts, flag))
 		? offerUpgrade(facts, {title, flags, effect: 'Keeps all other values. Correct your values file too.'})
 		: {...buildUpgradeOption('Upgrade with the corrected values file.'), title};
 }

@@ -36,6 +36,7 @@ describe('an ignored value', () => {
 		});
 		expect(finding!.options.find(({id}) => id === finding!.recommended)?.request?.arguments).toEqual([
 			'--set=domain=shop',
+			'--unset=host',
 		]);
 	});
 
@@ -44,6 +45,10 @@ describe('an ignored value', () => {
 		expect(
 			await diagnose(before, {...renamed, config: {host: 'shop', domain: 'new'}, manifest: configMap('new')}),
 		).toMatchObject([{severity: 'info'}]);
+	});
+
+	it('is not inferred from the redacted templates of a snapshot', async () => {
+		expect(await diagnose({...renamed, template: `${'a'.repeat(32)}-redacted`})).toEqual([]);
 	});
 
 	it('is still found after --reuse-values has copied it into the defaults', async () => {
@@ -65,7 +70,7 @@ describe('an ignored value', () => {
 			}),
 		);
 		expect(findings.find(({cause}) => cause?.code === 'value-ignored')?.severity).toBe('warning');
-		expect(recommended?.request?.arguments).toEqual(['--set=image.tag=v1']);
+		expect(recommended?.request?.arguments).toEqual(['--set=image.tag=v1', '--unset=tag']);
 	});
 
 	it('stays out of the command if the intended key is a secret', async () => {

@@ -12,7 +12,7 @@ it('marks an ignored key and explains the selected value', async () => {
 	await ui.see('5 Values');
 	ui.type('5');
 	await ui.see('tga: b  # probably ignored', 'Select a value');
-	expect(ui.terminal.rows().findIndex(row => row.includes('Select a value'))).toBe(19);
+	expect(ui.terminal.rows().findIndex(row => row.includes('Select a value'))).toBe(18);
 	ui.press('down');
 	await ui.see('Cannot tell what image.tag sets');
 	ui.press('last');

@@ -68,8 +68,8 @@ const findLostValues = (before: Release, after: Release): readonly LostValue[] =
 	}
 
 	const [computedBefore, computedAfter] = [computeReleaseValues(before), computeReleaseValues(after)];
-	const ignored = findSuspects({release: before, previous: null, defaults: before.chartValues}).filter(item =>
-		isReportable(item),
+	const ignored = findSuspects({release: before, previous: null, defaults: before.chartValues}).filter(
+		item => isReportable(item) || item.intended !== null,
 	);
 	return paths.flatMap(path => {
 		const [oldValue, newValue] = [lookupField(computedBefore, path), lookupField(computedAfter, path)];
