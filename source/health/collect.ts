@@ -15,8 +15,6 @@ import {maxListedPods, toPodSummaries} from './owned-pods.ts';
 import {listRelated} from './related.ts';
 import type {ContainerLog, Health} from './types.ts';
 
-export {maxEventsPerNamespace} from './related.ts';
-
 export type HealthTarget = ObjectName & {
 	readonly address: string;
 	/** The complete live resource, or null if it could not be read. */

@@ -66,10 +66,10 @@ export function isError(entry: LogEntry): boolean {
 const maxEntriesBetweenErrors = 8;
 const maxPauseBetweenErrorsMs = 5000;
 
-const haveSameSubject = (a: LogEntry, b: LogEntry): boolean =>
-	listSpecificWords(a).some(
-		word => word.length > 4 && !errorPattern.test(word) && listSpecificWords(b).includes(word),
-	);
+function haveSameSubject(a: LogEntry, b: LogEntry): boolean {
+	const words = new Set(listSpecificWords(b));
+	return listSpecificWords(a).some(word => word.length > 4 && words.has(word) && !errorPattern.test(word));
+}
 
 /**
  * Whether an entry is part of the same failure as the next error, or as the exit if there is none. An application that

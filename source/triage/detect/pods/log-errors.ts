@@ -1,10 +1,13 @@
 /** Finds workloads whose pods are ready but do not work. */
-import {groupByTemplate, type LogEntry} from '../../../health/logs/entries.ts';
+import {groupByTemplate, parseLogEntries, type LogEntry} from '../../../health/logs/entries.ts';
+import {isError} from '../../../health/logs/errors.ts';
 import {continuesTrend, findErrorTrend, type ErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {getContainerStartTime, getName} from '../../../kubernetes/fields.ts';
+import {parseLogLine} from '../../../kubernetes/log-lines.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
+import {stripControlCharacters} from '../../../shared/safe-text.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
 import {isRollback} from '../../revisions.ts';
@@ -42,9 +45,22 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 	return {log, trend, isLongStanding: !isOutage && earlierLogs.some(earlier => continuesTrend(trend, earlier))};
 }
 
+const logsWithErrors = new WeakMap<ContainerLog, boolean>();
+
+/** Redaction costs more than parsing, and most samples have nothing to quote. */
+function hasErrors(log: ContainerLog): boolean {
+	const result =
+		logsWithErrors.get(log) ??
+		parseLogEntries(log.lines.map(line => parseLogLine(stripControlCharacters(line)))).some(entry =>
+			isError(entry),
+		);
+	logsWithErrors.set(log, result);
+	return result;
+}
+
 function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
 	const samples = (workload.logs ?? [])
-		.filter(({purpose}) => purpose === 'sample')
+		.filter(log => log.purpose === 'sample' && hasErrors(log))
 		.flatMap(log => evaluateSample(facts, workload, log) ?? []);
 	const sustained = samples.filter(({trend}) => trend.isSustained);
 	return sustained.find(sample => !sample.isLongStanding) ?? sustained[0] ?? samples[0];
