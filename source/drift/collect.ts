@@ -56,9 +56,7 @@ const selectDriftRevision = (history: History, requested: number | null): Result
 	}
 
 	const {name} = history.release;
-	const decodableRevision = history.revisions.find(
-		({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined,
-	);
+	const decodableRevision = history.revisions.find(({record}) => record.decoded?.release);
 	return decodableRevision === undefined
 		? fail(
 				'record-fault',
@@ -247,7 +245,7 @@ export async function* loadHistoryForDrift(
 				cluster,
 				discovery: discovery.value,
 				release: query.name,
-				namespace: query.namespace ?? location.namespace,
+				namespace: getTargetNamespace(history.release) ?? location.namespace,
 			};
 			void readDriftRelatedResources(scope, await listKindsInHistory(history), signal);
 		}
@@ -315,9 +313,5 @@ export async function* inspectDriftFromHistory(
 		{history, chosen: chosen.value, server, logs},
 		signal,
 	);
-	return signal.aborted
-		? fail('interrupted', 'The drift check was interrupted.')
-		: report.ok
-			? ok(report.value)
-			: report;
+	return signal.aborted ? fail('interrupted', 'The drift check was interrupted.') : report;
 }

@@ -1,5 +1,7 @@
+import {listAt} from '../kubernetes/fields.ts';
+import {getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
-import {getObjectField, getStringField, isApiObject, isMapping, type JsonValue} from '../shared/json.ts';
+import {isMapping, type JsonValue} from '../shared/json.ts';
 import {
 	managedByLabel,
 	releaseNameAnnotation,
@@ -125,18 +127,7 @@ export const summarizeDrift = (objects: readonly ObjectDrift[]): DriftSummary =>
 };
 
 /** A live resource that has the release's ownership metadata but is not in its manifest. */
-export type UnlistedResource = {
-	readonly address: string;
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly namespace: string | null;
-	readonly name: string;
-	readonly live: JsonValue;
-};
-
-const hasController = (metadata: Readonly<Record<string, unknown>>): boolean =>
-	Array.isArray(metadata['ownerReferences']) &&
-	metadata['ownerReferences'].some(reference => isApiObject(reference) && reference['controller'] === true);
+export type UnlistedResource = ObjectName & {readonly address: string; readonly live: JsonValue};
 
 /**
  * Finds owned resources that are neither in the manifest nor hooks.
@@ -150,15 +141,10 @@ export const findUnlistedResources = (
 	ownedResources
 		.filter(object => isMapping(object))
 		.flatMap(object => {
-			const metadata = getObjectField(object, 'metadata');
-			const identity = {
-				apiVersion: getStringField(object, 'apiVersion') ?? '',
-				kind: getStringField(object, 'kind') ?? '',
-				namespace: getStringField(metadata, 'namespace'),
-				name: getStringField(metadata, 'name') ?? '',
-			};
+			const identity = getLiveObjectName(object);
+			const hasController = listAt(object, 'metadata.ownerReferences').some(
+				({controller}) => controller === true,
+			);
 			const address = formatResourceAddress(identity);
-			return storedAddresses.has(address) || hasController(metadata)
-				? []
-				: [{...identity, address, live: object}];
+			return storedAddresses.has(address) || hasController ? [] : [{...identity, address, live: object}];
 		});

@@ -1,9 +1,10 @@
+import {getName, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery} from '../kubernetes/types.ts';
 import {isNamespaced} from '../manifest/address.ts';
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
 import type {ApiVersionKind} from '../session/stored-objects.ts';
-import {getObjectField, getStringField, isMapping, type JsonValue} from '../shared/json.ts';
+import {isMapping, type JsonValue} from '../shared/json.ts';
 import {managedByLabel, readHelmOwnership} from './desired.ts';
 import type {DriftClusterContext} from './normalize/types.ts';
 
@@ -44,13 +45,10 @@ export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterCon
 	const autoscalersByTarget = new Map(
 		objects
 			.filter(object => isMapping(object))
-			.map(object => {
-				const target = getObjectField(getObjectField(object, 'spec'), 'scaleTargetRef');
-				return [
-					`${getStringField(target, 'kind') ?? ''}/${getStringField(target, 'name') ?? ''}`,
-					`HorizontalPodAutoscaler ${getStringField(getObjectField(object, 'metadata'), 'name') ?? ''}`,
-				] as const;
-			}),
+			.map(object => [
+				`${textAt(object, 'spec.scaleTargetRef.kind')}/${textAt(object, 'spec.scaleTargetRef.name')}`,
+				`HorizontalPodAutoscaler ${getName(object)}`,
+			]),
 	);
 	return {scaledByAutoscaler: (kind, name) => autoscalersByTarget.get(`${kind}/${name}`) ?? null};
 };

@@ -8,14 +8,16 @@ import {
 	listFluxOnlyRows,
 	listFluxReadErrors,
 	maxReleasesToCheck,
+	type ListStatus,
 	type RowWithHealth,
 } from '../../health/releases/rows.ts';
 import {sortByUrgency} from '../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import {listReleases} from '../../session/list-releases.ts';
+import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
-import {fail, type AppError, type ExitCode} from '../../shared/result.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatShortDuration} from '../../shared/time.ts';
 import type {Command, CommandContext} from '../command.ts';
@@ -268,7 +270,36 @@ export const listCommand: Command = {
 	},
 };
 
-const runList = async ({output, open, format, flags, signal}: CommandContext): Promise<ExitCode> => {
+const printReleases = async (
+	allRows: readonly RowWithHealth[],
+	{output, format, flags}: CommandContext,
+	table: ReleaseTableOptions,
+): Promise<void> => {
+	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
+	const rows = allRows.filter(
+		({status, fluxProblem}) =>
+			statuses.length === 0 ||
+			statuses.includes(
+				status?.replace(/^pending-.*/v, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
+			),
+	);
+	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
+
+	if (format === 'json') {
+		output.json(names ?? serializeReleaseList(rows, output));
+	} else if (names) {
+		output.print(joinSafeText(names, safeLiteral('\n')));
+	} else {
+		output.print(await formatReleaseTable(rows, table));
+	}
+
+	if (rows.length === 0 && allRows.length > 0 && names === null) {
+		output.remark(output.line(`No ${statuses.join(' or ')} releases found.`));
+	}
+};
+
+const runList = async (context: CommandContext): Promise<ExitCode> => {
+	const {output, open, format, flags, signal} = context;
 	const session = await open();
 
 	if (!session.ok) {
@@ -313,62 +344,53 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 		})),
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
-	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
-	const rows = allRows.filter(
-		({status, fluxProblem}) =>
-			statuses.length === 0 ||
-			statuses.includes(
-				status?.replace(/^pending-.*/v, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
-			),
-	);
-	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
-
-	if (format === 'json') {
-		output.json(names ?? serializeReleaseList(rows, output));
-	} else if (names) {
-		output.print(joinSafeText(names, safeLiteral('\n')));
-	} else {
-		output.print(
-			await formatReleaseTable(rows, {
-				isWide: format === 'wide',
-				hasHealth: health !== null,
-				now: {time, isFloor: isLowerBound},
-				localNow: isLowerBound ? clock.now() : (time ?? clock.now()),
-				output,
-			}),
-		);
-	}
-
-	if (rows.length === 0 && allRows.length > 0 && names === null) {
-		output.remark(output.line(`No ${statuses.join(' or ')} releases found.`));
-	}
-
+	await printReleases(allRows, context, {
+		isWide: format === 'wide',
+		hasHealth: health !== null,
+		now: {time, isFloor: isLowerBound},
+		localNow: isLowerBound ? clock.now() : (time ?? clock.now()),
+		output,
+	});
 	printListWarnings(listing, allRows.length, scope.namespace, output);
 	if (health !== null) {
-		const workloadErrors = allRows.length === 0 ? [] : health.index.readErrors;
-		printHealthWarnings([...workloadErrors, ...listFluxReadErrors(health.flux, allRows)], output);
-	}
-
-	if (health !== null && !scope.check && result.value.rows.length > maxReleasesToCheck) {
-		output.remark(
-			safeText`Not checked: deleted workloads and unreadable records. Pass --check to read each record.`,
-		);
-	}
-
-	if (health !== null && allRows.length === 0) {
-		const applications = await findArgoApplications(session.value, narrowedTo ?? scope.namespace, signal);
-		if (applications.length > 0) {
-			output.remark(output.line(describeArgoApplications(applications)));
+		const isChecked = scope.check || result.value.rows.length <= maxReleasesToCheck;
+		printHealthWarnings(health, allRows, isChecked, output);
+		if (allRows.length === 0) {
+			await printArgoApplications(session.value, listing, context);
 		}
 	}
 
 	return 0;
 };
 
-const printHealthWarnings = (readErrors: readonly AppError[], output: Output): void => {
-	const messages = new Set(readErrors.map(({message}) => message));
+const printArgoApplications = async (
+	session: Session,
+	{narrowedTo}: ReleaseRecordListing,
+	{output, signal}: CommandContext,
+): Promise<void> => {
+	const {allNamespaces, namespace} = session.location;
+	const applications = await findArgoApplications(session, allNamespaces ? narrowedTo : namespace, signal);
+	if (applications.length > 0) {
+		output.remark(output.line(describeArgoApplications(applications)));
+	}
+};
+
+const printHealthWarnings = (
+	{index, flux}: ListStatus,
+	rows: readonly RowWithHealth[],
+	isChecked: boolean,
+	output: Output,
+): void => {
+	const errors = [...(rows.length === 0 ? [] : index.readErrors), ...listFluxReadErrors(flux, rows)];
+	const messages = new Set(errors.map(({message}) => message));
 	if (messages.size > 0) {
 		output.remark(output.text(['Health is incomplete. Pass --no-health to skip it.', ...messages].join('\n')));
+	}
+
+	if (!isChecked) {
+		output.remark(
+			safeText`Not checked: deleted workloads and unreadable records. Pass --check to read each record.`,
+		);
 	}
 };
 

@@ -6,7 +6,7 @@ import type {Release} from '../../helm/types.ts';
 import {getName, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
-import {hasLiveKeepPolicy, isKeptAtUninstall} from '../../manifest/objects.ts';
+import {hasLiveKeepPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
 import {belongsToRelease, getRevisionFromMetadata, getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {readRecords} from '../../session/load-history.ts';
@@ -22,11 +22,8 @@ import {
 	getPendingDeletion,
 	mergeRevisionResources,
 	type ExternalOwner,
-	type ListedElsewhere,
 	type ObjectOwner,
 	type OwnedObject,
-	type PendingDeletion,
-	type ResourceWithRevisions,
 } from './owner.ts';
 
 type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
@@ -58,16 +55,12 @@ export const resolveResourceAddress = (
 			};
 };
 
-type LatestReleaseLookup =
-	| {readonly found: 'release'; readonly release: Release}
-	| {readonly found: 'none' | 'unknown'};
-
 /** Reads only the latest record of a release. The result is `unknown` if it cannot be read or decoded. */
 const readLatestRelease = async (
 	session: CachedSession,
 	{namespace, name}: {readonly namespace: string; readonly name: string},
 	signal: AbortSignal,
-): Promise<LatestReleaseLookup> => {
+): Promise<Release | 'no-release' | 'unknown'> => {
 	// The annotations name the target namespace, while Flux may keep the records in another one.
 	const reader = await createReader(session, signal);
 	const helmReleases = await listHelmReleases(reader, namespace);
@@ -78,7 +71,7 @@ const readLatestRelease = async (
 		session.store.list({namespace: managed?.storageNamespace ?? namespace, name}, signal),
 	);
 	if (!listed.ok) {
-		return {found: 'unknown'};
+		return 'unknown';
 	}
 
 	const {objects, readErrors} = listed.value;
@@ -86,14 +79,14 @@ const readLatestRelease = async (
 		.filter(object => belongsToRelease(object, name))
 		.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
 	if (newest === undefined) {
-		return {found: readErrors.length + reader.notChecked.length === 0 ? 'none' : 'unknown'};
+		return readErrors.length + reader.notChecked.length === 0 ? 'no-release' : 'unknown';
 	}
 
 	const read = await drainSteps(
 		readRecords(session, [newest], {limit: 1, what: `reading the latest revision of ${name}`}, signal),
 	);
 	const release = read.ok ? (read.value.records[0]?.decoded?.release ?? null) : null;
-	return release === null ? {found: 'unknown'} : {found: 'release', release};
+	return release ?? 'unknown';
 };
 
 /**
@@ -151,44 +144,25 @@ const getOwnerFromLookup = (
 	}
 };
 
-type LoggedResource = {readonly address: string; readonly name: ObjectName};
+type LoggedResource = ObjectName & {readonly address: string};
 
-type ReleaseWithLatestRevision = ExpectedOwner & {readonly newest: number | null};
-
-/** Extracts the owner, keep policy and deletion state of a live resource. */
-const getLiveOwnership = (
+/** A resource that only a log names has no document and no revisions. Its address is kept as the log spells it. */
+const buildOwnedObject = (
+	{
+		object,
+		revisions,
+	}: {readonly object: LoggedResource & Partial<ManifestObject>; readonly revisions: readonly number[]},
 	lookup: Result<ResourceLookup> | undefined,
-	kind: string,
-	currentRelease: ExpectedOwner,
-): {readonly owner: ObjectOwner; readonly kept: boolean | null; readonly deletion: PendingDeletion | null} => {
-	const live = lookup?.ok === true && lookup.value.found === 'here' ? lookup.value.value : null;
-	return {
-		owner: getOwnerFromLookup(lookup, kind, currentRelease),
-		kept: live === null ? null : hasLiveKeepPolicy(live),
-		deletion: getPendingDeletion(live),
-	};
-};
-
-/** For a resource that appears only in a log. Its address is kept as the log spells it. */
-const buildLoggedResourceOwnership = (
-	{address, name}: LoggedResource,
-	lookup: Result<ResourceLookup> | undefined,
-	currentRelease: ReleaseWithLatestRevision,
-): OwnedObject => {
-	const {owner, kept: hasKeepPolicy, deletion} = getLiveOwnership(lookup, name.kind, currentRelease);
-	return {...name, address, revisions: [], owner, keep: {stored: false, live: hasKeepPolicy}, deletion};
-};
-
-const buildManifestResourceOwnership = (
-	{object, revisions}: ResourceWithRevisions,
-	lookup: Result<ResourceLookup> | undefined,
-	currentRelease: ReleaseWithLatestRevision,
+	currentRelease: ExpectedOwner & {readonly newest: number | null},
 ): OwnedObject => {
 	const {address, apiVersion, kind, namespace, name, document} = object;
-	const {owner, kept: hasKeepPolicy, deletion} = getLiveOwnership(lookup, kind, currentRelease);
+	const live = lookup?.ok === true && lookup.value.found === 'here' ? lookup.value.value : null;
+	const owner = getOwnerFromLookup(lookup, kind, currentRelease);
 	// An ownerReference set by the chart itself does not mean that a controller took over the resource.
 	const isOwnerSetByChart =
-		owner.kind === 'controller' && owner.reference && JSON.stringify(document.value).includes('"ownerReferences"');
+		owner.kind === 'controller' &&
+		owner.reference &&
+		JSON.stringify(document?.value ?? null).includes('"ownerReferences"');
 	return {
 		address,
 		apiVersion,
@@ -199,17 +173,14 @@ const buildManifestResourceOwnership = (
 		owner: isOwnerSetByChart ? {kind: 'this-release'} : owner,
 		keep: {
 			stored:
-				currentRelease.newest !== null &&
-				revisions.includes(currentRelease.newest) &&
+				document !== undefined &&
+				revisions.includes(currentRelease.newest ?? -1) &&
 				isKeptAtUninstall(document),
-			live: hasKeepPolicy,
+			live: live === null ? null : hasLiveKeepPolicy(live),
 		},
-		deletion,
+		deletion: getPendingDeletion(live),
 	};
 };
-
-const formatOwnerReleaseKey = ({namespace, name}: {readonly namespace: string; readonly name: string}): string =>
-	`${namespace}/${name}`;
 
 /** For resources owned by another release, checks whether that release's manifest still includes them. */
 const checkOtherReleaseManifests = async (
@@ -218,50 +189,33 @@ const checkOtherReleaseManifests = async (
 	served: ManifestScope['served'],
 	signal: AbortSignal,
 ): Promise<readonly OwnedObject[]> => {
-	const others = new Map(
-		owned.flatMap(({owner}) =>
-			owner.kind === 'other-release' ? [[formatOwnerReleaseKey(owner), owner] as const] : [],
-		),
-	);
-	const releasesToCheck = others.values().take(maxOtherReleasesChecked).toArray();
-	const lookups = new Map(
-		await Promise.all(
-			releasesToCheck.map(async other => {
-				const newest = await readLatestRelease(session, other, signal);
-				const stored =
-					newest.found === 'release'
-						? await readStoredManifest(
-								session,
-								newest.release,
-								{namespace: other.namespace, served},
-								signal,
-							)
-						: null;
-				const listed = stored === null ? null : new Set(stored.objects.map(({address}) => address));
-				return [
-					formatOwnerReleaseKey(other),
-					(address: string): ListedElsewhere =>
-						listed === null
-							? newest.found === 'none'
-								? 'no-release'
-								: 'unknown'
-							: listed.has(address)
-								? 'yes'
-								: 'no',
-				] as const;
-			}),
-		),
-	);
-	return owned.map(object =>
-		object.owner.kind === 'other-release'
-			? {
-					...object,
-					owner: {
-						...object.owner,
-						lists: lookups.get(formatOwnerReleaseKey(object.owner))?.(object.address) ?? 'unknown',
-					},
-				}
-			: object,
+	const readAddresses = async (other: {readonly namespace: string; readonly name: string}) => {
+		const release = await readLatestRelease(session, other, signal);
+		if (typeof release === 'string') {
+			return release;
+		}
+
+		const {objects} = await readStoredManifest(session, release, {namespace: other.namespace, served}, signal);
+		return new Set(objects.map(({address}) => address));
+	};
+
+	const reads = new Map<string, ReturnType<typeof readAddresses>>();
+	return Promise.all(
+		owned.map(async (object): Promise<OwnedObject> => {
+			const {owner, address} = object;
+			if (owner.kind !== 'other-release') {
+				return object;
+			}
+
+			const key = `${owner.namespace}/${owner.name}`;
+			if (!reads.has(key) && reads.size < maxOtherReleasesChecked) {
+				reads.set(key, readAddresses(owner));
+			}
+
+			const addresses = (await reads.get(key)) ?? 'unknown';
+			const lists = typeof addresses === 'string' ? addresses : addresses.has(address) ? 'yes' : 'no';
+			return {...object, owner: {...owner, lists}};
+		}),
 	);
 };
 
@@ -289,15 +243,13 @@ export const readOwnership = async (
 			return {revision, objects};
 		}),
 	);
-	const listed = mergeRevisionResources(lists);
-	const loggedResources = addressesFromLog
-		.slice(0, maxResourcesFromLog)
-		.flatMap((address): readonly LoggedResource[] => {
-			const name = resolveResourceAddress(address, served ?? commonChartKinds, namespace);
-			return name === null ? [] : [{address, name}];
-		});
+	const logged = addressesFromLog.slice(0, maxResourcesFromLog).flatMap(address => {
+		const name = resolveResourceAddress(address, served ?? commonChartKinds, namespace);
+		return name === null ? [] : [{object: {...name, address}, revisions: []}];
+	});
+	const resources = [...mergeRevisionResources(lists), ...logged];
 	const lookups = await cluster.read(
-		[...listed.map(({object}) => object), ...loggedResources.map(({name}) => name)],
+		resources.map(({object}) => object),
 		signal,
 	);
 	if (session.backend === 'folder' && lookups.every(lookup => lookup.ok && lookup.value.found === 'unseen')) {
@@ -309,11 +261,6 @@ export const readOwnership = async (
 		namespace,
 		newest: getLastRevision(history)?.revision ?? null,
 	};
-	const owned = [
-		...listed.map((object, index) => buildManifestResourceOwnership(object, lookups[index], currentRelease)),
-		...loggedResources.map((object, index) =>
-			buildLoggedResourceOwnership(object, lookups[listed.length + index], currentRelease),
-		),
-	];
+	const owned = resources.map((resource, index) => buildOwnedObject(resource, lookups[index], currentRelease));
 	return toKnown(await checkOtherReleaseManifests(session, owned, served, signal));
 };

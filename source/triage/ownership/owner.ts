@@ -82,7 +82,7 @@ export type ExternalOwner = {readonly tool: DeploymentTool; readonly mark: strin
  * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that
  * the release has no records.
  */
-export type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'unknown';
+type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'unknown';
 
 /**
  * The owner of a live resource.
@@ -134,7 +134,7 @@ export type ReleaseAnnotatedResource = ObjectName & {
 type RevisionResources = {readonly revision: number; readonly objects: readonly ManifestObject[]};
 
 /** A resource and all revisions that contain it. The document comes from the first of those revisions. */
-export type ResourceWithRevisions = {readonly object: ManifestObject; readonly revisions: readonly number[]};
+type ResourceWithRevisions = {readonly object: ManifestObject; readonly revisions: readonly number[]};
 
 /** Deduplicates the resources of several revisions by address, preserving order. */
 export const mergeRevisionResources = (lists: readonly RevisionResources[]): readonly ResourceWithRevisions[] => {

@@ -1,4 +1,4 @@
-import {isResourceIgnored} from '../../../drift/ignore.ts';
+import {hasDrifted} from '../../../drift/object-state.ts';
 import type {ApplyOutcomeStatus, DriftChange, ObjectDrift} from '../../../drift/types.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
@@ -38,9 +38,7 @@ const isForeignOwned = (facts: Facts, {address}: ObjectDrift): boolean =>
 	getForeignOwnedResources(facts).some(object => object.address === address);
 
 const isDrift = (object: ObjectDrift, facts: Facts): boolean =>
-	(['differs', 'foreign', 'unlisted'].includes(object.state) ||
-		(object.state === 'missing' && !isSelfDeletingJob(object))) &&
-	!isForeignOwned(facts, object);
+	hasDrifted(object) && !(object.state === 'missing' && isSelfDeletingJob(object)) && !isForeignOwned(facts, object);
 
 const formatChangeAuthor = ({blame}: DriftChange): string => {
 	const author = blame?.label ?? blame?.manager ?? null;
@@ -115,7 +113,7 @@ export const detectDrift: Detector = facts => {
 		return [];
 	}
 
-	const objects = report.objects.filter(object => isDrift(object, facts) && !isResourceIgnored(object));
+	const objects = report.objects.filter(object => isDrift(object, facts));
 	if (objects.length === 0) {
 		const unsaved = findUnsavedResources(report);
 		return unsaved.length === 0 ? [] : reportUnknownDrift(facts, last.revision, unsaved);

@@ -119,15 +119,15 @@ const formatChartSummary = (newest: Revision | undefined): string | null => {
 	return parts.length === 0 ? null : parts.join(', ');
 };
 
-const selectPreview = (state: ReleasesState, row: RowWithHealth): PreviewModel => {
-	const {health, fluxProblem, newest} = row;
-	if (fluxProblem !== undefined || newest === null) {
-		return {
-			...createPreviewNotice(describeFluxStatus(row), fluxProblem === undefined ? 'plain' : 'attention'),
-			meaning: 'Press Enter for the diagnosis.',
-		};
-	}
+const selectFluxPreview = (row: RowWithHealth): PreviewModel | null =>
+	row.fluxProblem === undefined && row.newest !== null
+		? null
+		: {
+				...createPreviewNotice(describeFluxStatus(row), row.fluxProblem === undefined ? 'plain' : 'attention'),
+				meaning: 'Press Enter for the diagnosis.',
+			};
 
+const selectPreview = (state: ReleasesState, {health}: RowWithHealth): PreviewModel => {
 	const opened = state.preview?.opened ?? null;
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
@@ -353,7 +353,10 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 			),
 		widest: counts.widest,
 		empty: selectEmptyNotice(state, context),
-		preview: canShowPreview(size) && state.rows.length > 0 ? selectPreview(state, state.rows[cursor]!) : null,
+		preview:
+			canShowPreview(size) && state.rows.length > 0
+				? (selectFluxPreview(state.rows[cursor]!) ?? selectPreview(state, state.rows[cursor]!))
+				: null,
 	};
 };
 
