@@ -102,7 +102,7 @@ const trimManagedFields = (resource: Resource): unknown =>
 const moveToDemoTime = (recorded: Resource, release: Recorder): readonly Mapping[] => {
 	const shift = (json: string): string => shiftTimes(json, time => release.toDemoTime(time));
 	const json = shift(JSON.stringify(trimManagedFields(recorded)));
-	const resource = JSON.parse(json) as Resource;
+	const resource = JSON.parse(json.replaceAll(/127\.0\.0\.1:\d+/gv, 'source-controller.flux-system')) as Resource;
 	const {kind, metadata} = resource;
 	if (metadata.labels?.['owner'] === 'helm') {
 		const maxBytes = release.truncatedRecords.has(metadata.name) ? 3072 : undefined;
