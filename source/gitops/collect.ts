@@ -86,6 +86,20 @@ const isReadyDependency = (live: ApiObject): boolean =>
 	findConditionWithStatus(live, 'Ready', 'True') !== null &&
 	textAt(live, 'status.observedGeneration') === textAt(live, 'metadata.generation');
 
+function describeDependency(dependency: LiveHelmRelease): FailingObject {
+	const {namespace, name, state, failure, latest, isRemote, storageNamespace, releaseName} = dependency;
+	const isTransient = state === 'progressing' || state === 'ready';
+	const problem = state === 'suspended' ? state : (failure?.message ?? 'not reconciled yet');
+	return {
+		kind: helmReleaseKind.kind,
+		namespace,
+		name,
+		message: isTransient ? 'still reconciling' : problem,
+		state: isTransient ? 'reconciling' : 'failed',
+		...(latest.revision !== null && !isRemote && {release: {namespace: storageNamespace, name: releaseName}}),
+	};
+}
+
 /** Follows `dependsOn` and then the source, in the order in which the controller checks them. */
 async function traceFailure(
 	reader: OptionalKindReader,
@@ -115,16 +129,8 @@ async function traceFailure(
 
 		const dependency = live && toLiveHelmRelease(live);
 		if (dependency !== null && !isReadyDependency(dependency.live)) {
-			if (dependency.state === 'suspended') {
-				return [{...reference, message: 'suspended', state: 'failed'}];
-			}
-
-			const isTransient = dependency.state === 'progressing';
-			const message = isTransient ? 'still reconciling' : (dependency.failure?.message ?? 'not reconciled yet');
-			return [
-				{...reference, message, state: isTransient ? 'reconciling' : 'failed'},
-				...(await traceFailure(reader, dependency, path)),
-			];
+			const deeper = dependency.state === 'suspended' ? [] : await traceFailure(reader, dependency, path);
+			return [describeDependency(dependency), ...deeper];
 		}
 	}
 

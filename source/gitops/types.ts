@@ -8,6 +8,8 @@ export type FluxReference = {readonly kind: string; readonly namespace: string; 
 /** An object that a HelmRelease waits for. An invalid reference leads nowhere or forms a cycle. */
 export type FailingObject = FluxReference & {
 	readonly message: string;
+	/** The Helm release of a dependency, if it has records. */
+	readonly release?: {readonly namespace: string; readonly name: string};
 	readonly state: 'failed' | 'reconciling' | 'invalid-reference';
 };
 

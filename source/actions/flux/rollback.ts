@@ -5,6 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
+import {triage} from '../../triage/evaluate.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {buildTriageCommand} from '../../triage/recommend/options.ts';
 import type {Facts} from '../../triage/types.ts';
@@ -52,7 +53,7 @@ export async function addFluxSteps(
 	const steps = plan.steps.flatMap(step => (step.id === 'run' ? [...added, step] : [step]));
 	const warnings = [
 		...checkSuspensionHolds(flux, true),
-		describeGitChange(flux, listSpecChanges(facts, flux, plan.to)),
+		describeGitChange(flux, listSpecChanges(facts, flux, plan.to, triage(facts).findings[0]?.changes)),
 	];
 	const resume = buildTriageCommand({...facts, clientDead: null}, 'flux', ['resume']).command;
 	const followUp = [

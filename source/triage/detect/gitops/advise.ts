@@ -11,6 +11,7 @@ import {buildTriageCommand} from '../../recommend/options.ts';
 import type {Advice, Facts, Option, OptionId} from '../../types.ts';
 import {usesServerSideApply} from '../cause.ts';
 import {createEvidence} from '../evidence.ts';
+import {failedStates} from '../operations/failure.ts';
 import type {Cause} from '../types.ts';
 import {isLockedByFlux} from './attempt.ts';
 import {
@@ -65,7 +66,7 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 		return {...buildFluxOption(facts, flux, 'reset', effect), title: 'Have Flux apply the release again'};
 	}
 
-	const changes = listSpecChanges(facts, flux, option.revision);
+	const changes = listSpecChanges(facts, flux, option.revision, cause.changes);
 	if (wouldRollbackMisplaceResources(facts.history, option.revision!)) {
 		return (
 			(option.risk === 'high' ? null : offerRolloutUndo(facts, flux, cause, option.revision!)) ??
@@ -87,13 +88,13 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 	};
 }
 
-function adaptUpgrade(facts: Facts, flux: FluxFacts, {title, request}: Option): Option {
+function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, request}: Option): Option {
 	const edits = (request?.arguments ?? []).flatMap(flag => {
 		const [, verb, value] = /^--(set|unset)[\w\-]*=(.*)$/sv.exec(flag) ?? [];
 		return verb === undefined ? [] : [`${verb} ${value}`];
 	});
 	const subject = formatHelmRelease(flux.helmRelease);
-	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux);
+	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux, null, cause.changes);
 	if (changes.length > 0) {
 		return buildRevertOption(facts, flux, changes);
 	}
@@ -118,7 +119,7 @@ function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option
 	}
 
 	if (option.id === 'upgrade') {
-		return adaptUpgrade(facts, flux, option);
+		return adaptUpgrade(facts, flux, cause, option);
 	}
 
 	return recordOptionIds.has(option.id) && flux.helmRelease.state !== 'suspended'
@@ -139,6 +140,15 @@ function findFirstStep(facts: Facts, flux: FluxFacts, cause: Cause, preferred: O
 
 	if (state === 'stalled' && cause.isReleaseState === true && hasRecoveredSinceTimeout(facts)) {
 		return offerResetAfterTimeout(facts, flux);
+	}
+
+	if (
+		state === 'stalled' &&
+		preferred === undefined &&
+		cause.isReleaseState === true &&
+		failedStates.includes(cause.rule)
+	) {
+		return buildRevertOption(facts, flux, listSpecChanges(facts, flux));
 	}
 
 	return preferred !== undefined && recordOptionIds.has(preferred.id)

@@ -73,7 +73,7 @@ function describeFailingReference(facts: Facts, flux: FluxFacts, meaning: string
 	const root = failing.at(-1)!;
 	const dependency = failing.findLast(({kind}) => kind === 'HelmRelease');
 	const error = shortenFluxError(facts, root.message);
-	const evidence = failing.map(item => createEvidence(item.message, formatFluxReference(item)));
+	const evidence = failing.map(item => createEvidence(`${formatFluxReference(item)}: ${item.message}`));
 	if (dependency === undefined) {
 		const instruction =
 			root.kind === 'HelmChart'
@@ -88,7 +88,7 @@ function describeFailingReference(facts: Facts, flux: FluxFacts, meaning: string
 		};
 	}
 
-	const upstream = {namespace: dependency.namespace, name: dependency.name};
+	const upstream = dependency.release ?? {namespace: dependency.namespace, name: dependency.name};
 	const effect = 'Flux continues by itself once the dependency is ready.';
 	return {
 		code: 'flux-dependency',

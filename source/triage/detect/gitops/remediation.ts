@@ -4,6 +4,7 @@ import type {FluxFacts} from '../../../gitops/types.ts';
 import {textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
+import {blameChanges} from '../../blame/blame.ts';
 import {compareImpact} from '../../link/rank.ts';
 import type {Facts, Option} from '../../types.ts';
 import {createEvidence} from '../evidence.ts';
@@ -67,7 +68,7 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 	const [failing] = causes.filter(({impact}) => !['info', 'risk'].includes(impact.level)).toSorted(compareImpact);
 	const current = isRunning ? failing : undefined;
 	const earlier = causes.find(({rule}) => rule === 'upgrade-rolled-back');
-	const changes = listSpecChanges(facts, flux);
+	const changes = listSpecChanges(facts, flux, null, failing && blameChanges(facts, failing).changes);
 	const attempts = formatCount(Math.max(failedAttempts, 1), `failed ${action}`);
 	const retries = Number(textAt(live, `spec.${action}.remediation.retries`) ?? -1);
 	const outlook =
@@ -90,7 +91,9 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 			}),
 			evidence: [
 				...((current ?? earlier)?.evidence ?? []),
-				...changes.slice(0, 5).map(change => createEvidence(formatSpecChanges([change]), change.holder)),
+				...changes
+					.slice(0, 5)
+					.map(change => createEvidence(`${change.holder}: ${formatSpecChanges([change])}`)),
 			],
 			symptoms: isRunning ? ['operation-in-progress', 'uninstalled-kept'] : ['uninstalled-kept'],
 			fixes: listFixes(facts, flux, buildRevertOption(facts, flux, changes), failing !== undefined),

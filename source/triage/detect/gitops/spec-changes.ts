@@ -8,13 +8,13 @@ import {textAt} from '../../../kubernetes/fields.ts';
 import {getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {formatPathScalar, lookupField} from '../../../shared/field-path.ts';
-import {formatCount} from '../../../shared/format.ts';
+import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {parseHelmYaml} from '../../../shared/go-yaml/read.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../../shared/json.ts';
 import {formatValuePath, listLeaves, parseValuePath, replaceValue, type ValuePath} from '../../../values/paths.ts';
 import {createRedactedLookup} from '../../../redact/types.ts';
 import {isRollback} from '../../revisions.ts';
-import type {Facts} from '../../types.ts';
+import type {Change, Facts} from '../../types.ts';
 
 export type SpecFacts = Pick<Facts, 'history' | 'redactor'>;
 
@@ -138,17 +138,25 @@ export function findLastAttempt(history: History): {
 	};
 }
 
-/** Compares the last attempt with revision `to`, or by default with its baseline. */
-export function listSpecChanges(facts: SpecFacts, flux: FluxFacts, to: number | null = null): readonly SpecChange[] {
+/** Compares the last attempt with revision `to`, or by default with its baseline. Blamed values come first. */
+export function listSpecChanges(
+	facts: SpecFacts,
+	flux: FluxFacts,
+	to: number | null = null,
+	blamed: readonly Change[] = [],
+): readonly SpecChange[] {
 	const {attempt, baseline} = findLastAttempt(facts.history);
 	const target = to === null ? baseline : facts.history.revisions.find(({revision}) => revision === to);
 	const [good, bad] = [target, attempt].map(revision => revision?.record.decoded?.release);
-	return good && bad ? [...compareCharts(flux, good, bad), ...compareValues(facts, flux, good, bad)] : [];
+	const changes = good && bad ? [...compareCharts(flux, good, bad), ...compareValues(facts, flux, good, bad)] : [];
+	const rank = ({subject}: SpecChange): number =>
+		blamed.toReversed().findLastIndex(({valuePath}) => valuePath === subject);
+	return changes.toSorted((a, b) => rank(b) - rank(a));
 }
 
 function joinFirst(parts: readonly string[], limit: number): string {
-	const rest = parts.length > limit ? [`and ${formatCount(parts.length - limit, 'more change')}`] : [];
-	return [...parts.slice(0, limit), ...rest].join('; ');
+	const rest = parts.length > limit ? [formatCount(parts.length - limit, 'more change')] : [];
+	return joinWithAnd([...parts.slice(0, limit), ...rest]);
 }
 
 /** Example: `image.tag 1.0 → 2.0`. */
@@ -158,22 +166,29 @@ export const formatSpecChanges = (changes: readonly SpecChange[], limit = 3): st
 		limit,
 	);
 
+const maxListedEdits = 8;
+
 /** A sentence that says how to undo the changes that Flux would deploy again. */
 export function describeGitChange({helmRelease}: FluxFacts, changes: readonly SpecChange[]): string {
 	if (changes.length === 0) {
 		return `In Git, fix or revert the last change to ${formatHelmRelease(helmRelease)} or its chart.`;
 	}
 
-	const edits = changes
-		.filter(({remains}) => remains !== false)
-		.map(({subject, before, after, holder}) =>
-			before === null
-				? `remove ${subject} (now ${after}) from ${holder}`
-				: `set ${subject} back to ${before} (now ${after ?? 'unset'}) in ${holder}`,
-		);
+	const remaining = changes.filter(({remains}) => remains !== false);
+	const edits = Array.from(
+		Map.groupBy(remaining, ({holder}) => holder),
+		([holder, group]) => {
+			const steps = group.map(({subject, before, after}) =>
+				before === null
+					? `remove ${subject} (now ${after})`
+					: `set ${subject} back to ${before} (now ${after ?? 'unset'})`,
+			);
+			return `${joinFirst(steps, maxListedEdits)} in ${holder}`;
+		},
+	);
 	return edits.length === 0
 		? `${formatHelmRelease(helmRelease)} no longer has the failed change.`
-		: `In Git, ${joinFirst(edits, 8)}.`;
+		: `In Git, ${edits.join('; ')}.`;
 }
 
 /** Warns if the next reconciliation can deploy a change that has failed or was rolled back. */
