@@ -143,7 +143,7 @@ export async function checkValues(
 ): Promise<ValuesCheck> {
 	const {release, chart} = subject;
 	if (!hasStoredChart(release) || readStoredChart(release).isRedacted) {
-		return {ignored: [], notChecked: ['ignored values: this record has no templates, as in a snapshot']};
+		return {ignored: [], notChecked: ['ignored values: this record has no templates, as in an older snapshot']};
 	}
 
 	const suspects = findSuspects(subject);

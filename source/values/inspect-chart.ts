@@ -4,9 +4,9 @@ import type {ChartFiles, Release} from '../helm/types.ts';
 import {getObjectList} from '../kubernetes/object-fields.ts';
 import {readChartFiles} from '../release/record/chart-files.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
-import {getStringField, isMapping, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {getStringField, isMapping, type ApiObject, type JsonValue, type Mapping} from '../shared/json.ts';
 import {listLeaves} from './paths.ts';
-import {getSubchartKey, listConditions, readStoredChart} from './subcharts.ts';
+import {getSubchartKey, listConditions, readStoredChart, summaryTemplateName} from './subcharts.ts';
 import {addReference, createUsageNode, followTemplates, type TemplateSource, type UsageNode} from './usage.ts';
 
 type Files = ReadonlyArray<{readonly name: string; readonly text: string}>;
@@ -109,4 +109,25 @@ export function inspectChart(release: Release, chart?: ChartFiles): UsageNode {
 	const usage = usages.get(release) ?? buildUsage(release, chart);
 	usages.set(release, usage);
 	return usage;
+}
+
+function printUsage({path, children, isPrinted, isOpaque}: UsageNode): readonly string[] {
+	const reference = `(index .Values ${path.map(key => JSON.stringify(key)).join(' ')})`;
+	return [
+		isPrinted ? `{{ ${reference} }}` : `{{ not ${isOpaque ? `(merge dict ${reference})` : reference} }}`,
+		...children.values().flatMap(child => printUsage(child)),
+	];
+}
+
+/** Returns a template that reads the same values as the stored ones, and contains nothing but their keys. */
+export function summarizeTemplates(release: Release): readonly Mapping[] {
+	const {hasTemplates, isRedacted} = readStoredChart(release);
+	return hasTemplates && !isRedacted
+		? [
+				{
+					name: summaryTemplateName,
+					data: Buffer.from(printUsage(inspectChart(release)).join('\n')).toString('base64'),
+				},
+			]
+		: [];
 }

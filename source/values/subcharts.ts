@@ -27,7 +27,7 @@ export type Subchart = {
 type StoredChart = {
 	readonly metadata: Mapping;
 	readonly hasTemplates: boolean;
-	/** A snapshot replaces every template with a fingerprint. */
+	/** A snapshot replaces every template with a fingerprint. Older ones have no summary of them. */
 	readonly isRedacted: boolean;
 	readonly subcharts: readonly Subchart[];
 	/** The names of disabled subcharts. Only the lock file has them, without their aliases and conditions. */
@@ -71,6 +71,11 @@ function matchInOrder(
 	});
 }
 
+export const summaryTemplateName = 'templates/_helm-triage-values.tpl';
+
+const isFingerprint = (file: ApiObject): boolean =>
+	/[\da-f]{32}-redacted\n?$/iv.test(Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString());
+
 function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 	const record = parseJson(json);
 	const chart = isApiObject(record) ? getObjectField(record, 'chart') : {};
@@ -98,14 +103,12 @@ function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 	const undeclared = [...rendered]
 		.filter(key => declared.every(subchart => subchart.key !== key))
 		.map(key => ({key, dependency: null, isLocked: false, repository: null, hasResources: true}));
+	const templates = getObjectList(chart, 'templates');
 	return {
 		metadata,
-		hasTemplates: getObjectList(chart, 'templates').length > 0,
-		isRedacted: getObjectList(chart, 'templates').some(file =>
-			/[\da-f]{32}-redacted\n?$/iv.test(
-				Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString(),
-			),
-		),
+		hasTemplates: templates.length > 0,
+		isRedacted:
+			templates.some(file => isFingerprint(file)) && templates.every(({name}) => name !== summaryTemplateName),
 		subcharts: [...declared, ...undeclared],
 		disabled: lock.filter(locked => !matches.includes(locked)).map(locked => getSubchartKey(locked)),
 	};

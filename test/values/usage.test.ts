@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {inspectChart} from '../../source/values/inspect-chart.ts';
+import {inspectChart, summarizeTemplates} from '../../source/values/inspect-chart.ts';
 import {getUsage} from '../../source/values/usage.ts';
 import {buildRelease} from './release.ts';
 
@@ -42,6 +42,15 @@ describe('the values that a template reads', () => {
 	it('are unknown if a dict grows without bounds', () => {
 		const doubled = '{{ $d := dict "x" $d "y" $d }}'.repeat(60);
 		expect(getVerdict(`{{ $d := .Values.a }}${doubled}{{ include "t" $d }}`, 'a.c')).toBe('unknown');
+	});
+
+	it('are the same in the summary for a snapshot, which has no other text', () => {
+		const template =
+			'otter {{ .Values.a | default "otter" }} {{ range .Values.b }}{{ if .c }}{{ end }}{{ end }} {{ toYaml .Values }}';
+		const release = buildRelease({template});
+		const summary = atob(summarizeTemplates(release)[0]!['data'] as string);
+		expect(inspectChart(buildRelease({template: summary}))).toEqual(inspectChart(release));
+		expect(summary).not.toContain('otter');
 	});
 
 	it('are still found before invalid syntax', () => {
