@@ -227,8 +227,7 @@ export function blameRejection(facts: Facts, suspect: Suspect): Blame {
 	};
 }
 
-/** Finds the most recent revision or manual edit that touched a cause's suspect fields before the problem began. */
-export function blameChanges(facts: Facts, cause: Cause): Blame {
+function findBlame(facts: Facts, cause: Cause): Blame {
 	const {changes, survivesRollback, suspects} = cause;
 	if (changes !== undefined || (suspects.length === 0 && !getError(cause).isApplication)) {
 		return {...noBlame, changes: changes ?? [], survivesRollback: survivesRollback ?? null};
@@ -244,6 +243,16 @@ export function blameChanges(facts: Facts, cause: Cause): Blame {
 	}
 
 	return survivesRollback === undefined ? revision : {...revision, values: [], survivesRollback};
+}
+
+// Several stages ask about the same cause, which belongs to one set of facts.
+const blameCache = new WeakMap<Cause, Blame>();
+
+/** Finds the most recent revision or manual edit that touched a cause's suspect fields before the problem began. */
+export function blameChanges(facts: Facts, cause: Cause): Blame {
+	const blame = blameCache.get(cause) ?? findBlame(facts, cause);
+	blameCache.set(cause, blame);
+	return blame;
 }
 
 /** Lists the changes that the error itself points at, as opposed to those that are blamed for lack of any other. */

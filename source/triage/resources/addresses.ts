@@ -13,14 +13,21 @@ export type Address = {
 
 const maxSearchedLength = 100_000;
 
-const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]*)?@)`;
+const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]{0,200})?@)`;
 const portPattern = String.raw`(?::|["']?(?: \([\d.]+\))?,? (?:port[ =]|-p ))(?<port>\d{2,5})\b`;
-const hostPrefixPattern = String.raw`(?::\/\/|@|(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))|(?:server (?:at|on)|upstream|address) (?=["'])|(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) )["']?`;
+const hostPrefixPattern = [
+	/:\/\/(?:[^\s\/]{1,200}@)?/v,
+	/(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))/v,
+	/(?:server (?:at|on)|upstream|address) (?=["'])/v,
+	/(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) /v,
+]
+	.map(({source}) => source)
+	.join('|');
 
 /** A word is a host if it has a port, stands where hosts do, or is the full name of a Service. */
 const addressPatterns = [
 	`${hostPattern}${portPattern}`,
-	`${hostPrefixPattern}${hostPattern}`,
+	`(?:${hostPrefixPattern})["']?${hostPattern}`,
 	String.raw`${hostPattern}(?<=\.svc(?:\.cluster\.local)?)`,
 ].map(pattern => new RegExp(pattern, 'gv'));
 

@@ -126,5 +126,12 @@ export function findDependencies(facts: Facts, cause: Cause, lists = facts.relat
 	const mentioned = (resolved.some(({live}) => live !== null) ? resolved : [...resolved, ...nearby]).filter(
 		dependency => isMentioned(dependency),
 	);
-	return mentioned.length > 0 ? mentioned : resolved;
+	if (mentioned.length > 0) {
+		return mentioned;
+	}
+
+	// Among several addresses, a wrong one may simply be unused. Only a server that exists can be the one that failed.
+	return configured.length === 1
+		? resolved
+		: resolved.filter(({live}) => live !== null).map(item => ({...item, port: null}));
 }

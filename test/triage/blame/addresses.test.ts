@@ -24,6 +24,7 @@ it.each([
 	'main.go:42 redis.exceptions.ConnectionError: Connection closed by server.',
 	'Get "https://api.example.com:443": i/o timeout',
 	'https://example.org/ and localhost:8080',
+	'PASSWORD=p@ss.word',
 ])('finds no Service in %s', text => {
 	expect(listServices(text)).toEqual([]);
 });

@@ -119,6 +119,13 @@ describe('following dependencies', () => {
 		expect(finding?.title).toBe('Deployment/web fails because Service/db has no port 8080, only 80.');
 	});
 
+	it('does not pick one of several configured hosts for an error that names none', async () => {
+		const client = withEnv({TRACING_HOST: 'jaeger', API_URL: 'https://api.example.com'});
+		expect(
+			await listCodes({live: [...crash(client, 'socket.gaierror: Name or service not known'), service()]}),
+		).toEqual(['crash-loop']);
+	});
+
 	it('does not recommend a rollback if the Service was deleted', async () => {
 		const finding = await findFirst({
 			before: [withEnv({DB_HOST: 'db'}, '0'), service()],
