@@ -1,4 +1,3 @@
-import {setFlagsFromString} from 'node:v8';
 import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
 import {watchListStatus} from '../../health/releases/list-status.ts';
 import {listReleases, type ListedReleases} from '../../session/list-releases.ts';
@@ -6,6 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {watchReleases} from '../../session/watch-releases.ts';
 import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
+import {keepHeapSmall} from './heap.ts';
 import type {EffectHandlers} from './runner.ts';
 
 async function explainEmptyList(
@@ -24,10 +24,6 @@ async function explainEmptyList(
 /** Decoding a few screens of releases is enough to grow the heap. */
 const largeClusterReleases = 50;
 
-/**
- * V8 reacts to a burst of long-lived objects by growing its heap far beyond their size, and an idle UI never gives that
- * memory back. On a large cluster, more frequent collections save about 80 MiB.
- */
 async function* loadReleaseList(
 	session: Session,
 	namespace: string | null,
@@ -45,8 +41,7 @@ async function* loadReleaseList(
 		yield step.value;
 		// Changing a flag invalidates the compile cache, so this waits until the UI has loaded and taken the first rows.
 		if (step.value.kind === 'partial' && step.value.value.rows.length >= largeClusterReleases) {
-			setFlagsFromString('--optimize-for-size');
-			setFlagsFromString('--semi-space-growth-factor=1');
+			keepHeapSmall();
 		}
 	}
 }
