@@ -55,8 +55,23 @@ export type Toggle<Request = ActionRequest> = {
 	readonly unavailable?: string | null;
 };
 
-/** A short label for a request, and the title of its run in each state. */
-export type RequestText = Readonly<Record<'label' | 'running' | 'notStarted' | 'failed' | 'done', string>>;
+/** Builds the text of a toggle for a flag. `hint` and `effect` describe switching it on. */
+export const describeToggle = (
+	flag: string,
+	isOn: boolean,
+	hint: string,
+	effect: string,
+): Pick<Toggle, 'hint' | 'label' | 'message'> =>
+	isOn
+		? {
+				hint: `without ${flag.split('-', 1)[0]!}`,
+				label: `plan again without --${flag}`,
+				message: `Planned without --${flag}.`,
+			}
+		: {hint, label: `plan again with --${flag}`, message: `Planned with --${flag}: ${effect}.`};
+
+/** A short label for a request, and the title of its run while it lasts and after it succeeds. */
+export type RequestText = Readonly<Record<'label' | 'running' | 'done', string>>;
 
 type PlanText = {
 	readonly title: string;

@@ -73,6 +73,8 @@ const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (oper
 export const definePolicyFlags = (operation: PolicyOperation): readonly Flag[] =>
 	settingsByOperation[operation].map(name => policyFlagBuilders[name](operation));
 
+const switches = ['waitForJobs', 'noHooks', 'cleanupOnFail', 'forceConflicts', 'skipCrds'] as const;
+
 const parseHistoryMax = (text: string): Result<number> =>
 	/^\d{1,6}$/v.test(text)
 		? ok(Number(text))
@@ -110,12 +112,8 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 		...(isGiven('timeout') && {timeout: flags.number('timeout')!}),
 		...(wait !== undefined && {wait}),
 		...(isGiven('readinessTimeout') && {readinessTimeout: flags.number('readiness-timeout')!}),
-		...(isGiven('waitForJobs') && {waitForJobs: isEnabled('waitForJobs')}),
-		...(isGiven('noHooks') && {noHooks: isEnabled('noHooks')}),
 		...(historyMax !== null && {historyMax: historyMax.value}),
-		...(isGiven('cleanupOnFail') && {cleanupOnFail: isEnabled('cleanupOnFail')}),
-		...(isGiven('forceConflicts') && {forceConflicts: isEnabled('forceConflicts')}),
-		...(isGiven('skipCrds') && {skipCrds: isEnabled('skipCrds')}),
+		...Object.fromEntries(switches.filter(name => isGiven(name)).map(name => [name, isEnabled(name)])),
 		...(onFailure !== undefined && {onFailure}),
 	});
 };

@@ -76,13 +76,7 @@ const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
 		);
 	},
 	execute: (session, input, signal) => createWriteExecutor(annotate.plan)(session, input, signal),
-	describe: (_, {name}) => ({
-		label: 'annotate',
-		running: `Annotating ${name}`,
-		notStarted: 'Not started',
-		failed: 'Failed',
-		done: `Annotated ${name}`,
-	}),
+	describe: (_, {name}) => ({label: 'annotate', running: `Annotating ${name}`, done: `Annotated ${name}`}),
 	describePlan: ({from}) => ({title: `Annotate revision ${from}`, confirm: 'annotate it'}),
 };
 
@@ -103,13 +97,7 @@ const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
 	parse: () => ok({kind: 'reset'}),
 	plan: (session, input, signal) => planRollback(session, {...input, to: 1, flags: {}}, signal),
 	execute: executeRollback,
-	describe: () => ({
-		label: 'reset',
-		running: 'Resetting',
-		notStarted: 'Not started',
-		failed: 'Failed',
-		done: 'Reset',
-	}),
+	describe: () => ({label: 'reset', running: 'Resetting', done: 'Reset'}),
 	describePlan: () => ({title: 'Reset', confirm: 'reset it'}),
 };
 

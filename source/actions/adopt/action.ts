@@ -8,7 +8,7 @@ import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts, createEmptyHistory, type ReleaseFacts} from '../../triage/collect/facts.ts';
-import type {Action, PlanTarget} from '../action.ts';
+import {describeToggle, type Action, type PlanTarget} from '../action.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
 import {buildAdoptPlan} from './plan.ts';
@@ -204,18 +204,10 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		const named = objects.length === 1 ? objects[0]! : formatCount(objects.length, 'resource');
 		const subject = file ? `resources from ${file === '-' ? 'standard input' : file}` : named;
 		return direction === 'adopt'
-			? {
-					label: 'adopt',
-					running: `Adopting ${subject} into ${name}`,
-					notStarted: `Nothing was adopted into ${name}`,
-					failed: `Adoption into ${name} did not complete as planned`,
-					done: `Adopted ${subject} into ${name}`,
-				}
+			? {label: 'adopt', running: `Adopting ${subject} into ${name}`, done: `Adopted ${subject} into ${name}`}
 			: {
 					label: 'remove ownership',
 					running: `Removing Helm ownership from ${subject}`,
-					notStarted: 'Helm ownership was not removed',
-					failed: 'Ownership removal did not complete as planned',
 					done: `Removed Helm ownership from ${subject}`,
 				};
 	},
@@ -230,13 +222,7 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 					{
 						verb: 'keep-history',
 						request: {...request, keep: !keep},
-						hint: keep ? 'without keep' : 'with keep',
-						label: keep
-							? 'plan again without --keep'
-							: 'plan again, keeping the resources on uninstall (--keep)',
-						message: keep
-							? 'Planned without --keep: an uninstall deletes the resources.'
-							: 'Planned with --keep: an uninstall keeps the resources.',
+						...describeToggle('keep', keep, 'with keep', 'an uninstall keeps the resources'),
 					},
 				],
 };

@@ -323,7 +323,6 @@ export const buildAdoptPlan = (facts: AdoptFacts): AdoptPlan => {
 		...checkActiveLock(facts),
 		...checkManagedByOtherTool(facts),
 		...decisions.flatMap(decision => decision.blockers),
-		...facts.denied,
 	];
 	return buildWritePlan(facts.direction, facts, {
 		from: getLastRevision(facts.history)?.revision ?? null,

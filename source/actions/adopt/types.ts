@@ -3,7 +3,6 @@ import type {Lock} from '../../release/history/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ExternalOwner, ObjectOwner} from '../../triage/ownership/owner.ts';
 import type {Plan} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
 import type {WritePlanContext} from '../writes/plan.ts';
 
 /** `adopt` adds Helm ownership metadata and `let-go` removes it. `keep` also sets `helm.sh/resource-policy: keep`. */
@@ -61,7 +60,6 @@ export type AdoptFacts = WritePlanContext &
 		/** Notes about manifest entries that adoption skips, one sentence each. */
 		readonly remarks: readonly string[];
 		/** Blockers for RBAC permissions that the user lacks. */
-		readonly denied: readonly Blocker[];
 		/** Flags that point another helm-triage command at the same cluster. */
 		readonly connectionFlags: readonly string[];
 	};

@@ -49,6 +49,25 @@ export const writeJournal = async (
 	return files.journal(entry);
 };
 
+/** Journals a write before and after it. If the journal cannot be written, neither is the cluster. */
+export async function writeWithJournal<T>(
+	session: Session,
+	plan: Plan,
+	{object, reason}: {readonly object: string; readonly reason: string},
+	write: () => Promise<Result<T>>,
+): Promise<Result<T>> {
+	const step = `write ${object}`;
+	const started = await writeJournal(session, plan, {step, result: 'started', reason});
+	if (!started.ok) {
+		return started;
+	}
+
+	const written = await write();
+	const result = written.ok ? {result: 'done', reason: null} : {result: 'failed', reason: written.problem.code};
+	await writeJournal(session, plan, {step, ...result});
+	return written;
+}
+
 /** Records the action in the journal before it runs. If the journal cannot be written, the action must not start. */
 export const recordActionStart = async (session: Session, plan: Plan): Promise<Result<null>> => {
 	await loadUsername(session);

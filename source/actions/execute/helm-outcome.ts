@@ -9,8 +9,6 @@ import type {ConcurrentWrite} from './concurrent-writes.ts';
 /** In order. An action either runs Helm or writes to the API itself. `watch` runs only if the release was locked. */
 export type ActionPhase = 'verify' | 'backup' | 'run' | 'write' | 'check' | 'watch' | 'observe' | 'done';
 
-export type {PodProgress} from '../recovery/types.ts';
-
 /** A resource that should have been deleted but still exists after Helm exits. */
 export type RemainingResource = {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */

@@ -24,8 +24,6 @@ import {createLateWriteError, watchForLateWrites} from './watch.ts';
 /** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
 export type HelmRunSteps<P extends Plan, T> = AsyncGenerator<TaskUpdate<HelmOutcome<P>>, T, void>;
 
-type HelmInvocation = {readonly helm: HelmRunner; readonly arguments_: readonly string[]};
-
 /** A confirmed plan that runs Helm, with functions to rebuild it and to evaluate the result. */
 type HelmExecution<P extends Plan> = ConfirmedPlan<P> & {
 	readonly evaluator: HelmResultEvaluator<P>;
@@ -82,65 +80,14 @@ async function* readStateAfterHelm<P extends Plan>(
 	return postCheck === undefined ? checked : yield* postCheck(session, checked, waitSignal);
 }
 
-/** A line of Helm output or a timer tick. */
-type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind: 'tick'};
-
-type HelmStreamOptions = {
-	readonly helm: HelmRunner;
-	readonly arguments_: readonly string[];
-	readonly inputs: HelmInputs | undefined;
-	/** Resolves when the next tick is due. Called repeatedly until `shouldStopTicking` returns true. */
-	readonly wait: () => Promise<void>;
-	readonly isOver: () => boolean;
-};
-
-/**
- * Runs Helm and interleaves its output with timer ticks, so that the caller can poll the release records while Helm is
- * silent.
- */
-async function* streamHelmEvents(
-	{helm, arguments_, inputs, wait, isOver: shouldStopTicking}: HelmStreamOptions,
-	signal: AbortSignal,
-): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
-	const run = helm.run(arguments_, signal, inputs);
-	let next = run.next();
-	let tick: Promise<'tick'> | null = null;
-	let ended = false;
-	try {
-		for (;;) {
-			if (tick === null && !shouldStopTicking()) {
-				tick = (async () => {
-					await wait();
-					return 'tick' as const;
-				})();
-			}
-
-			const first = await (tick === null ? next : Promise.race([next, tick]));
-			if (first === 'tick') {
-				tick = null;
-				yield {kind: 'tick'};
-				continue;
-			}
-
-			if (first.done) {
-				ended = true;
-				return first.value;
-			}
-
-			next = run.next();
-			yield {kind: 'line', line: first.value};
-		}
-	} finally {
-		if (!ended) {
-			// Helm keeps running if the consumer stops early. Its generator closes on the next line of output.
-			void run.return(undefined as never);
-		}
-	}
-}
-
 const maxHelmOutputLines = 200;
 
-type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal; readonly podSteps: PodStepRunner};
+type HelmInvocation = {
+	readonly helm: HelmRunner;
+	readonly arguments_: readonly string[];
+	readonly signal: AbortSignal;
+	readonly podSteps: PodStepRunner;
+};
 
 /**
  * Runs Helm and polls the release records until its first write appears. Any other change up to that point is a
@@ -151,72 +98,59 @@ async function* runAndMonitorHelm<P extends Plan>(
 	session: Session,
 	{pollIntervalMs = 1000, inputs}: HelmExecution<P>,
 	start: HelmOutcome<P>,
-	{helm, arguments_, signal, podSteps}: AbortableHelmInvocation,
+	{helm, arguments_, signal, podSteps}: HelmInvocation,
 ): HelmRunSteps<P, Result<HelmOutcome<P>>> {
 	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
 	yield {kind: 'partial', value: outcome};
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
 	const hasRollouts = (await hasControllers(session)) && (start.plan.rollouts ?? []).length > 0;
-	const events = streamHelmEvents(
-		{
-			helm,
-			arguments_,
-			inputs,
-			wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
-			isOver: () => firstWriteSeen && !hasRollouts && !podSteps.isWaiting(),
-		},
-		signal,
-	);
+	const poll = async (): Promise<Partial<HelmOutcome<P>>> => {
+		if (firstWriteSeen) {
+			await podSteps.advance(signal);
+			return {pods: await readPodProgress(session, start.plan, signal)};
+		}
+
+		const records = await readCurrentRecordStates(session, start.plan, helmEnded.signal);
+		firstWriteSeen = records.ok && diffPinnedRecords(start.plan.records, records.value).length > 0;
+		return records.ok && firstWriteSeen ? {strangers: findWritesBeforeHelm(start.plan, records.value)} : {};
+	};
+
+	const run = helm.run(arguments_, signal, inputs);
+	let nextLine = run.next();
+	let tick: Promise<void> | null = null;
 	try {
 		for (;;) {
-			const event = await events.next();
-			if (event.done) {
-				const exit = event.value;
-				if (exit.ok && exit.value.exitCode === 0) {
-					await podSteps.finish(signal);
-				}
-
-				return exit.ok
-					? ok({
-							...outcome,
-							exitCode: exit.value.exitCode,
-							signal: exit.value.signal,
-							outputFile: exit.value.outputFile,
-						})
-					: exit;
+			if (!firstWriteSeen || hasRollouts || podSteps.isWaiting()) {
+				tick ??= session.clock.sleep(pollIntervalMs, helmEnded.signal);
 			}
 
-			if (event.value.kind === 'line') {
+			const event = await Promise.race([nextLine, tick ?? nextLine]);
+			if (event === undefined) {
+				tick = null;
+				outcome = {...outcome, ...(await poll())};
+			} else if (event.done) {
+				return event.value.ok ? ok(applyExit(outcome, event.value.value)) : event.value;
+			} else {
+				nextLine = run.next();
 				const {lines, total} = outcome.output;
 				outcome = {
 					...outcome,
-					output: {lines: [...lines, event.value.line].slice(-maxHelmOutputLines), total: total + 1},
+					output: {lines: [...lines, event.value].slice(-maxHelmOutputLines), total: total + 1},
 				};
-				yield {kind: 'partial', value: outcome};
-				continue;
 			}
 
-			if (firstWriteSeen) {
-				await podSteps.advance(signal);
-				outcome = {...outcome, pods: await readPodProgress(session, outcome.plan, signal)};
-				yield {kind: 'partial', value: outcome};
-				continue;
-			}
-
-			const currentRecords = await readCurrentRecordStates(session, outcome.plan, helmEnded.signal);
-			if (!currentRecords.ok || diffPinnedRecords(outcome.plan.records, currentRecords.value).length === 0) {
-				continue;
-			}
-
-			firstWriteSeen = true;
-			outcome = {...outcome, strangers: findWritesBeforeHelm(outcome.plan, currentRecords.value)};
 			yield {kind: 'partial', value: outcome};
 		}
 	} finally {
 		helmEnded.abort();
 	}
 }
+
+const applyExit = <P extends Plan>(
+	outcome: HelmOutcome<P>,
+	{exitCode, signal, outputFile}: HelmExit,
+): HelmOutcome<P> => ({...outcome, exitCode, signal, outputFile});
 
 const formatExitForJournal = ({exitCode, signal}: HelmOutcome): string =>
 	exitCode === null ? `ended by ${signal ?? 'a signal'}` : `exit ${exitCode}`;
@@ -275,6 +209,10 @@ export async function* executeHelm<P extends Plan>(
 	}
 
 	const {exitCode, outputFile} = runResult.value;
+	if (exitCode === 0) {
+		await podSteps.finish(signal);
+	}
+
 	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
 	const interrupted = signal.aborted;
 	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);

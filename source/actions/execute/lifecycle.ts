@@ -75,7 +75,7 @@ export async function* verifyRun(
 	const {namespace, name} = plan.release;
 	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
 	const diagnosis = read.ok ? {facts: read.value.facts, triage: triage(read.value.facts)} : null;
-	const rebuilt = yield* revalidatePlan(confirmed, signal);
+	const rebuilt = yield* revalidatePlan(confirmed);
 	if (!rebuilt.ok) {
 		return rebuilt;
 	}

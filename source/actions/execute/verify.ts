@@ -71,7 +71,7 @@ export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: 
 };
 
 /** Rebuilds a confirmed plan from the current cluster state. */
-export type Replan = (signal: AbortSignal, target: PlanTarget) => AsyncTask<Plan>;
+export type Replan = (target: PlanTarget) => AsyncTask<Plan>;
 
 export type ConfirmedPlan<P extends Plan = Plan> = {readonly plan: P; readonly replan: Replan};
 
@@ -84,12 +84,9 @@ export const formatBlockerWithResource = ({code, message, object}: PlanBlocker):
  * one.
  * Errors: `moved`, `plan-stopped`, and planning errors.
  */
-export async function* revalidatePlan(
-	{plan, replan}: ConfirmedPlan,
-	signal: AbortSignal,
-): AsyncGenerator<ProgressStep, Result<Plan>, void> {
+export async function* revalidatePlan({plan, replan}: ConfirmedPlan): AsyncGenerator<ProgressStep, Result<Plan>, void> {
 	const {namespace, name} = plan.release;
-	const fresh = yield* forwardProgress(replan(signal, {namespace, name, acknowledge: getAcknowledgedCodes(plan)}));
+	const fresh = yield* forwardProgress(replan({namespace, name, acknowledge: getAcknowledgedCodes(plan)}));
 	if (!fresh.ok) {
 		return fresh;
 	}

@@ -93,13 +93,7 @@ async function* planFluxOperation(
 		session,
 		{history, acknowledge},
 		context => ({
-			...buildWritePlan('flux', context, {
-				from: history.believed.last,
-				steps,
-				blockers: context.denied,
-				notes,
-				checksums,
-			}),
+			...buildWritePlan('flux', context, {from: history.believed.last, steps, blockers: [], notes, checksums}),
 			warnings,
 			// With `rollouts`, the records that Flux then writes do not count as a conflict.
 			rollouts: [],
@@ -184,8 +178,6 @@ export const flux: Action<FluxRequest> = {
 		return {
 			label: `${operation} the HelmRelease`,
 			running: `${running} the HelmRelease of ${name}`,
-			notStarted: `The HelmRelease of ${name} was not ${done}`,
-			failed: `The Flux ${operation} of ${name} did not succeed`,
 			done: `${capitalize(done)} the HelmRelease of ${name}`,
 		};
 	},

@@ -9,7 +9,7 @@ import {triage} from '../../triage/evaluate.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {buildTriageCommand} from '../../triage/recommend/options.ts';
 import type {Facts} from '../../triage/types.ts';
-import {writeJournal} from '../execute/audit.ts';
+import {writeWithJournal} from '../execute/audit.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanBlocker, RollbackPlan} from '../plan/types.ts';
@@ -99,18 +99,12 @@ export async function verifyAndSuspend(session: Session, plan: Plan, signal: Abo
 		return targets;
 	}
 
-	const step = `write ${patch.object}`;
 	const current = verifyWriteTargets({steps}, targets.value);
-	const started = current.ok
-		? await writeJournal(session, plan, {step, result: 'started', reason: 'suspend'})
+	const written = current.ok
+		? await writeWithJournal(session, plan, {object: patch.object, reason: 'suspend'}, async () =>
+				writeResource(session, patch, targets.value.get(patch.object)!),
+			)
 		: current;
-	if (!started.ok) {
-		return started;
-	}
-
-	const written = await writeResource(session, patch, targets.value.get(patch.object)!);
-	const reason = written.ok ? null : written.problem.code;
-	await writeJournal(session, plan, {step, result: written.ok ? 'done' : 'failed', reason});
 	if (!written.ok) {
 		return written;
 	}

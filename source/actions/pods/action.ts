@@ -16,7 +16,6 @@ import type {Action, PlanTarget} from '../action.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
 import {toConsequenceBlockers, toConsequenceWarnings} from '../plan/consequences.ts';
 import type {Plan} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
 import {findStoredRevision} from '../rollback/facts.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
@@ -108,11 +107,11 @@ async function* planPodAction(
 		...createCheckStep('wait for the new pods, then triage again', 'all writes have completed'),
 		effect: 'reads the workloads until their pods are ready',
 	};
-	const build = (context: WritePlanContext & {readonly denied: readonly Blocker[]}): Plan => ({
+	const build = (context: WritePlanContext): Plan => ({
 		...buildWritePlan(kind, context, {
 			from: history.believed.last,
 			steps: [createHistoryBackupStep(history), ...steps, check],
-			blockers: [...toConsequenceBlockers(consequences), ...blockers, ...context.denied],
+			blockers: [...toConsequenceBlockers(consequences), ...blockers],
 			notes: [],
 			consequences,
 		}),
@@ -123,7 +122,7 @@ async function* planPodAction(
 }
 
 const waitNote =
-	'Waits up to two minutes for the new pods, then runs triage again. --watch-for DURATION changes the limit.';
+	'Then watches the new pods for up to two minutes to confirm recovery. --watch-for DURATION changes the limit.';
 
 export const deletePod: Action<PodRequest<'delete-pod'>> = {
 	name: 'delete-pod',
@@ -157,13 +156,7 @@ export const deletePod: Action<PodRequest<'delete-pod'>> = {
 	execute: createWriteExecutor(planPodAction),
 	describe({targets}) {
 		const pods = joinWithAnd(targets);
-		return {
-			label: `delete ${pods}`,
-			running: `Deleting ${pods}`,
-			notStarted: `The deletion of ${pods} was not started`,
-			failed: `The deletion of ${pods} did not complete`,
-			done: `Deleted ${pods}`,
-		};
+		return {label: `delete ${pods}`, running: `Deleting ${pods}`, done: `Deleted ${pods}`};
 	},
 	describePlan: () => ({title: 'Delete pods', confirm: 'delete the pods', heading: 'delete pods'}),
 };
@@ -199,13 +192,7 @@ export const restart: Action<PodRequest<'restart'>> = {
 	execute: createWriteExecutor(planPodAction),
 	describe({targets}) {
 		const workloads = joinWithAnd(targets);
-		return {
-			label: `restart ${workloads}`,
-			running: `Restarting ${workloads}`,
-			notStarted: `The restart of ${workloads} was not started`,
-			failed: `The restart of ${workloads} did not complete`,
-			done: `Restarted ${workloads}`,
-		};
+		return {label: `restart ${workloads}`, running: `Restarting ${workloads}`, done: `Restarted ${workloads}`};
 	},
 	describePlan: () => ({title: 'Restart workloads', confirm: 'restart them', heading: 'restart workloads'}),
 };

@@ -14,7 +14,7 @@ import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {writeJournal} from '../execute/audit.ts';
+import {writeWithJournal} from '../execute/audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {PodProgress} from '../recovery/types.ts';
 import {isPodStuck, listPodInputs} from '../rollback/pods.ts';
@@ -120,14 +120,9 @@ const attemptStep = async (
 		);
 	}
 
-	const step = `write ${patch.object}`;
-	const started = await writeJournal(session, plan, {step, result: 'started', reason: patch.operation});
-	const written = started.ok ? await writeResource(session, patch, isDeletion ? live : workload) : started;
-	await writeJournal(session, plan, {
-		step,
-		result: written.ok ? 'done' : 'failed',
-		reason: written.ok ? null : written.problem.code,
-	});
+	const written = await writeWithJournal(session, plan, {object: patch.object, reason: patch.operation}, async () =>
+		writeResource(session, patch, isDeletion ? live : workload),
+	);
 	if (!written.ok) {
 		return written.problem.code === 'moved' ? ok(null) : written;
 	}

@@ -115,7 +115,7 @@ export async function* executeRepair(
 		now: session.clock.now(),
 		maxBytes: session.maxDecodedBytes,
 	});
-	const replan: Replan = (_, target) => planRepair(session, {...target, choice}, signal);
+	const replan: Replan = target => planRepair(session, {...target, choice}, signal);
 	const beside: ExtraBackupFiles = async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal);
 	return yield* executeWrites(session, {plan, replan, source, beside}, signal);
 }
@@ -263,8 +263,6 @@ export const repair: Action<RepairRequest> = {
 	describe: ({choice: {fix}}, {name}) => ({
 		label: `repair: ${repairLabels[fix]}`,
 		running: `Repairing the records of ${name}`,
-		notStarted: `The records of ${name} were not changed`,
-		failed: `The records of ${name} were not repaired as planned`,
 		done: `Repaired the records of ${name}`,
 	}),
 	describePlan({from, steps}) {

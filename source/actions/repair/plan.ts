@@ -63,7 +63,6 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 			...(writes.length === 0 ? [] : [...checkActiveLock(facts), ...checkManagedByOtherTool(facts)]),
 			...blockers,
 			...checkRecordSizes(writes, history.revisions),
-			...repair.denied,
 		],
 		notes: [
 			...buildClientDeadNotes(facts),

@@ -24,8 +24,6 @@ export type RepairFacts = WritePlanContext & {
 	readonly readErrors: readonly string[];
 	/** Workloads that appear to handle the finalizer. Null if not checked. */
 	readonly controller: ControllerSearchResult | null;
-	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Blocker[];
 };
 
 /** A live resource to repair. `logs` says whether it has pod logs to save, and is null for kinds without logs. */

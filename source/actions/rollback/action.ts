@@ -4,7 +4,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {Action, Toggle} from '../action.ts';
+import {describeToggle, type Action, type Toggle} from '../action.ts';
 import {findRollbackRevision} from '../execute/concurrent-writes.ts';
 import {
 	describeFinalState,
@@ -92,7 +92,7 @@ export async function* executeRollback(
 		keepPods: plan.keepPods ?? false,
 		suspend: plan.suspend ?? false,
 	};
-	const replan: Replan = (_, target) => planRollback(session, {...request, ...target}, signal);
+	const replan: Replan = target => planRollback(session, {...request, ...target}, signal);
 	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
 
@@ -115,13 +115,7 @@ export const toggleForceConflicts = <Request extends {readonly force?: boolean}>
 	return {
 		verb: 'force',
 		request: {...request, force: !force},
-		hint: force ? 'without force' : 'force conflicts',
-		label: force
-			? 'plan again without --force-conflicts'
-			: 'plan again, taking over conflicting fields (--force-conflicts)',
-		message: force
-			? 'Planned without --force-conflicts: other managers keep their fields.'
-			: 'Planned with --force-conflicts: the plan lists each field taken over.',
+		...describeToggle('force-conflicts', force, 'force conflicts', 'the plan lists each field taken over'),
 		unavailable:
 			force || blockers.some(({code}) => code === 'conflict')
 				? null
@@ -131,12 +125,7 @@ export const toggleForceConflicts = <Request extends {readonly force?: boolean}>
 
 const toggleSuspend = (request: RollbackRequest, blockers: readonly PlanBlocker[]): Array<Toggle<RollbackRequest>> => {
 	const suspend = request.suspend !== true;
-	const flag = `${suspend ? 'with' : 'without'} --suspend`;
-	const text = {
-		hint: suspend ? 'suspend Flux' : 'without suspend',
-		label: `plan again ${flag}`,
-		message: `Planned ${flag}.`,
-	};
+	const text = describeToggle('suspend', !suspend, 'suspend Flux', 'the HelmRelease is suspended first');
 	return !suspend || blockers.some(({object}) => object === 'flux')
 		? [{verb: 'flux', request: {...request, suspend}, ...text}]
 		: [];
@@ -217,8 +206,6 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		return {
 			label: `roll back${target}${force ? ' (forced)' : ''}`,
 			running: `Rolling back ${name}${target}`,
-			notStarted: `The rollback of ${name}${target} was not started`,
-			failed: `The rollback of ${name}${target} did not succeed`,
 			done: `Rolled back ${name}${target}`,
 		};
 	},

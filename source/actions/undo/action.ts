@@ -132,7 +132,7 @@ export async function* executeUndo(
 		return read;
 	}
 
-	const replan: Replan = (_, target) => planUndo(session, {...target, id}, signal);
+	const replan: Replan = target => planUndo(session, {...target, id}, signal);
 	return yield* executeWrites(session, {plan, replan, source: createBackupWriteSource(read.value.backup)}, signal);
 }
 
@@ -165,8 +165,6 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 	describe: (_, {name}) => ({
 		label: 'restore',
 		running: `Restoring ${name} from backup`,
-		notStarted: `Nothing was restored for ${name}`,
-		failed: `The restore of ${name} did not complete as planned`,
 		done: `Restored ${name} from backup`,
 	}),
 	describePlan({steps}) {

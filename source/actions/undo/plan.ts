@@ -14,8 +14,6 @@ export type UndoFacts = WritePlanContext & {
 	readonly bodies: ReadonlyMap<string, string>;
 	/** The current state of the changed resources, keyed by address. Null means that the resource does not exist. */
 	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
-	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Blocker[];
 };
 
 export type UndoPlan = Plan & {readonly action: 'undo'};
@@ -151,7 +149,6 @@ export const buildUndoPlan = (facts: UndoFacts): UndoPlan => {
 			...checkAnythingToUndo(facts, writes),
 			...checkNewerRevisions(facts),
 			...writeBlockers,
-			...facts.denied,
 		],
 		notes: [
 			`Reverts the ${plan.action === 'uninstall' ? 'release record changes' : 'changes'} made by ` +

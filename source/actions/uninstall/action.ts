@@ -7,7 +7,7 @@ import {defineBooleanFlag, type Flag} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import type {Action} from '../action.ts';
+import {describeToggle, type Action} from '../action.ts';
 import type {RemainingResource} from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
@@ -109,7 +109,7 @@ export async function* executeUninstall(
 	signal: AbortSignal,
 ): AsyncTask<UninstallOutcome> {
 	const request = {keepHistory: plan.keepHistory, flags: getPolicyFlags(plan.policy)};
-	const replan: Replan = (_, target) => planUninstall(session, {...request, ...target}, signal);
+	const replan: Replan = target => planUninstall(session, {...request, ...target}, signal);
 	return yield* executeHelm(
 		session,
 		{plan, replan, evaluator: uninstallEvaluator, pollIntervalMs: 200, inspectResult: waitForResourceDeletion},
@@ -206,15 +206,11 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 			? {
 					label: 'revert uninstall',
 					running: `Reverting the uninstall of ${name}`,
-					notStarted: `The uninstall of ${name} was not reverted: nothing was written`,
-					failed: `The uninstall of ${name} was not reverted as planned`,
 					done: `Reverted the uninstall of ${name}`,
 				}
 			: {
 					label: `uninstall${keepHistory ? ', keep history' : ''}`,
 					running: `Uninstalling ${name}`,
-					notStarted: `The uninstall of ${name} was not started`,
-					failed: `The uninstall of ${name} did not complete as planned`,
 					done: `Uninstalled ${name}${keepHistory ? ' and kept its history' : ''}`,
 				},
 	describePlan(plan) {
@@ -240,13 +236,8 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 					{
 						verb: 'keep-history',
 						request: {...request, keepHistory: !keepHistory},
-						hint: keepHistory ? 'drop history' : 'keep history',
-						label: keepHistory
-							? 'plan again without --keep-history'
-							: 'plan again, keeping the release records (--keep-history)',
-						message: keepHistory
-							? 'Planned without --keep-history: the records will be deleted.'
-							: 'Planned with --keep-history: the records will be kept.',
+						...describeToggle('keep-history', keepHistory, 'keep history', 'the records will be kept'),
+						...(keepHistory && {hint: 'drop history'}),
 					},
 				],
 };

@@ -15,8 +15,8 @@ import {
 import {notRequested, ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
 import {collectHelmContext, failWithoutRecords, finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
+import {planWrites} from '../writes/collect.ts';
 import {buildUninstallPlan} from './plan.ts';
 import {collectUninstallFacts} from './read-objects.ts';
 import {buildCancelUninstallPlan} from './restore.ts';
@@ -129,15 +129,5 @@ export async function* planCancelUninstall(
 	signal: AbortSignal,
 ): AsyncTask<CancelUninstallPlan> {
 	const read = yield* readUninstallFacts(session, {...input, keepHistory: false, flags: {}}, signal);
-	return read.ok
-		? finishPlanning(
-				await addPermissionBlockers(
-					session,
-					buildCancelUninstallPlan(read.value),
-					denied => buildCancelUninstallPlan(read.value, denied),
-					signal,
-				),
-				signal,
-			)
-		: read;
+	return read.ok ? planWrites(session, read.value, () => buildCancelUninstallPlan(read.value), signal) : read;
 }

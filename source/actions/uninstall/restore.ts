@@ -120,12 +120,8 @@ const buildCancelUninstallSteps = (facts: UninstallFacts, last: Revision): reado
 
 /**
  * Builds a plan that cancels an interrupted uninstall by editing the latest record. All resources must still exist.
- * `denied` contains blockers for missing permissions.
  */
-export const buildCancelUninstallPlan = (
-	facts: UninstallFacts,
-	denied: readonly Blocker[] = [],
-): CancelUninstallPlan => {
+export const buildCancelUninstallPlan = (facts: UninstallFacts): CancelUninstallPlan => {
 	const last = getRevisionToUninstall(facts);
 	const ownedByOthers = planUninstallResources(facts)
 		.filter(
@@ -137,7 +133,7 @@ export const buildCancelUninstallPlan = (
 		...buildWritePlan('uninstall', facts, {
 			from: facts.history.believed.last,
 			steps: last === null ? [] : buildCancelUninstallSteps(facts, last),
-			blockers: [...findCancelUninstallBlockers(facts, last), ...denied],
+			blockers: findCancelUninstallBlockers(facts, last),
 			notes: [
 				'The effects of uninstall hooks that already ran are not reverted.',
 				...(ownedByOthers.length === 0 ? [] : [`Now owned by another release: ${joinWithAnd(ownedByOthers)}.`]),

@@ -107,8 +107,6 @@ export const unlock: Action<UnlockRequest> = {
 	describe: ({strategy}, {name}) => ({
 		label: unlockStrategyLabels[strategy],
 		running: `Unlocking ${name}: ${unlockStrategyLabels[strategy]}`,
-		notStarted: `The unlock of ${name} was not started`,
-		failed: `The unlock of ${name} did not complete as planned`,
 		done: `Unlocked ${name}: ${unlockStrategyLabels[strategy]}`,
 	}),
 	describePlan: ({from}) => ({

@@ -33,8 +33,6 @@ export type UnlockFacts = WritePlanContext & {
 	readonly strategy: UnlockStrategy;
 	/** Why the diagnosis advises against this strategy, or null if it does not. */
 	readonly against: string | null;
-	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Blocker[];
 };
 
 /**
@@ -173,7 +171,6 @@ const findUnlockBlockers = (
 	...checkManagedByOtherTool(facts),
 	...checkUnlockStrategy(facts),
 	...checkRecordSizes(steps, facts.history.revisions),
-	...facts.denied,
 ];
 
 /** A plan that unlocks a release by editing its records without running Helm. */

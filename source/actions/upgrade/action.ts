@@ -132,8 +132,6 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 	describe: ({force = false}, {name}) => ({
 		label: `upgrade${force ? ' (forced)' : ''}`,
 		running: `Upgrading ${name}`,
-		notStarted: `The upgrade of ${name} was not started`,
-		failed: `The upgrade of ${name} did not succeed`,
 		done: `Upgraded ${name}`,
 	}),
 	describePlan: ({action, release, from, to}) => ({

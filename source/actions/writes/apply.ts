@@ -8,7 +8,7 @@ import {resolveJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {writeJournal} from '../execute/audit.ts';
+import {writeWithJournal} from '../execute/audit.ts';
 import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../execute/verify.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
 import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
@@ -132,7 +132,8 @@ type RecordWriteContext = {
 /** The UID and resourceVersion of each release record after the last write. */
 type ExpectedRecordVersions = readonly PinnedRecord[];
 
-const {signal: recordWriteSignal} = new AbortController();
+// A write that was already sent cannot be canceled.
+const {signal: neverAborted} = new AbortController();
 
 const toExpectedRecordVersion = (
 	{name, uid, resourceVersion}: StoredObject,
@@ -169,7 +170,7 @@ const writeRecord = async (
 		return removed.ok ? ok(others) : removed;
 	}
 
-	const read = await store.read(original.record.object, recordWriteSignal);
+	const read = await store.read(original.record.object, neverAborted);
 	if (!read.ok) {
 		return read.problem.code === 'not-found' ? failStalePlan([`${name} was deleted.`]) : read;
 	}
@@ -187,11 +188,9 @@ const writeRecord = async (
 /** Patches can conflict with status updates, which controllers write every second while pods start. */
 const maxPatchAttempts = 5;
 
-const {signal: resourceWriteSignal} = new AbortController();
-
 const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promise<Result<JsonValue>> => {
 	const [response = fail('read-only', 'Cannot apply the plan without a cluster connection.')] =
-		(await cluster?.read([target], resourceWriteSignal)) ?? [];
+		(await cluster?.read([target], neverAborted)) ?? [];
 	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
 };
 
@@ -240,9 +239,6 @@ export const writeResource = async (
 	return written;
 };
 
-// Never aborted, because a write that was already sent cannot be canceled.
-const {signal: writeVerificationSignal} = new AbortController();
-
 /** The expected state of release records and resources after the last write. */
 type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
 
@@ -265,8 +261,14 @@ const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: S
 	operation === 'patch' ? changes.map(change => summarizePlannedChange(change, redactor)).join('; ') : operation;
 
 /** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
-const verifyBeforeWrite = async (session: Session, plan: Plan, pinned: ExpectedRecordVersions): Promise<Result<null>> =>
-	verifyPlanIsCurrent(session, {...plan, records: pinned}, writeVerificationSignal);
+const verifyAndWrite: typeof applyPlannedWrite = async (context, patch, outcome, state) => {
+	const {session} = context;
+	const verified = await verifyPlanIsCurrent(session, {...outcome.plan, records: state.pinned}, neverAborted);
+	const entry = {object: patch.object, reason: formatPatchForJournal(patch, session)};
+	return verified.ok
+		? writeWithJournal(session, outcome.plan, entry, async () => applyPlannedWrite(context, patch, outcome, state))
+		: verified;
+};
 
 export type WriteRunResult = {
 	readonly outcome: WriteOutcome;
@@ -282,7 +284,6 @@ export async function* runWrites(
 	context: RecordWriteContext,
 	initialOutcome: WriteOutcome,
 ): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteRunResult, void> {
-	const {session} = context;
 	const {plan} = initialOutcome;
 	let outcome: WriteOutcome = {...initialOutcome, phase: 'write'};
 	let state: ExpectedWriteState = {pinned: plan.records, targets: initialOutcome.targets};
@@ -292,23 +293,7 @@ export async function* runWrites(
 		}
 
 		yield {kind: 'partial', value: outcome};
-		const verified = await verifyBeforeWrite(session, plan, state.pinned);
-		const started = verified.ok
-			? await writeJournal(session, plan, {
-					step: `write ${patch.object}`,
-					result: 'started',
-					reason: formatPatchForJournal(patch, session),
-				})
-			: verified;
-		const written = started.ok ? await applyPlannedWrite(context, patch, outcome, state) : started;
-		if (started.ok) {
-			await writeJournal(session, plan, {
-				step: `write ${patch.object}`,
-				result: written.ok ? 'done' : 'failed',
-				reason: written.ok ? null : written.problem.code,
-			});
-		}
-
+		const written = await verifyAndWrite(context, patch, outcome, state);
 		if (!written.ok) {
 			return {outcome, pinned: state.pinned, problem: written.problem};
 		}
@@ -327,13 +312,13 @@ export const findChangesDuringWrites = async (
 	pinned: ExpectedRecordVersions,
 ): Promise<Result<readonly string[]>> => {
 	const identity =
-		(await session.cluster?.identity(writeVerificationSignal)) ??
+		(await session.cluster?.identity(neverAborted)) ??
 		fail('read-only', 'Cannot verify the writes without a cluster connection.');
 	if (!identity.ok) {
 		return identity;
 	}
 
-	const currentRecords = await readCurrentRecordStates(session, plan, writeVerificationSignal);
+	const currentRecords = await readCurrentRecordStates(session, plan, neverAborted);
 	return currentRecords.ok
 		? ok([...diffClusterIdentity(plan.cluster, identity.value), ...diffPinnedRecords(pinned, currentRecords.value)])
 		: currentRecords;

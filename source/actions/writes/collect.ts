@@ -1,20 +1,19 @@
 import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import type {Result} from '../../shared/result.ts';
-import type {Plan} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import {getPlanVerdict, type Plan} from '../plan/types.ts';
+import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
 import type {WritePlanContext} from './plan.ts';
 
 /**
- * Identifies the cluster, builds a plan of direct writes and checks the permissions for them. `build` runs again if
- * any are denied.
+ * Identifies the cluster, builds a plan of direct writes and checks the permissions for them.
  */
 export async function planWrites<P extends Plan>(
 	session: Session,
 	{history, acknowledge}: Pick<WritePlanContext, 'history' | 'acknowledge'>,
-	build: (context: WritePlanContext & {readonly denied: readonly Blocker[]}) => P,
+	build: (context: WritePlanContext) => P,
 	signal: AbortSignal,
 ): Promise<Result<P>> {
 	const {backend, readOnly, config, location} = session;
@@ -24,6 +23,11 @@ export async function planWrites<P extends Plan>(
 	}
 
 	const context = {history, acknowledge, cluster: cluster.value, protection: config.protection, backend, readOnly};
-	const buildWith = (denied: readonly Blocker[]): P => build({...context, denied});
-	return finishPlanning(await addPermissionBlockers(session, buildWith([]), buildWith, signal), signal);
+	const plan = build(context);
+	const block = (denied: readonly Blocker[]): P => {
+		const reasons = [...plan.reasons, ...denied.map(blocker => toPlanBlocker(blocker, acknowledge))];
+		return {...plan, reasons, verdict: getPlanVerdict(reasons)};
+	};
+
+	return finishPlanning(await addPermissionBlockers(session, plan, block, signal), signal);
 }

@@ -202,6 +202,6 @@ export async function* executeWrites(
 export const createWriteExecutor =
 	<Request>(planAgain: (session: Session, input: Request & PlanTarget, signal: AbortSignal) => AsyncTask<Plan>) =>
 	(session: Session, input: Request & {readonly plan: Plan}, signal: AbortSignal): AsyncTask<WriteOutcome> => {
-		const replan: Replan = (_, target) => planAgain(session, {...input, ...target}, signal);
+		const replan: Replan = target => planAgain(session, {...input, ...target}, signal);
 		return executeWrites(session, {plan: input.plan, replan}, signal);
 	};

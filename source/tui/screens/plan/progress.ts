@@ -143,6 +143,7 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 	const outcome = getReleaseOutcome(state);
 	const {problem} = state.run;
 	const neverStarted = problem !== null && (outcome === null || outcome.phase === 'backup');
+	const {running, done} = describeRequest(state.actionRequest, state.release.name, plan);
 	const phases = selectPhases(plan, outcome, status);
 	const facts = status === 'running' ? [] : (outcome?.facts ?? []);
 	const warning = runsHelm(plan)
@@ -150,7 +151,7 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 		: null;
 	return {
 		outcomes: outcome === null ? [] : [outcome],
-		title: describeRequest(state.actionRequest, state.release.name, plan)[neverStarted ? 'notStarted' : status],
+		title: {running, done, failed: `${running} ${neverStarted ? 'was not started' : 'did not succeed'}`}[status],
 		phases: status === 'running' ? [] : phases,
 		statuses: [...(status === 'running' ? phases : []), ...(problem === null ? selectHealth(outcome) : [])],
 		factsTitle: neverStarted ? 'Cause' : 'Result',
