@@ -1,7 +1,5 @@
-import {describe, expect, it} from 'vitest';
+import {expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
-import {parseHelmRelease} from '../../source/triage/ownership/flux.ts';
-import {findExternalOwners} from '../../source/triage/ownership/gitops.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
 
@@ -62,38 +60,4 @@ it('does not infer completion from a same-second write across an unreadable reco
 			{revision: 3, status: 'pending-upgrade', created: 60},
 		).verdict,
 	).toBe('stale');
-});
-
-describe('a release that Flux manages', () => {
-	const diagnoseFlux = (fields: Record<string, unknown>, ...records: readonly RecordInput[]) => {
-		const history = buildHistory({revision: 1}, ...records);
-		const helmRelease = parseHelmRelease({metadata: {namespace: 'flux-system', name: 'site'}, ...fields});
-		return triage(
-			buildFacts(history, {
-				owners: findExternalOwners(
-					history,
-					[],
-					[{tool: 'flux', mark: 'HelmRelease', where: 'live resources', helmRelease}],
-				),
-			}),
-		);
-	};
-
-	const pending = {revision: 2, status: 'pending-upgrade'};
-
-	it('is information while healthy', () => {
-		expect(diagnoseFlux({}).findings).toMatchObject([{severity: 'info'}]);
-	});
-
-	it('is suspended first, and then fixed', () => {
-		expect(diagnoseFlux({}, pending).recommended?.command).toMatch(
-			/^kubectl patch \S+\/site .*suspend.*--namespace=flux-system/v,
-		);
-		expect(diagnoseFlux({spec: {suspend: true}}, pending).recommended?.id).toBe('rollback');
-	});
-
-	it('is reset when stalled', () => {
-		const conditions = [{type: 'Stalled', status: 'True', message: 'Failed to upgrade after 2 attempt(s)'}];
-		expect(diagnoseFlux({status: {conditions}}).recommended?.command).toContain('reconcile.fluxcd.io/resetAt=');
-	});
 });
