@@ -33,7 +33,7 @@ function describeState({added, readError}: ReleaseFollower, current: Result<Tria
 	if (!current.ok) {
 		return current.problem.code === 'not-found'
 			? `${name} is not installed.`
-			: `The state of ${name} is unknown. ${(readError ?? current.problem).message}`;
+			: `The state of ${name} is unknown. ${readError?.code === 'interrupted' ? 'The cluster did not answer in time.' : (readError ?? current.problem).message}`;
 	}
 
 	const [latest] = added;

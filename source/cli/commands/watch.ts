@@ -27,6 +27,7 @@ import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.t
 /** How long we may delay the user's command, and its exit code. */
 const startLimitMs = 3000;
 const finishLimitMs = 20_000;
+const flushMs = 100;
 
 const defaultStartWaitSeconds = 30;
 
@@ -182,7 +183,12 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	};
 
 	process.on('uncaughtException', onCrash);
-	const observing = observe().catch(onCrash);
+	let isObserving = true;
+	const observing = observe()
+		.catch(onCrash)
+		.finally(() => {
+			isObserving = false;
+		});
 	await waitUntilAborted(Promise.race([ready.promise, observing]), startLimit);
 	const {code, startError} = context.signal.aborted
 		? {code: 130, startError: 'Interrupted. The command was not run.'}
@@ -201,6 +207,15 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	// Aborted reads still let the observer print what it has captured.
 	stop.abort();
 	await waitUntilAborted(observing, AbortSignal.timeout(startLimitMs));
+	if (isObserving) {
+		report(context, 'Gave up waiting for the cluster or its credential plugin. The release was not checked.');
+		// A running credential plugin would keep this process alive.
+		setTimeout(() => {
+			// eslint-disable-next-line unicorn/no-process-exit
+			process.exit(code);
+		}, flushMs).unref();
+	}
+
 	restoreSignals();
 	process.off('uncaughtException', onCrash);
 	return code;
