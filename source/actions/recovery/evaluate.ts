@@ -333,6 +333,7 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 	}
 
 	const [other] = listProblems(sample.triage);
+	const note = other ?? sample.triage.findings.find(({row}) => row === 'gitops-suspended');
 	const gone =
 		expectation.symptoms.findings.length === 0
 			? ''
@@ -343,7 +344,7 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 			verdict: 'recovered',
 			status: other === undefined ? 'resolved' : 'changed',
 			outlook: 'final',
-			reason: `${gone}${other === undefined ? 'Nothing needs attention.' : `Triage also reports: ${other.title}`}`,
+			reason: `${gone}${note === undefined ? 'Nothing needs attention.' : `Triage also reports: ${note.title}`}`,
 		}
 	);
 }
