@@ -40,8 +40,10 @@ type Options = {
 	readonly timeoutMs?: number;
 };
 
-// The UI loads this large module graph lazily. Load it now, so that it does not count against the first wait.
+// The UI loads these large module graphs lazily. Load them now, so that they do not count against the first wait.
 await import('../../../source/tui/runtime/effects.ts');
+await import('../../../source/tui/run.tsx');
+await import('../../../source/startup/contexts.ts');
 
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 
