@@ -4,7 +4,7 @@ import type {ReleaseStatus} from './types.ts';
 export type ReleaseOperation = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'unlock';
 
 /** The records that a transition updates. `original` is the base of an upgrade; `every` means all decodable records. */
-export type TransitionTarget = 'new' | 'last' | 'original' | 'every-deployed' | 'every';
+type TransitionTarget = 'new' | 'last' | 'original' | 'every-deployed' | 'every';
 
 /**
  * One status change that Helm writes.

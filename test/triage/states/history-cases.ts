@@ -329,7 +329,7 @@ export const historyCases: Readonly<Record<string, Case>> = {
 					severity: 'info',
 					confidence: 'certain',
 					recommended: null,
-					title: 'Flux manages this release: manual changes will be reverted.',
+					title: 'Flux manages this release: make changes in its source.',
 				},
 			],
 			[
