@@ -10,6 +10,7 @@ import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../
 import {parseDescription} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {isJsonEqual} from '../shared/json.ts';
+import type {Facts} from './types.ts';
 
 export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
 
@@ -136,4 +137,14 @@ export const hasSameUserValues = (release: Release, other: Release): boolean => 
 	const isSame = cache.get(other) ?? isJsonEqual(release.config, other.config);
 	userValuesComparisonCache.set(release, cache.set(other, isSame));
 	return isSame;
+};
+
+/** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
+export const isPartialHistory = (facts: Facts): boolean => {
+	const {revisions} = facts.history;
+	const numbers = new Set(revisions.map(({revision}) => revision ?? 0));
+	return (
+		facts.history.mayBePartial === true &&
+		(numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded')
+	);
 };

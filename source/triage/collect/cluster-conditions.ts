@@ -1,23 +1,9 @@
-import {
-	getConditions,
-	getObjectList,
-	getResourceStatus,
-	getSpec,
-	getStringList,
-	hasStatus,
-} from '../../kubernetes/object-fields.ts';
+import {getName, listAt, mapAt, objectAt, textAt, type Labels} from '../../kubernetes/fields.ts';
+import {getConditions, getStringList, hasStatus} from '../../kubernetes/object-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	getStringMapField,
-	isApiObject,
-	type ApiObject,
-	type JsonValue,
-} from '../../shared/json.ts';
+import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {getPendingDeletion, type PendingDeletion} from '../ownership/owner.ts';
 
@@ -65,22 +51,12 @@ export const findExhaustedQuotas = (quotas: readonly JsonValue[]): readonly Exha
 	quotas
 		.filter(quota => isApiObject(quota))
 		.flatMap(quota => {
-			const [hard, used] = [
-				getStringMapField(getResourceStatus(quota), 'hard'),
-				getStringMapField(getResourceStatus(quota), 'used'),
-			];
+			const [hard, used] = [mapAt(quota, 'status.hard'), mapAt(quota, 'status.used')];
 			return Object.entries(hard).flatMap(([resource, hardLimit]) => {
 				const [limit, usage] = [parseQuantity(hardLimit), parseQuantity(used[resource] ?? null)];
 				return limit === null || usage === null || usage < limit
 					? []
-					: [
-							{
-								quota: getStringField(getObjectField(quota, 'metadata'), 'name') ?? '',
-								resource,
-								used: used[resource]!,
-								hard: hardLimit,
-							},
-						];
+					: [{quota: getName(quota), resource, used: used[resource]!, hard: hardLimit}];
 			});
 		});
 
@@ -97,9 +73,8 @@ export const parseNamespaceState = (value: JsonValue): NamespaceState | null => 
 
 	const deletion = getPendingDeletion(value);
 	return {
-		name: getNonEmptyStringField(getObjectField(value, 'metadata'), 'name') ?? '',
-		phase:
-			getNonEmptyStringField(getResourceStatus(value), 'phase') ?? (deletion === null ? 'Active' : 'Terminating'),
+		name: getName(value),
+		phase: textAt(value, 'status.phase') ?? (deletion === null ? 'Active' : 'Terminating'),
 		// Every namespace has the `kubernetes` finalizer, which the namespace controller removes after deleting its
 		// content.
 		deletion:
@@ -109,14 +84,14 @@ export const parseNamespaceState = (value: JsonValue): NamespaceState | null => 
 						...deletion,
 						finalizers: [
 							...deletion.finalizers,
-							...getStringList(getSpec(value), 'finalizers').filter(name => name !== 'kubernetes'),
+							...getStringList(objectAt(value, 'spec'), 'finalizers').filter(
+								name => name !== 'kubernetes',
+							),
 						],
 					},
 		conditions: getActiveConditions(value),
 	};
 };
-
-type Labels = Readonly<Record<string, string>>;
 
 /** A kind that Helm will write, with the labels of each of its resources, for matching against webhook rules. */
 export type AdmissionTarget = {
@@ -144,7 +119,7 @@ const matchesWebhookRule = (
 	exact: boolean,
 	{apiVersion, plural, namespaced}: AdmissionTarget,
 ): boolean => {
-	const scope = getStringField(rule, 'scope') ?? '*';
+	const scope = textAt(rule, 'scope') ?? '*';
 	const version = apiVersion.split('/').at(-1)!;
 	return (
 		includesOrWildcard(getStringList(rule, 'apiGroups'), getApiGroup(apiVersion)) &&
@@ -163,11 +138,11 @@ const matchesNamespaceSelector = (selector: ApiObject, labels: Labels | null): b
 	labels === null ? Object.keys(selector).length === 0 : labelSelectorMatches(selector, labels);
 
 const matchesWebhook = (webhook: ApiObject, kind: AdmissionTarget, namespaceLabels: Labels | null): boolean => {
-	const exact = getStringField(webhook, 'matchPolicy') === 'Exact';
+	const exact = textAt(webhook, 'matchPolicy') === 'Exact';
 	return (
-		(!kind.namespaced || matchesNamespaceSelector(getObjectField(webhook, 'namespaceSelector'), namespaceLabels)) &&
-		kind.labels.some(labels => labelSelectorMatches(getObjectField(webhook, 'objectSelector'), labels)) &&
-		getObjectList(webhook, 'rules').some(rule => matchesWebhookRule(rule, exact, kind))
+		(!kind.namespaced || matchesNamespaceSelector(objectAt(webhook, 'namespaceSelector'), namespaceLabels)) &&
+		kind.labels.some(labels => labelSelectorMatches(objectAt(webhook, 'objectSelector'), labels)) &&
+		listAt(webhook, 'rules').some(rule => matchesWebhookRule(rule, exact, kind))
 	);
 };
 
@@ -185,25 +160,22 @@ export const findMatchingWebhooks = (
 	configurations
 		.filter(value => isApiObject(value))
 		.flatMap(configuration =>
-			getObjectList(configuration, 'webhooks').flatMap(webhook => {
-				const service = getObjectField(getObjectField(webhook, 'clientConfig'), 'service');
-				const [namespace, name] = [
-					getNonEmptyStringField(service, 'namespace'),
-					getNonEmptyStringField(service, 'name'),
-				];
+			listAt(configuration, 'webhooks').flatMap(webhook => {
+				const service = objectAt(webhook, 'clientConfig.service');
+				const [namespace, name] = [textAt(service, 'namespace'), textAt(service, 'name')];
 				const matchedKinds = kinds
 					.filter(kind => matchesWebhook(webhook, kind, namespaceLabels))
 					.map(({kind}) => kind);
 				return namespace === null ||
 					name === null ||
 					matchedKinds.length === 0 ||
-					(getStringField(webhook, 'failurePolicy') ?? 'Fail') !== 'Fail' ||
-					getObjectList(webhook, 'matchConditions').length > 0
+					(textAt(webhook, 'failurePolicy') ?? 'Fail') !== 'Fail' ||
+					listAt(webhook, 'matchConditions').length > 0
 					? []
 					: [
 							{
-								configuration: `${getStringField(configuration, 'kind') ?? 'webhook'}/${getStringField(getObjectField(configuration, 'metadata'), 'name') ?? ''}`,
-								webhook: getStringField(webhook, 'name') ?? '',
+								configuration: `${textAt(configuration, 'kind') ?? 'webhook'}/${getName(configuration)}`,
+								webhook: textAt(webhook, 'name') ?? '',
 								service: {namespace, name},
 								kinds: [...new Set(matchedKinds)],
 							},
@@ -214,7 +186,4 @@ export const findMatchingWebhooks = (
 /** As the EndpointSlice API specifies, an endpoint without a `ready` condition counts as ready. */
 export const hasReadyEndpoint = (slice: JsonValue): boolean =>
 	isApiObject(slice) &&
-	getObjectList(slice, 'endpoints').some(endpoint => getObjectField(endpoint, 'conditions')['ready'] !== false);
-
-export const getResourceLabels = (value: JsonValue): Labels =>
-	isApiObject(value) ? getStringMapField(getObjectField(value, 'metadata'), 'labels') : {};
+	listAt(slice, 'endpoints').some(endpoint => objectAt(endpoint, 'conditions')['ready'] !== false);

@@ -1,6 +1,7 @@
 import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {findUnlistedResources} from '../../drift/object-state.ts';
 import {commonChartKinds} from '../../drift/related-objects.ts';
+import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ListQuery, Permission, ServedKind} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
@@ -11,17 +12,16 @@ import {readLatestManifestResources} from '../../session/served-apis.ts';
 import type {ApiVersionKind} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {mapConcurrently} from '../../shared/concurrency.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
+import {listRequiredPermissions, parseGroupResource} from '../detect/cluster/rbac.ts';
 import {readManagingControllers, readOwnership} from '../ownership/collect.ts';
 import {getPendingDeletion, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
-import {listRequiredPermissions, parseGroupResource} from '../detect/cluster/rbac.ts';
 import type {Facts, LogFacts} from '../types.ts';
 import {
 	findExhaustedQuotas,
 	findMatchingWebhooks,
-	getResourceLabels,
 	hasReadyEndpoint,
 	parseNamespaceState,
 	type AdmissionTarget,
@@ -47,16 +47,7 @@ const readPermissions = async (
 
 	const namespace = history.release.namespace ?? session.location.namespace;
 	const discovery = await cluster.discover(signal);
-	const served = discovery.ok ? discovery.value.kinds : [];
-	const objects = await readLatestManifestResources(session, history, served, signal);
-	const kinds = new Map(
-		objects.flatMap(({apiVersion, kind}) => {
-			const found = served.find(entry => entry.apiVersion === apiVersion && entry.kind === kind);
-			return found === undefined ? [] : [[`${apiVersion} ${kind}`, found] as const];
-		}),
-	)
-		.values()
-		.toArray();
+	const kinds = discovery.ok ? await readAppliedKinds(session, history, discovery.value, signal) : [];
 	const required = listRequiredPermissions(namespace, history.release.driver, kinds);
 	const queries = required.map(permission => ({
 		verb: permission.verb,
@@ -101,22 +92,11 @@ const readNamespace = async (cluster: Cluster, name: string, signal: AbortSignal
 		};
 	}
 
-	switch (lookup.value.found) {
-		case 'here': {
-			return {
-				state: toKnown(parseNamespaceState(lookup.value.value)),
-				labels: getResourceLabels(lookup.value.value),
-			};
-		}
-
-		case 'absent': {
-			return {state: toKnown(null), labels: null};
-		}
-
-		case 'unseen': {
-			return {state: notRequested, labels: null};
-		}
-	}
+	const namespace = lookup.value.found === 'here' ? lookup.value.value : null;
+	return {
+		state: lookup.value.found === 'unseen' ? notRequested : toKnown(parseNamespaceState(namespace)),
+		labels: isApiObject(namespace) ? getLabels(namespace) : null,
+	};
 };
 
 /** Lists the kinds in the latest revision with their resources' labels, for matching against webhook rules. */
@@ -299,7 +279,6 @@ export const readRelatedClusterFacts = async (
 /** These limits keep the search bounded on clusters with a thousand CRDs. */
 const orphanSearchConcurrency = 8;
 const maxOrphanSearchKinds = 200;
-const maxOrphansPerKind = 500;
 
 /** Kinds that charts do not normally create or that cannot be listed. */
 const isExcludedFromOrphanSearch = ({apiVersion, kind}: ApiVersionKind): boolean =>
@@ -373,14 +352,12 @@ export const readOrphanedResources = async (
 			orphanSearchConcurrency,
 			async kind =>
 				cluster.list(
-					{
-						apiVersion: kind.apiVersion,
-						kind: kind.kind,
-						namespace: isClusterScoped(kind) ? null : namespace,
-						labelSelector: `${managedByLabel}=Helm`,
-						fieldSelector: null,
-						limit: maxOrphansPerKind,
-					},
+					buildContextListQuery(
+						kind.apiVersion,
+						kind.kind,
+						isClusterScoped(kind) ? null : namespace,
+						`${managedByLabel}=Helm`,
+					),
 					signal,
 				),
 			() => signal.aborted,

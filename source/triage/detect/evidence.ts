@@ -34,13 +34,6 @@ export const createUncheckedEvidence = (what: string, where = 'not read'): Evide
 	revision: null,
 });
 
-/** Inserts more evidence before the unchecked items. */
-export const insertEvidence = (evidence: readonly Evidence[], additions: readonly Evidence[]): readonly Evidence[] => [
-	...evidence.filter(({seen}) => seen),
-	...additions,
-	...evidence.filter(({seen}) => !seen),
-];
-
 /** Returns the first line without truncating it, because the redactor cannot recognize a partial secret. */
 export const getFirstLine = (text: string | null): string => text?.split('\n')[0]?.trim() ?? '';
 

@@ -1,6 +1,6 @@
-import {joinWithAnd} from '../../shared/format.ts';
 import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion} from '../ownership/owner.ts';
 import type {Evidence, Facts} from '../types.ts';
+import {formatNames, formatResource} from './cause.ts';
 import {describeTermination} from './cluster/conditions.ts';
 import {createEvidence, limitEvidence} from './evidence.ts';
 
@@ -47,7 +47,5 @@ export const formatResourceOwner = (owner: ObjectOwner): string =>
 			: 'nobody';
 
 /** Names up to three resources: `ConfigMap/a, Secret/b, Service/c and 4 more`. */
-export const formatResourceList = (objects: ReadonlyArray<Pick<OwnedObject, 'kind' | 'name'>>): string => {
-	const named = objects.slice(0, 3).map(({kind, name}) => `${kind}/${name}`);
-	return joinWithAnd(objects.length > 3 ? [...named, `${objects.length - 3} more`] : named);
-};
+export const formatResourceList = (objects: ReadonlyArray<Pick<OwnedObject, 'kind' | 'name'>>): string =>
+	formatNames(objects.map(object => formatResource(object)));

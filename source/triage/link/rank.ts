@@ -41,14 +41,14 @@ export const lockRuleIds: readonly RuleId[] = [
 ];
 
 /** When critical, these rules rank above an outage, because Helm cannot fix it until they are resolved. */
-const prerequisiteRuleIds: readonly RuleId[] = [
+const prerequisiteRuleIds: ReadonlySet<RuleId> = new Set([
 	...lockRuleIds,
 	'corrupt-record',
 	'final-write-lost',
 	'removed-api',
 
 	'stolen-object',
-];
+]);
 
 const noteRuleIds: ReadonlySet<RuleId> = new Set(['log-errors', 'resource-misconfigured', 'values-ineffective']);
 
@@ -65,7 +65,7 @@ function getPriority(facts: Facts, problem: Problem): number {
 		return -2;
 	}
 
-	if (severity === 'critical' && prerequisiteRuleIds.includes(rule)) {
+	if (severity === 'critical' && prerequisiteRuleIds.has(rule)) {
 		return -1;
 	}
 

@@ -15,7 +15,7 @@ const isFailure = ({error, rule, resource, explains = []}: Cause): boolean =>
 /** A resource's own status says less than any other cause in that resource. */
 const isBareStatus = ({code}: Cause): boolean => code === 'resource-not-ready';
 
-function explains(facts: Facts, cause: Cause, effect: Cause): boolean {
+function isCauseOf(facts: Facts, cause: Cause, effect: Cause): boolean {
 	const explained = [...(cause.explains ?? []), ...(isBareStatus(effect) ? [cause.resource] : [])];
 	return (
 		cause.impact.level !== 'info' &&
@@ -41,7 +41,7 @@ function findEffects(facts: Facts, causes: readonly Cause[]): (cause: Cause) => 
 	for (const [cause, effects] of direct) {
 		effects.push(
 			...causes.filter(
-				effect => effect !== cause && explains(facts, cause, effect) && !listEffects(effect).includes(cause),
+				effect => effect !== cause && isCauseOf(facts, cause, effect) && !listEffects(effect).includes(cause),
 			),
 		);
 	}

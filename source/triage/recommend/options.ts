@@ -1,6 +1,5 @@
 import {getPolicyValues} from '../../config/policy.ts';
 import {
-	buildAdoptCommand,
 	buildHelmRollbackCommand,
 	hasControlCharacters,
 	quoteCommand,
@@ -361,13 +360,6 @@ export const buildAdoptOption = (
 });
 
 /** Formats an `adopt` command for any release, for use inside a message. */
-export const formatAdoptSuggestion = (
-	{connectionFlags}: Facts,
-	{namespace, name}: {readonly namespace: string; readonly name: string},
-	extraArguments: readonly string[],
-): string => {
-	const location = {release: name, namespace, connectionFlags};
-	return validateTriageCommandTarget(location) === null
-		? quoteCommand(buildAdoptCommand({...location, more: extraArguments}))
-		: `helm-triage adopt ${extraArguments.join(' ')}`;
-};
+export const formatAdoptSuggestion = (facts: Facts, release: ReleaseAddress, flags: readonly string[]): string =>
+	buildTriageCommand(facts, 'adopt', flags, release).command ??
+	`helm-triage adopt ${release.namespace}/${release.name} ${flags.join(' ')}`;

@@ -1,7 +1,8 @@
 import {compareValues} from '../../diff/values.ts';
 import {validateImmutableFields} from '../../drift/predict/rejections.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
-import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import {isPodReady} from '../../kubernetes/fields.ts';
+import {getSpec} from '../../kubernetes/object-fields.ts';
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -14,6 +15,7 @@ import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerS
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
 import type {Cause} from '../detect/types.ts';
+import {hasMisplacedRecords} from '../link/rank.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {predictDamage} from './consequences.ts';
@@ -35,9 +37,7 @@ function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevi
 }
 
 const hasReadyPods = (workload: Workload | undefined, revision: DecodedRevision): boolean =>
-	workload?.pods?.some(
-		pod => findConditionWithStatus(pod, 'Ready', 'True') !== null && runsRevision(pod, workload, revision),
-	) === true;
+	workload?.pods?.some(pod => isPodReady(pod) && runsRevision(pod, workload, revision)) === true;
 
 const hasFailingPods = (workload: Workload, target: DecodedRevision, latest: DecodedRevision): boolean =>
 	!hasReadyPods(workload, target) &&
@@ -217,10 +217,7 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 	const name = formatResource(resource);
 	if (resource.state === 'missing') {
 		// Helm would also overwrite another owner's resources, or act in the wrong namespace.
-		if (
-			getForeignOwnedResources(facts).length > 0 ||
-			facts.history.anomalies.some(({code}) => code === 'elsewhere')
-		) {
+		if (getForeignOwnedResources(facts).length > 0 || hasMisplacedRecords(facts)) {
 			return null;
 		}
 
@@ -238,27 +235,19 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 		...own.filter(({stored}) => stored !== null),
 		...own.filter(({stored}) => stored === null).toReversed(),
 	].map(edit => buildRevertOperation(facts, edit));
+	const target = `${resource.address.split('/')[0]!}/${resource.name}`;
+	const patch = [
+		'patch',
+		target,
+		'--type=json',
+		`--patch=${JSON.stringify(operations)}`,
+		...getFieldManagerFlags(facts),
+	];
 	return {
 		id: 'fix',
 		title: `Revert the manual edit of ${name}`,
 		risk: 'medium',
-		...(operations.includes(null)
-			? buildKubectlCommand(
-					facts,
-					['edit', `${resource.address.split('/')[0]!}/${resource.name}`],
-					resource.namespace,
-				)
-			: buildKubectlCommand(
-					facts,
-					[
-						'patch',
-						`${resource.address.split('/')[0]!}/${resource.name}`,
-						'--type=json',
-						`--patch=${JSON.stringify(operations)}`,
-						...getFieldManagerFlags(facts),
-					],
-					resource.namespace,
-				)),
+		...buildKubectlCommand(facts, operations.includes(null) ? ['edit', target] : patch, resource.namespace),
 		effect:
 			`Sets the edited fields back to revision ${revision}. First ask why they were changed.` +
 			describeLaterConflict(facts),

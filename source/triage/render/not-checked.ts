@@ -1,8 +1,8 @@
 import type {DriftReport, ObjectDrift} from '../../drift/types.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import {listFailedClusterChecks} from '../detect/cluster/conditions.ts';
-import {formatResourceList} from '../detect/foreign-resources.ts';
 import {filterDeniedPermissions} from '../detect/cluster/rbac.ts';
+import {formatResourceList} from '../detect/foreign-resources.ts';
+import {isPartialHistory} from '../revisions.ts';
 import type {Facts, Triage} from '../types.ts';
 
 /** Finds resources whose kind is absent from offline input. They may have been deleted or just not saved. */
@@ -30,8 +30,8 @@ const listUncheckedRunners = ({lock, runners}: Pick<Facts, 'lock' | 'runners'>):
 			: reportIfUnknown(runners, 'pods that may be running the Helm client');
 
 /** Reports a fact only if reading it failed. Skipped reads are already covered by the entry for live resources. */
-const reportIfReadFailed = (fact: MaybeKnown<unknown>, what: string): readonly UncheckedItem[] =>
-	!fact.known && fact.why === 'not-asked' ? [] : reportIfUnknown(fact, what);
+const reportIfReadFailed = (fact: MaybeKnown<unknown> | undefined, what: string): readonly UncheckedItem[] =>
+	fact === undefined || (!fact.known && fact.why === 'not-asked') ? [] : reportIfUnknown(fact, what);
 
 /** Lists the checks prevented by missing permissions, plus one entry for the permissions that a rollback would lack. */
 const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly UncheckedItem[] => {
@@ -73,19 +73,10 @@ const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly Uncheck
 			];
 };
 
-/** Whether saved files lack revisions that existed: older ones, or the one that superseded the newest. */
-export const isPartialHistory = (facts: Facts): boolean => {
-	const {revisions} = facts.history;
-	const numbers = new Set(revisions.map(({revision}) => revision ?? 0));
-	return (
-		facts.history.mayBePartial === true &&
-		(numbers.size < Math.max(0, ...numbers) || revisions[0]?.status === 'superseded')
-	);
-};
-
 /** Lists everything that was not checked, so that the user does not mistake missing data for health. */
 export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 	const {history, drift, health, permissions, helm, target} = facts;
+	const cluster = facts.clusterContext.known ? facts.clusterContext.value : null;
 	return [
 		...(history.revisions.some(({record}) => (record.decoded?.helm2 ?? null) !== null)
 			? [{what: 'the contents of Helm 2 records: they are not decoded, and Helm 3 and 4 ignore them', verb: null}]
@@ -108,7 +99,9 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...reportIfReadFailed(facts.ownership, 'ownership of live resources'),
 		...reportIfReadFailed(facts.apis, 'removed APIs in stored manifests'),
 		...reportIfReadFailed(facts.leftovers, 'leftover resources of the release'),
-		...listFailedClusterChecks(facts),
+		...reportIfReadFailed(cluster?.namespace, 'whether the namespace is being deleted'),
+		...reportIfReadFailed(cluster?.quotas, 'whether a quota is exhausted'),
+		...reportIfReadFailed(cluster?.webhooks, 'whether required admission webhooks are available'),
 		...(helm.known || target === null ? [] : reportIfUnknown(helm, 'the installed Helm version')),
 	];
 };

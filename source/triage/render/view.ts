@@ -50,8 +50,8 @@ export function describeChanges({changes = []}: Finding, limit = maxSummarizedCh
 		Map.groupBy(changes, ({summary}) => summary),
 		([summary, [change]]) => {
 			const {confidence, reason} = change!;
-			const note = confidence === 'likely' ? reason : confidence === 'cannot-tell' && 'only a candidate';
-			return note ? `${summary} (${note})` : summary;
+			const note = confidence === 'likely' ? reason : 'only a candidate';
+			return note && (confidence ?? 'certain') !== 'certain' ? `${summary} (${note})` : summary;
 		},
 	);
 	return lines.length > limit ? [...lines.slice(0, limit - 1), `${lines.length - limit + 1} more changes`] : lines;

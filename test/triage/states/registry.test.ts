@@ -24,7 +24,7 @@ const createDumpFacts = (...inputs: readonly RecordInput[]): Facts =>
 	buildFacts(buildHistory(...inputs), {now: 60, nowIsFloor: true, target: null});
 
 const interruptedUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
-const failed: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'failed'}];
+
 const rejected: readonly RecordInput[] = [
 	{revision: 1},
 	{

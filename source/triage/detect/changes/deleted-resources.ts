@@ -1,4 +1,4 @@
-import {hasKeepPolicy, type ManifestObject} from '../../../manifest/objects.ts';
+import {dataLossKinds, hasKeepPolicy, type ManifestObject} from '../../../manifest/objects.ts';
 import {getDeployedRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History} from '../../../release/history/types.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../../recommend/options.ts';
@@ -20,14 +20,6 @@ import {
 import type {Detector} from '../types.ts';
 
 const maxListedDeletedResources = 12;
-
-/** Kinds whose deletion also destroys data or other resources. */
-const dataBearingKinds: ReadonlySet<string> = new Set([
-	'PersistentVolumeClaim',
-	'PersistentVolume',
-	'CustomResourceDefinition',
-	'Namespace',
-]);
 
 const findRevisionsWithResource = (history: History, {address}: ManifestObject): readonly number[] =>
 	getRevisionsVisibleToHelm(history).flatMap(revision => {
@@ -87,7 +79,7 @@ export const detectObjectsDeletedByUpgrade: Detector = facts => {
 
 	const {revision} = upgrade.after;
 	const deleted = removed.filter(object => !hasKeepPolicy(object.document.annotations));
-	const withDataLoss = deleted.filter(({kind}) => dataBearingKinds.has(kind));
+	const withDataLoss = deleted.filter(({kind}) => dataLossKinds.has(kind) || kind === 'PersistentVolume');
 	const reported = deleted.length === 0 ? removed : deleted;
 	return reportState(facts, {
 		rule: 'objects-deleted-by-upgrade',

@@ -136,7 +136,7 @@ const checkRejectedPods = (facts: Facts): readonly Cause[] => {
 		summary:
 			`Pods of ${formatResource(first.object)}` +
 			`${rejected.length === 1 ? '' : ` and ${formatCount(rejected.length - 1, 'other')}`} are rejected: ` +
-			`${first.block}`,
+			first.block,
 		meaning:
 			'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
 		evidence: [

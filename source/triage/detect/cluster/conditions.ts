@@ -101,29 +101,3 @@ export const buildWebhookEvidence = ({configuration, webhook, service, why, kind
 			(why === 'no-service' ? 'does not exist' : 'has no ready endpoints'),
 		configuration,
 	);
-
-type ClusterCheck = 'namespace' | 'quotas' | 'webhooks';
-
-const clusterCheckLabels: Readonly<Record<ClusterCheck, string>> = {
-	namespace: 'whether the namespace is being deleted',
-	quotas: 'whether a quota is exhausted',
-	webhooks: 'whether required admission webhooks are available',
-};
-
-/** Lists the namespace, quota and webhook checks that could not run, with any missing permission. */
-export const listFailedClusterChecks = ({
-	clusterContext,
-}: ClusterContextFacts): ReadonlyArray<{readonly what: string; readonly verb: string | null}> =>
-	clusterContext.known
-		? (Object.keys(clusterCheckLabels) as readonly ClusterCheck[]).flatMap(check => {
-				const fact = clusterContext.value[check];
-				return fact.known || fact.why === 'not-asked'
-					? []
-					: [
-							{
-								what: `${clusterCheckLabels[check]}: ${fact.why === 'forbidden' ? 'permission denied' : 'read failed'}`,
-								verb: fact.verb ?? null,
-							},
-						];
-			})
-		: [];

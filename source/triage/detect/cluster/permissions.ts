@@ -76,7 +76,9 @@ const checkUserPermissions: Detector = facts => {
 		severity: 'info',
 		summary:
 			`You cannot ${formatPermission(first)}` +
-			`${missing.length === 1 ? '' : `, and ${missing.length - 1} more ${missing.length === 2 ? 'permission is' : 'permissions are'} missing`}`,
+			(missing.length === 1
+				? ''
+				: `, and ${missing.length - 1} more ${missing.length === 2 ? 'permission is' : 'permissions are'} missing`),
 		meaning: 'The diagnosis covers only what you can read, so it may miss a cause.',
 		evidence: limitEvidence(
 			missing.map(permission => buildDeniedEvidence(permission)),

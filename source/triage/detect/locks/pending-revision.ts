@@ -4,6 +4,7 @@ import type {Revision} from '../../../release/history/types.ts';
 import {buildMarkDeployedOption} from '../../recommend/options.ts';
 import {toDecodedRevision} from '../../revisions.ts';
 import type {Facts, Option, Risk} from '../../types.ts';
+import {formatNames} from '../cause.ts';
 import {findStartedHooks, formatHookNames, getPendingOperation, getPostHookStatus} from '../hooks/hook-runs.ts';
 import {getMatchScore} from '../live-state.ts';
 
@@ -114,16 +115,14 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 	const changed = facts.drift.value.report.objects.filter(
 		({address, state}) => !['missing', 'waiting', 'unlisted'].includes(state) && !matchingBase.has(address),
 	);
+	const differences =
+		changed.length === 0
+			? `${score.objects - score.equal} of ${score.objects} resources differ from revision ${base.revision}`
+			: formatNames(changed.map(({address}) => address));
 	return score.equal === score.objects && changed.length === 0
 		? null
-		: `Revision ${record.revision} may have been partly applied: ${
-				changed.length === 0
-					? `${score.objects - score.equal} of ${score.objects} resources differ from revision ${base.revision}`
-					: changed
-							.slice(0, 3)
-							.map(({address}) => address)
-							.join(', ')
-			}${changed.length > 3 ? ` and ${changed.length - 3} more` : ''}. Without its record, Helm would lose track of those changes.`;
+		: `Revision ${record.revision} may have been partly applied: ${differences}. ` +
+				'Without its record, Helm would lose track of those changes.';
 };
 
 /** The risk of rolling back a locked release, with the most important warning. */

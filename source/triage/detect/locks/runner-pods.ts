@@ -1,14 +1,15 @@
-import {getObjectList, getResourceStatus, getSpec, getStringList} from '../../../kubernetes/object-fields.ts';
 import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	getStringMapField,
-	isApiObject,
-	type ApiObject,
-	type JsonValue,
-} from '../../../shared/json.ts';
-import {findMaxOrNull, parseTimestamp} from '../../../shared/time.ts';
+	getAllContainers,
+	getAnnotations,
+	getLabels,
+	getName,
+	listAt,
+	textAt,
+	timeAt,
+} from '../../../kubernetes/fields.ts';
+import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {isApiObject, type JsonValue} from '../../../shared/json.ts';
+import {findMaxOrNull} from '../../../shared/time.ts';
 import type {RunnerMatchReason, RunnerPod} from './types.ts';
 
 /** The pod details needed to decide whether it ran a Helm client. */
@@ -27,20 +28,6 @@ type PodFacts = {
 	readonly ended: number | null;
 };
 
-const getContainerTimes = (
-	status: ApiObject,
-): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
-	const states = getObjectList(status, 'containerStatuses').map(container => getObjectField(container, 'state'));
-	return {
-		starts: states
-			.filter(state => Object.hasOwn(state, 'running'))
-			.map(state => parseTimestamp(getStringField(getObjectField(state, 'running'), 'startedAt'))),
-		ends: states
-			.filter(state => Object.hasOwn(state, 'terminated'))
-			.map(state => parseTimestamp(getStringField(getObjectField(state, 'terminated'), 'finishedAt'))),
-	};
-};
-
 /**
  * Returns null if the value is not an API object. Container start times take precedence over the pod's, because a
  * restarted container is a new process.
@@ -50,30 +37,24 @@ const extractPodFacts = (pod: JsonValue): PodFacts | null => {
 		return null;
 	}
 
-	const metadata = getObjectField(pod, 'metadata');
-	const [spec, status] = [getSpec(pod), getResourceStatus(pod)];
-	const containers = [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')];
-	const phase = getNonEmptyStringField(status, 'phase') ?? '';
-	const state = phase === 'Succeeded' || phase === 'Failed' ? 'ended' : 'running';
-	const {starts, ends} = getContainerTimes(status);
-	const startTimes = starts.filter(time => time !== null);
+	const containers = getAllContainers(pod);
+	const hasEnded = ['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? '');
+	const listTimes = (path: string): readonly number[] =>
+		listAt(pod, 'status.containerStatuses').flatMap(status => timeAt(status, path) ?? []);
+	const starts = listTimes('state.running.startedAt');
+	const podStart = timeAt(pod, 'status.startTime') ?? timeAt(pod, 'metadata.creationTimestamp');
 	return {
-		namespace: getStringField(metadata, 'namespace') ?? '',
-		name: getStringField(metadata, 'name') ?? '',
-		labels: getStringMapField(metadata, 'labels'),
-		annotations: getStringMapField(metadata, 'annotations'),
-		images: containers.map(container => getStringField(container, 'image') ?? ''),
+		namespace: textAt(pod, 'metadata.namespace') ?? '',
+		name: getName(pod),
+		labels: getLabels(pod),
+		annotations: getAnnotations(pod),
+		images: containers.map(container => textAt(container, 'image') ?? ''),
 		commands: containers.map(container =>
 			[...getStringList(container, 'command'), ...getStringList(container, 'args')].join(' '),
 		),
-		state,
-		started:
-			startTimes.length > 0
-				? Math.min(...startTimes)
-				: parseTimestamp(
-						getNonEmptyStringField(status, 'startTime') ?? getStringField(metadata, 'creationTimestamp'),
-					),
-		ended: state === 'ended' ? findMaxOrNull(ends) : null,
+		state: hasEnded ? 'ended' : 'running',
+		started: starts.length > 0 ? Math.min(...starts) : podStart,
+		ended: hasEnded ? findMaxOrNull(listTimes('state.terminated.finishedAt')) : null,
 	};
 };
 
@@ -84,8 +65,8 @@ type RunnerKind = {
 	/** The namespaces where these pods usually run. */
 	readonly namespaces: readonly string[];
 	readonly is: (pod: PodFacts) => boolean;
-	/** The prefix of a controller's field manager on release records. Null for a pod that runs a single job. */
-	readonly manager: string | null;
+	/** The prefix of a controller's field manager on release records. Absent for a pod that runs a single job. */
+	readonly manager?: string;
 };
 
 const hasMetadataKeyPrefix = ({labels, annotations}: PodFacts, ...prefixes: readonly string[]): boolean =>
@@ -104,7 +85,6 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a k3s Helm controller job',
 		namespaces: ['kube-system'],
-		manager: null,
 		is: pod => hasMetadataKeyPrefix(pod, 'helmcharts.helm.cattle.io/chart'),
 	},
 	{
@@ -118,7 +98,6 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a Rancher Helm operation',
 		namespaces: ['cattle-system', 'cattle-fleet-system'],
-		manager: null,
 		is: pod => pod.name.startsWith('helm-operation-'),
 	},
 	{
@@ -138,7 +117,6 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a GitLab runner',
 		namespaces: ['gitlab-runner', 'gitlab', 'gitlab-managed-apps'],
-		manager: null,
 		is: pod =>
 			hasMetadataKeyPrefix(
 				pod,
@@ -150,7 +128,6 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a GitHub Actions runner',
 		namespaces: ['arc-runners', 'arc-systems', 'actions-runner-system'],
-		manager: null,
 		is: pod =>
 			getPodLabel(pod, 'app.kubernetes.io/component') === 'runner' ||
 			hasMetadataKeyPrefix(pod, 'actions-ephemeral', 'runner-deployment-name', 'runner-pod') ||
@@ -159,7 +136,6 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a Terraform agent',
 		namespaces: ['tfc-operator-system', 'tfc-agent', 'flux-system'],
-		manager: null,
 		is: pod =>
 			hasMetadataKeyPrefix(pod, 'infra.contrib.fluxcd.io/', 'tf.galleybytes.com/') ||
 			pod.name.endsWith('-tf-runner') ||
@@ -168,25 +144,21 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a Pulumi agent',
 		namespaces: ['pulumi-kubernetes-operator'],
-		manager: null,
 		is: pod => hasMetadataKeyPrefix(pod, 'auto.pulumi.com/') || hasImage(pod, /(?:^|\/)pulumi(?:-[a-z]+)?[:@]/v),
 	},
 	{
 		label: 'an Argo Workflows step',
 		namespaces: ['argo'],
-		manager: null,
 		is: pod => hasMetadataKeyPrefix(pod, 'workflows.argoproj.io/workflow'),
 	},
 	{
 		label: 'a Tekton task',
 		namespaces: ['tekton-pipelines'],
-		manager: null,
 		is: pod => hasMetadataKeyPrefix(pod, 'tekton.dev/taskRun'),
 	},
 	{
 		label: 'a Jenkins agent',
 		namespaces: ['jenkins'],
-		manager: null,
 		is: pod =>
 			hasMetadataKeyPrefix(pod, 'jenkins/label') ||
 			getPodLabel(pod, 'jenkins') === 'slave' ||
@@ -195,13 +167,11 @@ const runnerKinds: readonly RunnerKind[] = [
 	{
 		label: 'a Buildkite agent',
 		namespaces: ['buildkite'],
-		manager: null,
 		is: pod => hasMetadataKeyPrefix(pod, 'buildkite.com/job-uuid'),
 	},
 	{
 		label: 'a pod that runs Helm',
 		namespaces: [],
-		manager: null,
 		is: pod =>
 			pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/v.test(command)) ||
 			hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/v),
@@ -284,7 +254,7 @@ const getRunnerMatchReason = (
 	query: HelmClientQuery,
 ): RunnerMatchReason | null => {
 	const {since: createdAt, writer} = query;
-	if (manager !== null) {
+	if (manager !== undefined) {
 		return writer?.startsWith(manager) === true && pod.state === 'running' ? 'writer' : null;
 	}
 

@@ -90,7 +90,7 @@ export const detectObjectInvalid = detectRejection('object-invalid', (facts, fai
 		null;
 	const details = [failure.parsed.path, reason].filter(part => part !== null);
 	return createFieldCause(facts, failure, blameRejectedField(facts, failure), {
-		problem: `${[`${object} is invalid`, ...details].join(': ')}`,
+		problem: [`${object} is invalid`, ...details].join(': '),
 		meaning:
 			'The chart renders invalid output with these values. A retry fails the same way until you change them.',
 		needs: 'a fix for the template or value named in the error',

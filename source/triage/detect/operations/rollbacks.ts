@@ -25,7 +25,7 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../evidence.ts';
-import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore} from '../live-state.ts';
+import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
 import type {Cause, Detector} from '../types.ts';
 import {offerRollbackOfFailure} from './failed-revision.ts';
 import {buildFailureEvidence, findOperationFailure, linkFailure} from './failure.ts';
@@ -157,9 +157,7 @@ const checkFailedDefaultTarget = (facts: Facts): readonly Cause[] => {
 			...buildWriterEvidence(last),
 			...buildUnreadyEvidence(facts),
 			...buildMatchEvidence(facts),
-			facts.drift.known
-				? null
-				: createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`),
+			noteIfNotLive(facts, `whether revision ${last.revision} is applied and ready`),
 		],
 		fixes: [
 			rollback,

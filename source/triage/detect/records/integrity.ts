@@ -17,7 +17,7 @@ import {
 	createUncheckedEvidence,
 	getSameNameReleases,
 } from '../evidence.ts';
-import {buildMatchEvidence, getMatchScore} from '../live-state.ts';
+import {buildMatchEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
 import type {Detector} from '../types.ts';
 import {checkMissingRecords} from './leftovers.ts';
 
@@ -181,7 +181,7 @@ export const detectRecordMismatch: Detector = facts => {
 			multipleDeployed === undefined
 				? `Labels and body disagree in ${anomalies.length === 1 ? 'a release record' : `${anomalies.length} release records`}`
 				: `${multipleDeployed.revisions.length} revisions are marked deployed: ` +
-					`${[...multipleDeployed.revisions].toSorted((a, b) => a - b).join(', ')}`,
+					[...multipleDeployed.revisions].toSorted((a, b) => a - b).join(', '),
 		meaning:
 			multipleDeployed === undefined
 				? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
@@ -192,7 +192,7 @@ export const detectRecordMismatch: Detector = facts => {
 			buildDeployedEvidence(getDeployedRevision(history)),
 			...(last === null ? [] : buildWriterEvidence(last)),
 			...buildMatchEvidence(facts),
-			facts.drift.known ? null : createUncheckedEvidence('which revision is live'),
+			noteIfNotLive(facts, 'which revision is live'),
 		],
 		fixes:
 			multipleDeployed === undefined

@@ -1,4 +1,4 @@
-import {joinWithAnd} from '../../../shared/format.ts';
+import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
 import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
 import {finalizerOffers} from '../../recommend/repairs/finalizer.ts';
@@ -123,7 +123,7 @@ export const checkTerminatingOrphans = (facts: Facts): readonly Cause[] => {
 		rule: 'uninstall-stuck',
 		summary:
 			`${name} was uninstalled, but ` +
-			`${terminating.length === 1 ? '1 resource is' : `${terminating.length} resources are`} stuck ` +
+			`${formatCount(terminating.length, 'resource is', 'resources are')} stuck ` +
 			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}`,
 		meaning:
 			'Helm has deleted the release records and will not retry. The deletion cannot be canceled; ' +

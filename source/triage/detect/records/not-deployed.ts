@@ -6,7 +6,7 @@ import {capitalize, formatCount} from '../../../shared/format.ts';
 import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
 import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '../../recommend/options.ts';
 import {offerRetry} from '../../recommend/upgrade-options.ts';
-import {isPartialHistory} from '../../render/not-checked.ts';
+import {isPartialHistory} from '../../revisions.ts';
 import type {Facts, Option, OptionId} from '../../types.ts';
 import {reportState} from '../cause.ts';
 import {
@@ -24,7 +24,7 @@ import {
 	getSameNameReleases,
 	summarizeDescription,
 } from '../evidence.ts';
-import {buildMatchEvidence, getMatchScore} from '../live-state.ts';
+import {buildMatchEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
 import {
 	buildFailureEvidence,
 	findLogError,
@@ -200,7 +200,7 @@ export const detectNoDeployedRelease: Detector = facts => {
 			? `An upgrade still works: Helm starts from revision ${last.revision}.`
 			: 'Upgrades fail with "has no deployed releases".',
 		evidence: [
-			createRecordEvidence(null, 'no revision is labeled deployed'),
+			buildDeployedEvidence(null),
 			buildStatusEvidence(last),
 			...history.anomalies
 				.filter(({code}) => code === 'none-deployed')
@@ -208,7 +208,7 @@ export const detectNoDeployedRelease: Detector = facts => {
 			...buildWriterEvidence(last),
 			createUncheckedEvidence('releases of the same name in other namespaces and storage drivers'),
 			...buildMatchEvidence(facts),
-			facts.drift.known ? null : createUncheckedEvidence('which revision is live'),
+			noteIfNotLive(facts, 'which revision is live'),
 		],
 		fixes: best === 'upgrade' ? [...upgrade, ...rollback] : [...rollback, ...upgrade],
 		recommended: best,
@@ -253,7 +253,7 @@ export const detectNameInUse: Detector = facts => {
 			last === null
 				? 'Helm reported that the name is in use, but no such release exists here'
 				: `The release name is in use: revision ${last.revision} ` +
-					`${last.status === null ? 'has no status' : `is ${last.status}`}`,
+					(last.status === null ? 'has no status' : `is ${last.status}`),
 		meaning:
 			last === null
 				? 'The install ran in another namespace or cluster, or the release has since been removed.'

@@ -7,7 +7,7 @@ import {formatRevisionList, joinWithAnd} from '../../../shared/format.ts';
 import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../../recommend/options.ts';
 import {canMigrateInNewRevision} from '../../recommend/repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {formatNames, reportState} from '../cause.ts';
 import {buildStatusAgeEvidence, buildStatusEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';
 import type {Cause, Detector} from '../types.ts';
 
@@ -37,10 +37,7 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 	{
 		what:
 			`used by ${formatRevisionList(removed.revisions)}` +
-			(removed.objects.length === 0
-				? ''
-				: `: ${joinWithAnd(removed.objects.slice(0, 3))}` +
-					(removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : '')),
+			(removed.objects.length === 0 ? '' : `: ${formatNames(removed.objects)}`),
 		where: `revision ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,
@@ -151,7 +148,7 @@ const formatRemovedApiTitle = (last: Revision, removed: readonly RemovedApi[]): 
 	if (last.status !== 'pending-rollback') {
 		return (
 			`The cluster no longer serves ${kind}${more}, used by ` +
-			`${formatRevisionList([...new Set(removed.flatMap(({revisions}) => revisions))].slice(0, 3))}`
+			formatRevisionList([...new Set(removed.flatMap(({revisions}) => revisions))].slice(0, 3))
 		);
 	}
 
