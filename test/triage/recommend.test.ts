@@ -154,3 +154,20 @@ describe('an uninstall whose pre-delete hook has just failed', () => {
 		});
 	});
 });
+
+describe('a rollback to an identical manifest', () => {
+	it.each([
+		['pre-upgrade hooks failed: job migrate failed: BackoffLimitExceeded', false],
+		['context deadline exceeded', true],
+	])('after "%s" is reported as ineffective: %s', async (error, isReported) => {
+		const {findings} = await diagnose({
+			live: run(workload()),
+			revisions: [
+				{},
+				{status: 'failed', description: `Upgrade "web" failed: ${error}`},
+				{description: 'Rollback to 1'},
+			],
+		});
+		expect(findings.some(({row}) => row === 'rollback-no-effect')).toBe(isReported);
+	});
+});

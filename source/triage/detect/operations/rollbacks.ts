@@ -28,7 +28,7 @@ import {
 import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
 import type {Cause, Detector} from '../types.ts';
 import {offerRollbackOfFailure} from './failed-revision.ts';
-import {buildFailureEvidence, findOperationFailure, linkFailure} from './failure.ts';
+import {buildFailureEvidence, findOperationFailure, linkFailure, parseRevisionError} from './failure.ts';
 
 const historyPruningWarning =
 	'Do not roll back without --history-max=0: by default Helm prunes to ten revisions, which can delete the target.';
@@ -190,8 +190,11 @@ export const detectRollbackNoEffect: Detector = facts => {
 		return [];
 	}
 
-	// Repeating a rollback that did not finish completes it.
-	if (before.revision.completed !== true && getRollbackTarget(before.revision) === target) {
+	// Repeating a rollback that did not finish completes it. After a failed hook, only the status had to be restored.
+	if (
+		before.revision.completed !== true &&
+		(getRollbackTarget(before.revision) === target || parseRevisionError(before.revision)?.row === 'hook-failed')
+	) {
 		return [];
 	}
 
