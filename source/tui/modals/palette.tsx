@@ -36,11 +36,16 @@ const scoreSubsequence = (letters: readonly string[], target: string): number | 
 };
 
 /**
- * Lower is better: a word prefix ranks first, then a substring, then a subsequence. Returns null if there is no match.
+ * Lower is better: an alias such as `(ns)` ranks first, then a word prefix, a substring and a subsequence.
+ * Returns null if there is no match.
  */
 const scoreFuzzyMatch = (rawQuery: string, text: string): number | null => {
 	const query = rawQuery.trim().toLowerCase();
 	const target = text.toLowerCase();
+	if (target.endsWith(`(${query})`)) {
+		return -1;
+	}
+
 	if (` ${target.replaceAll('(', '')}`.includes(` ${query}`)) {
 		return 0;
 	}

@@ -27,8 +27,7 @@ describe('namespace picker', () => {
 		ui.press('run');
 		await ui.see('r (run) works on a plan');
 		expect(await ui.frame()).not.toContain('fraud');
-		ui.press('namespace');
-		ui.type('all\r');
+		ui.type(':ns\rall\r');
 		await ui.see('demo › all namespaces', 'payments/api');
 	});
 
