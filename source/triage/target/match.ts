@@ -50,7 +50,8 @@ export const isNamedAfter = ({kind, name}: NamedResource, owner: NamedResource):
 export const parseHost = (text: string): URL | null => {
 	const url = text.includes('://') ? text : `http://${text}`;
 	const parsed = URL.canParse(url) ? new URL(url) : null;
-	return parsed?.hostname.includes('.') === true ? parsed : null;
+	// A plain number would parse as an IPv4 address.
+	return text.includes('.') && parsed?.hostname.includes('.') === true ? parsed : null;
 };
 
 type Route = {readonly object: Mapping; readonly host: string; readonly path: string; readonly service: string | null};

@@ -254,6 +254,33 @@ const formatAddress = (resource: ObjectName): string => `${resource.kind}/${form
 const formatChoice = ({release, path}: TriageTarget): string =>
 	release === null ? formatAddress(path.at(-1)!) : formatName(release);
 
+const classifyArgument = (text: string, kinds: readonly ResolvableKind[]): 'resource' | 'host' | 'pod' | 'name' => {
+	if (isResourceAddress(text) && resolveResourceArgument(text, kinds, null).length > 0) {
+		return 'resource';
+	}
+
+	if (parseHost(text) !== null) {
+		return 'host';
+	}
+
+	return looksLikePodName(text) && !text.includes('/') ? 'pod' : 'name';
+};
+
+/** A resource that exists rules out those that only a name suggests. */
+const listChoices = (found: readonly TriageTarget[]): readonly TriageTarget[] => {
+	const live = found.filter(({isInferred}) => isInferred !== true);
+	return Array.from(Map.groupBy(live.length > 0 ? live : found, formatChoice).values(), ([choice]) => choice!);
+};
+
+const failNotFound = (subject: string, scope: string, isComplete: boolean): Result<never> =>
+	fail(
+		'not-found',
+		`Found no ${subject} in ${scope}.`,
+		isComplete
+			? 'Check the name and the context. For a deleted resource, give its namespace with -n.'
+			: 'Other namespaces could not be searched. Specify the namespace with -n.',
+	);
+
 const failAmbiguous = (text: string, choices: readonly TriageTarget[]): Result<never> =>
 	fail(
 		'usage',
@@ -284,21 +311,16 @@ export const resolveTarget = async (
 	const discovery = await session.cluster?.discover(signal);
 	const kinds = discovery?.ok === true ? discovery.value.kinds : offlineKinds;
 	const search: Search = {session: createCachedSession(session), kinds, signal, errors: []};
-	const hasKind = isResourceAddress(text) && resolveResourceArgument(text, kinds, null).length > 0;
-	const isHost = !hasKind && parseHost(text) !== null;
-	const isResource = hasKind || isHost || (looksLikePodName(text) && !text.includes('/'));
+	const form = classifyArgument(text, kinds);
 
 	const current = namespace ?? session.location.namespace;
 	const nearby = await findInScope(search, text, current);
 	// Several namespaces can serve one host.
-	const isSettled = !isHost && !allNamespaces && nearby.some(({isInferred}) => isInferred !== true);
-	const isWide = session.location.allNamespaces && isResource && !isSettled;
+	const isSettled = form !== 'host' && !allNamespaces && nearby.some(({isInferred}) => isInferred !== true);
+	const isWide = session.location.allNamespaces && form !== 'name' && !isSettled;
 	const wideSearch: Search = {...search, errors: []};
 	const found = [...nearby, ...(isWide ? await findInScope(wideSearch, text, null) : [])];
-	const live = found.filter(({isInferred}) => isInferred !== true);
-	const choices = [...Map.groupBy(live.length > 0 && !isHost ? live : found, formatChoice).values()].map(
-		([choice]) => choice!,
-	);
+	const choices = listChoices(found);
 	if (choices.length > 1) {
 		return failAmbiguous(text, choices);
 	}
@@ -309,18 +331,16 @@ export const resolveTarget = async (
 		return ok(target.release === null && error !== undefined ? {...target, readError: error.message} : target);
 	}
 
-	if (!hasKind && !isHost) {
+	if (form === 'name' || form === 'pod') {
 		return ok(null);
 	}
 
-	const subject = isHost ? `release, Ingress or HTTPRoute for ${text}` : `release or resource ${text}`;
+	const subject = form === 'host' ? `release, Ingress or HTTPRoute for ${text}` : `release or resource ${text}`;
 	return search.errors.length > 0
 		? fail(error!.code, `Cannot look for a ${subject}: ${error!.message}`, error!.hint)
-		: fail(
-				'not-found',
-				`Found no ${subject} in ${isWide && error === undefined ? 'any namespace' : `namespace ${current}`}.`,
-				error === undefined
-					? 'Check the name and the context. For a deleted resource, give its namespace with -n.'
-					: 'Other namespaces could not be searched. Specify the namespace with -n.',
+		: failNotFound(
+				subject,
+				isWide && error === undefined ? 'any namespace' : `namespace ${current}`,
+				error === undefined,
 			);
 };
