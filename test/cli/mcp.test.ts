@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {Client} from '@modelcontextprotocol/sdk/client/index.js';
 import {StdioClientTransport} from '@modelcontextprotocol/sdk/client/stdio.js';
-import {afterAll, beforeAll, describe, expect, it, onTestFinished} from 'vitest';
+import {afterAll, describe, expect, it, onTestFinished} from 'vitest';
 import {loadCommands} from '../../source/cli/command.ts';
 import {allCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
@@ -25,10 +25,7 @@ const connect = async (...flags: string[]) => {
 	return client;
 };
 
-let demo: Client;
-beforeAll(async () => {
-	demo = await connect('--demo');
-});
+const demo = await connect('--demo');
 afterAll(async () => {
 	await demo.close();
 	bundle.remove();

@@ -24,7 +24,8 @@ describe('store', () => {
 		unsubscribe();
 		store.dispatch('unheard');
 		expect(store.state()).toEqual(['first', 'go 1', 'go 2', 'last', 'unheard']);
-		expect(seen).toEqual([1, 2, 3, 4]);
+		// Subscribers hear once about a message and those that it caused.
+		expect(seen).toEqual([3, 4]);
 	});
 
 	it('does not notify subscribers when the state is unchanged', () => {
