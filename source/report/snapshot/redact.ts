@@ -12,10 +12,21 @@ import {splitManifest} from '../../manifest/split.ts';
 import {splitAtDocumentMarkers} from '../../redact/documents.ts';
 import {decodeBase64Text, fingerprintPattern, isAlreadyMasked} from '../../redact/plain-values.ts';
 import type {Redactor} from '../../redact/types.ts';
+import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import {foldKeyCase} from '../../release/record/schema.ts';
-import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {
+	getStringField,
+	isJsonEqual,
+	isList,
+	isMapping,
+	parseJson,
+	type JsonValue,
+	type Mapping,
+} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {summarizeTemplates} from '../../values/inspect-chart.ts';
+import {summaryTemplateName} from '../../values/subcharts.ts';
 import type {Exchange, Snapshot} from './archive.ts';
 
 export const placeholderPattern = /[\da-f]{32}-redacted/giv;
@@ -27,7 +38,7 @@ const checksumKeyPattern = /checksum|hash|sha256|secret/iv;
 /** Base64 of gzip or zip, which the redactor cannot look into. Rancher stores whole objects this way. */
 const compressedPattern = /(?:H4sI|SDRzS|UEsDB)[\w+\/=\-]{16,}(?:\s*\n\s*[\w+\/=]+$)*/gmv;
 
-/** All that triage needs from a template is whether it generates values. */
+/** Triage needs to know whether a template generates values. */
 const templateFunctionPattern =
 	/\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4|lookup|(?:include|template)(?= ))\b/gv;
 
@@ -68,14 +79,14 @@ class SnapshotRedactor {
 	}
 
 	/** Go matches keys in any case. A part with an unexpected type cannot be inspected, so it is dropped. */
-	release(value: JsonValue, path = ''): JsonValue {
+	release(value: JsonValue, path = '', root = value): JsonValue {
 		switch (path) {
 			case '':
 			case '.info':
 			case '.chart':
 			case '.hooks[]': {
 				return isMapping(value)
-					? mapValues(value, (item, key) => this.release(item, `${path}.${foldKeyCase(key)}`))
+					? mapValues(value, (item, key) => this.release(item, `${path}.${foldKeyCase(key)}`, root))
 					: null;
 			}
 
@@ -88,7 +99,10 @@ class SnapshotRedactor {
 				return typeof value === 'string' ? this.#manifest(value) : null;
 			}
 
-			case '.chart.templates':
+			case '.chart.templates': {
+				return isList(value) ? this.#templates(value, root) : null;
+			}
+
 			case '.chart.files': {
 				return isList(value) ? value.map(file => this.#chartFile(file)) : null;
 			}
@@ -242,6 +256,17 @@ class SnapshotRedactor {
 					`---\n${source === null ? '' : `# Source: ${source}\n`}${printYaml(values[index]!)}`,
 			)
 			.join('');
+	}
+
+	/** Adds a summary of the values that the templates read, so that ignored values can still be found. */
+	#templates(files: readonly JsonValue[], record: JsonValue): JsonValue {
+		const release = parseReleaseJson(JSON.stringify(record));
+		const summaries = (release === null ? [] : summarizeTemplates(release)).map(file => ({
+			...file,
+			data: toBase64(this.text(Buffer.from(getStringField(file, 'data') ?? '', 'base64').toString())),
+		}));
+		const templates = files.filter(file => !isMapping(file) || file['name'] !== summaryTemplateName);
+		return [...templates.map(file => this.#chartFile(file)), ...summaries];
 	}
 
 	/** Templates and files can hold keys in any syntax or encoding, so only CRDs keep their content. */
