@@ -127,7 +127,7 @@ function formatPlannedField(field: PlannedField, redacted: DriftRedactors): read
  * Formats each field as its live value (`-`), desired value (`+`), outcome and field manager. The live resource's
  * secrets must already be registered with the redactor.
  */
-export function formatPlannedFields(object: PlannedObject, redactor: FieldRedactor): readonly StyledLine[] {
+function formatPlannedFields(object: PlannedObject, redactor: FieldRedactor): readonly StyledLine[] {
 	const {fields} = object;
 	const lines: StyledLine[] = [];
 	const redacted = redactPlannedResource(redactor, object);

@@ -170,9 +170,6 @@ export type RollbackPlan = Plan & {
 	readonly followUp?: readonly string[];
 };
 
-export const isRollbackPlan = (plan: Plan): plan is RollbackPlan =>
-	plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
-
 /** A release record's identity and version at planning time. */
 export type PinnedRecord = {
 	readonly name: string;

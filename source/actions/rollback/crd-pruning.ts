@@ -91,7 +91,7 @@ const getRootSchema = (version: ApiObject): ApiObject => ({
 });
 
 /** Lists the served versions of a CRD whose schema accepts fewer fields after the change. */
-export const listNarrowedSchemas = ({kind, change, live, wanted}: PlannedObject): readonly NarrowedSchema[] => {
+const listNarrowedSchemas = ({kind, change, live, wanted}: PlannedObject): readonly NarrowedSchema[] => {
 	if (kind !== 'CustomResourceDefinition' || change !== 'patch' || !isApiObject(live) || !isApiObject(wanted)) {
 		return [];
 	}

@@ -18,7 +18,7 @@ import {firstDeployedMs, kinds} from '../plan/release.ts';
 
 export const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true} as const;
 
-export const helm4 = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true} as const;
+const helm4 = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true} as const;
 
 /** Resolves the uninstall policy from flags, without a config file. */
 export const buildUninstallPolicy = (flags: PolicyFlags): UninstallFacts['policy'] =>
