@@ -338,7 +338,7 @@ export const historyCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					recommended: 'upgrade',
-					title: 'Upgrade to revision 2 failed: its flags conflict or do not suit this Helm version.',
+					title: 'Upgrade to revision 2 failed: --force-conflicts needs server-side apply.',
 				},
 			],
 			[
