@@ -51,6 +51,15 @@ describe('changing the values of a stored chart', () => {
 		expect(check(values).blockers).toMatchObject([{code: 'subchart-missing', object}]);
 	});
 
+	it('warns without a lock file, unless the templates read the whole section', () => {
+		const unlocked = buildRelease({
+			template: '{{ .Values.grafana.enabled }} {{ .Values.ingress.enabled }} {{ .Values.ingress.host }}',
+			defaults: {grafana: {enabled: false, replicas: 1}, ingress: {enabled: false, host: ''}},
+		});
+		const {warnings} = checkSubchartValues(unlocked, [], {grafana: {enabled: true}, ingress: {enabled: true}});
+		expect(warnings).toEqual([expect.stringContaining('If grafana.enabled enables a subchart')]);
+	});
+
 	it('warns only about a switch that may belong to an alias', () => {
 		expect(check({cache: {enabled: true}})).toEqual({blockers: [], warnings: [expect.stringContaining('(redis)')]});
 		expect(check({size: 2})).toEqual({blockers: [], warnings: []});

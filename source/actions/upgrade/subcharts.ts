@@ -6,7 +6,7 @@ import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import type {Mapping} from '../../shared/json.ts';
 import {inspectChart} from '../../values/inspect-chart.ts';
-import {formatValuePath, listChangedPaths, readStoredValues, type ValuePath} from '../../values/paths.ts';
+import {formatValuePath, listChangedPaths, listLeaves, readStoredValues, type ValuePath} from '../../values/paths.ts';
 import {addressesSubchart, readStoredChart, type Subchart} from '../../values/subcharts.ts';
 import {getUsage} from '../../values/usage.ts';
 import type {Blocker} from '../preflight/blocker.ts';
@@ -46,6 +46,21 @@ export const checkSubchartResources = (
 
 const normalize = (name: string | number): string => String(name).toLowerCase().replaceAll(/[_\-]/gv, '');
 
+/** Without a lock file, the only hints are other subcharts, and a section whose settings the templates do not read. */
+function mayEnableUnlockedSubchart(stored: Release, [section, key]: ValuePath): boolean {
+	const {subcharts} = readStoredChart(stored);
+	if (key !== 'enabled' || subcharts.some(({isLocked}) => isLocked)) {
+		return false;
+	}
+
+	const settings = listLeaves(stored.chartValues, false).filter(({path}) => path[0] === section && path[1] !== key);
+	return (
+		subcharts.length > 0 ||
+		settings.length === 0 ||
+		settings.some(({path}) => getUsage(inspectChart(stored), path).verdict !== 'read')
+	);
+}
+
 /** Finds changes that address a missing subchart or enable a disabled one, whose condition the record does not have. */
 export function checkSubchartValues(
 	stored: Release,
@@ -84,7 +99,9 @@ export function checkSubchartValues(
 			? []
 			: [blockSubchart({key, repository: null}, `${formatValuePath(path)} would enable it.`)];
 	});
-	const doubtful = switches.filter(path => disabled.length > 0 || isCondition(path));
+	const doubtful = switches.filter(
+		path => disabled.length > 0 || isCondition(path) || mayEnableUnlockedSubchart(stored, path),
+	);
 	return {
 		blockers: [...addressed, ...enabled],
 		warnings: doubtful.map(
