@@ -9,9 +9,7 @@ import {describeFileError} from '../shared/files.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
 import {isMapping, type Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-
-/** Helm's limit for a decompressed chart. */
-const maxChartBytes = 100 * 1024 * 1024;
+import {maxChartBytes} from '../values/chart.ts';
 
 /** Charts with apiVersion v1 list their dependencies in the second file. */
 const metadataFiles = ['Chart.yaml', 'requirements.yaml'];

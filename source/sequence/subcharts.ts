@@ -19,7 +19,7 @@ const getChartPath = ({document: {source}}: Resource): readonly string[] => {
 	return path.slice(0, maxChartDepth);
 };
 
-const getEffectiveName = (dependency: ApiObject): string =>
+export const getSubchartKey = (dependency: ApiObject): string =>
 	getNonEmptyStringField(dependency, 'alias') ?? getNonEmptyStringField(dependency, 'name') ?? '';
 
 const listDependencies = (chart: ChartTree | null): readonly ApiObject[] =>
@@ -59,13 +59,13 @@ const sortSubcharts = (
 	const enabled = declared.filter(dependency =>
 		chart.subcharts === null
 			? dependency['enabled'] === true
-			: rendered.includes(getEffectiveName(dependency)) ||
+			: rendered.includes(getSubchartKey(dependency)) ||
 				![dependency['condition'], dependency['tags']].some(Boolean),
 	);
 	const resolve = (owner: string, reference: string): readonly string[] => {
-		const exact = declared.filter(dependency => getEffectiveName(dependency) === reference);
+		const exact = declared.filter(dependency => getSubchartKey(dependency) === reference);
 		const matches = exact.length > 0 ? exact : declared.filter(({name}) => name === reference);
-		const names = matches.filter(match => enabled.includes(match)).map(match => getEffectiveName(match));
+		const names = matches.filter(match => enabled.includes(match)).map(match => getSubchartKey(match));
 		const subject = `${owner} depends on subchart ${reference}`;
 		if (names.length > 1) {
 			report({code: 'ambiguous-subchart', message: `${subject}, which is ambiguous. Use ${names.join(' or ')}.`});
@@ -79,7 +79,7 @@ const sortSubcharts = (
 
 	const graph = new Map<string, readonly string[]>();
 	for (const dependency of enabled) {
-		const name = getEffectiveName(dependency);
+		const name = getSubchartKey(dependency);
 		const references = toStringList(dependency[sequencingKeys.dependsOn] ?? []);
 		if (references === null) {
 			report({
@@ -119,7 +119,7 @@ const sortSubcharts = (
 };
 
 const findSubchart = (chart: ChartTree | null, name: string): ChartTree | null => {
-	const dependency = listDependencies(chart).find(entry => getEffectiveName(entry) === name);
+	const dependency = listDependencies(chart).find(entry => getSubchartKey(entry) === name);
 	const candidates = chart?.subcharts?.filter(({metadata}) => metadata['name'] === (dependency?.['name'] ?? name));
 	return candidates?.find(({metadata}) => metadata['version'] === dependency?.['version']) ?? candidates?.[0] ?? null;
 };

@@ -10,7 +10,7 @@ import {listLeaves} from './paths.ts';
 import {readStoredChart, type Subchart} from './subcharts.ts';
 
 /** Helm's own limit for a decompressed chart. */
-const maxChartBytes = 100 * 1024 * 1024;
+export const maxChartBytes = 100 * 1024 * 1024;
 
 const encode = (content: string | Uint8Array): string => Buffer.from(content).toString('base64');
 

@@ -6,7 +6,8 @@ import {readChartFiles} from '../release/record/chart-files.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
 import {getStringField, isMapping, type ApiObject, type JsonValue, type Mapping} from '../shared/json.ts';
 import {listLeaves} from './paths.ts';
-import {getSubchartKey, listConditions, readStoredChart, summaryTemplateName} from './subcharts.ts';
+import {getSubchartKey} from '../sequence/subcharts.ts';
+import {listConditions, readStoredChart, summaryTemplateName} from './subcharts.ts';
 import {addReference, createUsageNode, followTemplates, type TemplateSource, type UsageNode} from './usage.ts';
 
 type Files = ReadonlyArray<{readonly name: string; readonly text: string}>;

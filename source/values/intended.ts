@@ -6,7 +6,7 @@ import {getEditDistance} from '../shared/suggest.ts';
 import {listLeaves, type ValuePath} from './paths.ts';
 import {anyKey, getUsage, type UsageNode} from './usage.ts';
 
-export type KnownKeys = {readonly defaults: Mapping; readonly usage: UsageNode};
+type KnownKeys = {readonly defaults: Mapping; readonly usage: UsageNode};
 
 export type IntendedKey = {
 	readonly path: ValuePath;

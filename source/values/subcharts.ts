@@ -11,6 +11,7 @@ import {
 	type ApiObject,
 	type Mapping,
 } from '../shared/json.ts';
+import {getSubchartKey} from '../sequence/subcharts.ts';
 import {overlaps, type ValuePath} from './paths.ts';
 
 export type Subchart = {
@@ -33,9 +34,6 @@ type StoredChart = {
 	/** The names of disabled subcharts. Only the lock file has them, without their aliases and conditions. */
 	readonly disabled: readonly string[];
 };
-
-export const getSubchartKey = (dependency: ApiObject): string =>
-	getNonEmptyStringField(dependency, 'alias') ?? getStringField(dependency, 'name') ?? '';
 
 /** The values that enable or disable a dependency. */
 export const listConditions = (dependency: ApiObject): ReadonlyArray<readonly string[]> => [

@@ -1,26 +1,12 @@
 import type {Release} from '../../helm/types.ts';
-import {isMapping, setOwnProperty, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {compareText} from '../../shared/format.ts';
+import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 
 /** Values are merged in a `Map` so that keys such as `__proto__` have no special meaning. */
 type ValuesMap = Map<string, JsonValue>;
 
-function toValuesMap(table: Mapping): ValuesMap {
-	const values: ValuesMap = new Map();
-	for (const [key, value] of Object.entries(table)) {
-		values.set(key, value);
-	}
-
-	return values;
-}
-
-function toSortedMapping(table: ValuesMap): Mapping {
-	const sorted: Record<string, JsonValue> = {};
-	for (const key of table.keys().toArray().toSorted()) {
-		setOwnProperty(sorted, key, table.get(key)!);
-	}
-
-	return sorted;
-}
+const toSortedMapping = (table: ValuesMap): Mapping =>
+	Object.fromEntries([...table].toSorted(([a], [b]) => compareText(a, b)));
 
 /** Removes null values from nested mappings. Lists are left unchanged. */
 const removeNullValues = (table: Mapping): Mapping =>
@@ -35,7 +21,7 @@ const removeNullValues = (table: Mapping): Mapping =>
  * default, but is kept if the default is also null or missing.
  */
 function coalesceValues(userValues: Mapping, defaults: Mapping): Mapping {
-	const merged = toValuesMap(userValues);
+	const merged = new Map(Object.entries(userValues));
 	for (const [key, value] of Object.entries(defaults)) {
 		const userValue = merged.get(key);
 		if (userValue === undefined) {
@@ -58,7 +44,7 @@ function coalesceValues(userValues: Mapping, defaults: Mapping): Mapping {
  * 3.22.0, `pkg/chart/common/util/coalesce.go` in 4.3.1); `major` selects the behavior.
  */
 export function computeReleaseValues(release: Pick<Release, 'config' | 'chartValues'>, major: 3 | 4 = 4): Mapping {
-	const merged = toValuesMap(release.config);
+	const merged = new Map(Object.entries(release.config));
 	const keepsNulls = major === 3;
 	const normalizeDefault = (value: JsonValue): JsonValue =>
 		!keepsNulls && isMapping(value) ? removeNullValues(value) : value;
