@@ -3,6 +3,7 @@ import {listContainers} from '../../health/containers.ts';
 import {logLimits} from '../../health/logs/collect.ts';
 import {learnPodSecrets} from '../../health/logs/secrets.ts';
 import {listRelated} from '../../health/related.ts';
+import {objectAt} from '../../kubernetes/fields.ts';
 import {parseLogLine, selectLogLines} from '../../kubernetes/log-lines.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, LogQuery} from '../../kubernetes/types.ts';
@@ -177,7 +178,12 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 	};
 	const pods = getWorkloads(facts)
 		.flatMap(workload => workload.pods ?? [])
-		.filter(pod => listContainers(pod).some(({startedAt, lastRun}) => startedAt !== null || lastRun !== null));
+		.filter(pod =>
+			listContainers(pod).some(
+				({status, restarts, lastRun}) =>
+					restarts > 0 || lastRun !== null || 'running' in objectAt(status, 'state'),
+			),
+		);
 	const logs = pods.flatMap(pod => listFurtherLogs(pod));
 	const [secretErrors] = await Promise.all([
 		learnPodSecrets(session, pods, signal),
