@@ -112,7 +112,7 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 	'two-deployed': ['repair'],
 	'two-failed-upgrades': ['rollback'],
 	'uninstall-finalizer': ['wait'],
-	'uninstall-hook-failed': ['complete'],
+	'uninstall-hook-failed': ['fix'],
 	'uninstall-killed': ['wait'],
 	'uninstalled-after-ten': [null],
 	'uninstalled-kept': [null],

@@ -91,10 +91,7 @@ const interruptedRollback: readonly RecordInput[] = [
 export const blockedDeletion: PendingDeletion = {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']};
 
 /** Returns facts for a cluster that is healthy apart from the overrides. */
-export const withClusterContext = (
-	parts: Partial<ClusterContext>,
-	inputs: readonly RecordInput[] = twoRevisions,
-): Facts =>
+const withClusterContext = (parts: Partial<ClusterContext>, inputs: readonly RecordInput[] = twoRevisions): Facts =>
 	buildFacts(buildHistory(...inputs), {
 		clusterContext: toKnown({
 			namespace: toKnown({name: 'shop', phase: 'Active', deletion: null, conditions: []}),
@@ -358,7 +355,7 @@ const ownershipError =
 	'Error: INSTALLATION FAILED: unable to continue with install: ConfigMap "taken" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "web"; annotation validation error: missing key "meta.helm.sh/release-namespace": must be set to "shop"\n';
 
 /** Returns facts with an ownership error in the log. A null owner means that ownership was not checked. */
-export const withOwnershipConflict = (owner: ObjectOwner | null): Facts =>
+const withOwnershipConflict = (owner: ObjectOwner | null): Facts =>
 	buildFacts(buildHistory({revision: 1}), {
 		...buildLog(ownershipError),
 		...(owner !== null && {
