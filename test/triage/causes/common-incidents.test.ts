@@ -119,9 +119,13 @@ describe('recreating a StatefulSet', () => {
 
 describe('ignored values', () => {
 	it.each([
-		[3, 'Set engine.startupProbe.failureThreshold instead'],
-		[90, 'Allow more time'],
-	])('a probe that was given threshold 90 and has %i leads to: %s', async (failureThreshold, expected) => {
+		[
+			3,
+			'Set engine.startupProbe.failureThreshold instead',
+			'{{ .Values.engine.startupProbe.failureThreshold }}{{ range .Values.engine.models }}{{ .name }}{{ end }}',
+		],
+		[90, 'Allow more time', '{{ range .Values.engine.models }}{{ .startupProbe.failureThreshold }}{{ end }}'],
+	])('a probe that was given threshold 90 and has %i leads to: %s', async (failureThreshold, expected, template) => {
 		const {recommended} = await diagnose({
 			live: [
 				...run(workload({container: {startupProbe: {failureThreshold}}}), crashed('', 137)),
@@ -129,6 +133,7 @@ describe('ignored values', () => {
 			],
 			revisions: [
 				{
+					template,
 					chartValues: {engine: {startupProbe: {failureThreshold: 3}}},
 					config: {engine: {models: [{startupProbe: {failureThreshold: 90}}]}},
 				},
