@@ -7,6 +7,7 @@ import {getDisplayWidth} from '../../shared/text-layout.ts';
 // eslint-disable-next-line no-control-regex -- color sequences start with ESC
 const colorPattern = /\u{1B}\[[\d;]*m/gv;
 
+/** @public The build plugin imports this. */
 export const measureStyledText = (text: string): number => getDisplayWidth(text.replaceAll(colorPattern, ''));
 
 /** Whether Ink's filter for control sequences would leave the text as it is. */

@@ -75,7 +75,7 @@ export type DiffText = {
 	readonly lines: readonly StyledLine[];
 };
 
-export type GroupPlanInput = {
+type GroupPlanInput = {
 	readonly request: ActionRequest;
 	readonly releases: readonly ReleaseName[];
 	readonly withDependents: boolean;

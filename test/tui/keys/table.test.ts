@@ -21,6 +21,7 @@ describe('key table', () => {
 			'adopt',
 			'restart',
 			'delete-pod',
+			'flux',
 			'uninstall',
 			'keep-history',
 			'acknowledge',

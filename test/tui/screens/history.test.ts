@@ -319,7 +319,10 @@ describe('release tabs', () => {
 			},
 			screenContext,
 		).state;
-		expect(selectRelease(read, screenContext).body).toMatchObject({kind: 'text', pane: {lines: ['of: nine']}});
+		expect(selectRelease(read, screenContext).body).toMatchObject({
+			kind: 'values',
+			text: {pane: {lines: ['of: nine']}},
+		});
 		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, screenContext);
 		expect(older.effects).toHaveLength(1);
 		expect(selectRelease(older.state, screenContext).body).toMatchObject({kind: 'said', title: 'Loading …'});
