@@ -7,7 +7,8 @@ type PasswordSyntax = {readonly hints: readonly string[]; readonly pattern: RegE
 const passwordSyntaxes: readonly PasswordSyntax[] = [
 	{
 		hints: [' -u', ' --user', ' --proxy-user', '\t-u'],
-		pattern: /(?<=\s(?:-u|--user|--proxy-user)[ =]["']?[\w\-.@]{1,64}:)[^\s"'@]{1,128}/gv,
+		pattern:
+			/(?<=\s(?:-u|--user|--proxy-user)[ =]["']?[\w\-.@]{1,64}:)(?!\/\/[^\s"'@]{1,256}(?:[\s"']|$))[^\s"'@]{1,128}/gv,
 	},
 	{
 		hints: ['mysql', 'mariadb', 'mongo', 'sqlcmd'],
