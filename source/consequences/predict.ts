@@ -151,7 +151,10 @@ export const predictConsequences = (
 	const changes = [...writes, ...listAutoscalerChanges(writes, lookup)];
 	const removals = listPodRemovals(changes, lookup);
 	const terminating = checkTerminatingClaims(removals, lookup);
-	const podStorage = removals.flatMap(removal => describePodStorage(removal));
+	const rolledOut = new Set(removals.flatMap(({source, pods}) => (source['kind'] === 'Pod' ? [] : (pods ?? []))));
+	const podStorage = removals
+		.filter(({source}) => !rolledOut.has(source))
+		.flatMap(removal => describePodStorage(removal));
 	const ephemeralClaims = new Set(podStorage.filter(({isDeleted}) => isDeleted).map(({object}) => object));
 	const deletions = mergeDeletions([...listDeletions(changes, lookup), ...terminating.deletions]).filter(
 		({object}) => !ephemeralClaims.has(getAddress(object)),

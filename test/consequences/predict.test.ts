@@ -167,8 +167,9 @@ describe('pods', () => {
 		]);
 	});
 
-	it('only notes the loss of an emptyDir', () => {
-		expect(predict([restart(statefulSet(1))], [pod('db-0', [{name: 'cache', emptyDir: {}}])])).toMatchObject([
+	it('only notes the loss of an emptyDir, once per workload', () => {
+		const stuck = pod('db-0', [{name: 'cache', emptyDir: {}}]);
+		expect(predict([restart(statefulSet(1)), remove(stuck)], [stuck])).toMatchObject([
 			{impact: 'note', message: 'StatefulSet/db loses the contents of emptyDir volume cache.'},
 		]);
 	});
