@@ -16,7 +16,7 @@ const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 
 /** Kubernetes truncates `finishedAt` to seconds, so the result is up to a second too high. */
 const measure = async (trial: Trial, major: Major, name: string): Promise<{watch: number; helm: number}> => {
-	const command = await prepareFailingDeploy(trial, major, name, '30s');
+	const command = await prepareFailingDeploy(trial, major, name, '45s');
 	const run = execa({env: {HOME: trial.home, KUBECONFIG: trial.kubeconfig}, extendEnv: false, reject: false});
 	const exits = run(programs.kubectl, [
 		'get',

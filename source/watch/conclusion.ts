@@ -16,8 +16,7 @@ import {
 	rateEvidence,
 } from './attempt.ts';
 import type {ReleaseFollower} from './follow.ts';
-
-type Section = {readonly title: string; readonly lines: readonly string[]};
+import type {Section} from './hook-logs.ts';
 
 export type Conclusion = {
 	readonly hasFailed: boolean;

@@ -109,7 +109,7 @@ export class ReleaseFollower {
 		const ended = new AbortController();
 		const background = Promise.all([
 			this.#watchPods(ended.signal),
-			this.hookLogs.poll(this.#session, ended.signal),
+			this.hookLogs.poll(this.#session, this.#options.report, ended.signal),
 			this.#session.cluster?.discover(ended.signal),
 		]);
 		try {

@@ -7,6 +7,8 @@ import type {Session} from '../session/types.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {parseTimestamp} from '../shared/time.ts';
 
+export type Section = {readonly title: string; readonly lines: readonly string[]};
+
 type HookContainer = {
 	readonly pod: ApiObject;
 	readonly container: string;
@@ -43,6 +45,16 @@ async function readLog(session: Session, entry: HookContainer, signal: AbortSign
 		exitCode !== null || (log?.ok === false && ['forbidden', 'not-found'].includes(log.problem.code));
 }
 
+const describeLog = ({pod, container, exitCode, lines, unreadSecrets = []}: HookContainer): Section => ({
+	title: `Last log of hook pod ${getName(pod)}/${container}${exitCode === null ? '' : ` (exit code ${exitCode})`}`,
+	lines: [
+		...(lines.length === 0 ? ['No lines could be read.'] : lines),
+		...unreadSecrets.map(({what}) => `Not checked: ${what}`),
+	],
+});
+
+export const formatSection = ({title, lines}: Section): string => [`${title}:`, ...lines].join('\n  ');
+
 export class HookLogs {
 	readonly #containers = new Map<string, HookContainer>();
 
@@ -58,25 +70,24 @@ export class HookLogs {
 		}
 	}
 
-	async poll(session: Session, signal: AbortSignal): Promise<void> {
+	/** Reads the logs until the signal aborts, and reports each container that fails. */
+	async poll(session: Session, report: (text: string) => void, signal: AbortSignal): Promise<void> {
 		while (!signal.aborted) {
-			const open = this.#containers.values().filter(({isComplete}) => !isComplete);
+			const open = [...this.#containers.values()].filter(({isComplete}) => !isComplete);
 			await Promise.all(open.map(async entry => readLog(session, entry, signal)));
+			for (const entry of open.filter(({isComplete, exitCode}) => isComplete && (exitCode ?? '0') !== '0')) {
+				report(formatSection(describeLog(entry)));
+			}
+
 			await session.clock.sleep(pollIntervalMs, signal);
 		}
 	}
 
 	/** The latest containers that were not seen to succeed. */
-	describe(): ReadonlyArray<{readonly title: string; readonly lines: readonly string[]}> {
+	describe(): readonly Section[] {
 		return [...this.#containers.values()]
 			.filter(({exitCode, lines}) => (exitCode === null ? lines.length > 0 : exitCode !== '0'))
 			.slice(-maxReportedContainers)
-			.map(({pod, container, exitCode, lines, unreadSecrets = []}) => ({
-				title: `Last log of hook pod ${getName(pod)}/${container}${exitCode === null ? '' : ` (exit code ${exitCode})`}`,
-				lines: [
-					...(lines.length === 0 ? ['No lines could be read.'] : lines),
-					...unreadSecrets.map(({what}) => `Not checked: ${what}`),
-				],
-			}));
+			.map(entry => describeLog(entry));
 	}
 }

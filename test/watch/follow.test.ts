@@ -115,6 +115,7 @@ it('keeps the log and exit code of a deleted hook pod, and drops those of hooks 
 	const {session} = await openSlowCrash();
 	const hooks = ['seed', 'migrate'].map(name => ({name, kind: 'Job', events: ['pre-install']}));
 	const [revision] = buildTestHistory({revision: 1, status: 'pending-install', hooks}).revisions;
+	const reported: string[] = [];
 	const logs = new HookLogs();
 	const observe = (job: string, state: object) => {
 		const metadata = {name: `${job}-x`, uid: job, labels: {'job-name': job}, creationTimestamp: revision!.created};
@@ -126,7 +127,13 @@ it('keeps the log and exit code of a deleted hook pod, and drops those of hooks 
 
 	const pollOnce = async (lines: string[] | null) => {
 		const stop = new AbortController();
-		const polling = logs.poll({...session, cluster: {...session.cluster, log: async () => ok(lines)}}, stop.signal);
+		const polling = logs.poll(
+			{...session, cluster: {...session.cluster, log: async () => ok(lines)}},
+			text => {
+				reported.push(text);
+			},
+			stop.signal,
+		);
 		stop.abort();
 		await polling;
 	};
@@ -139,6 +146,7 @@ it('keeps the log and exit code of a deleted hook pod, and drops those of hooks 
 	observe('seed', {terminated: {exitCode: 0}});
 	observe('migrate', {terminated: {exitCode: 3}});
 	await pollOnce(null);
+	expect(reported).toEqual(['Last log of hook pod migrate-x/main (exit code 3):\n  no such table']);
 	expect(logs.describe()).toEqual([
 		{title: 'Last log of hook pod migrate-x/main (exit code 3)', lines: ['no such table']},
 	]);

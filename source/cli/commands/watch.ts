@@ -21,6 +21,7 @@ import {ReleaseFollower} from '../../watch/follow.ts';
 import {readHelmTarget} from '../../watch/helm-flags.ts';
 import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
 import type {Command, CommandContext} from '../command.ts';
+import {formatSection} from '../../watch/hook-logs.ts';
 import {formatTriageSummary} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 
@@ -136,8 +137,8 @@ async function finish(
 		printLines(context, formatTriageSummary(current, {...context.output, color: false}, session.config.runbook));
 	}
 
-	for (const {title, lines} of captured) {
-		report(context, `\n${title}:\n  ${lines.join('\n  ')}`);
+	for (const section of captured) {
+		report(context, `\n${formatSection(section)}`);
 	}
 
 	return conclusion;
@@ -261,7 +262,7 @@ export const watchCommand: Command = {
 	name: 'watch',
 	summary: 'Follow a deploy and keep the evidence if it fails',
 	usage: ['watch NAME -- COMMAND…', 'watch NAME'],
-	examples: ['watch shop/api -- helm upgrade --install api ./chart -n shop --wait', 'watch shop/api'],
+	examples: ['watch shop/api -- helm upgrade --install api . -n shop --wait', 'watch shop/api'],
 	notes: [
 		'Runs COMMAND unchanged and without a shell, forwards signals to it and returns its exit code. ' +
 			'Progress and the cause of a failure go to standard error. ' +

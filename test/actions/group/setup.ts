@@ -13,7 +13,7 @@ import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {buildRevisionRecord, configMaps, type RevisionSpec} from '../plan/release.ts';
 import {createActionFixture, emptyScenario, recordTaskRun, type TaskRun} from '../rollback/setup.ts';
 
-export const shopDependencies: Dependencies = new Map([
+const shopDependencies: Dependencies = new Map([
 	['shop/api', ['shop/db', 'shop/cache']],
 	['shop/web', ['shop/api']],
 	['shop/jobs', ['shop/db']],
@@ -134,7 +134,7 @@ export const createGroupFixture = ({
 
 const neverAborted = new AbortController().signal;
 
-export const buildGroupInput = (input: Partial<GroupInput> = {}): GroupInput => ({
+const buildGroupInput = (input: Partial<GroupInput> = {}): GroupInput => ({
 	request: {kind: 'rollback', to: null},
 	releases: shopNames.map(name => ({namespace: null, name, to: null})),
 	withDependents: false,

@@ -125,7 +125,7 @@ describe('unlock', () => {
 			typed: ['flux', 'web'],
 		});
 		expect(agreed.code).toBe(0);
-		expect(agreed.stdout).toContain('then resume the HelmRelease (helm-triage flux NAME resume)');
+		expect(agreed.stdout).toContain('then resume the HelmRelease (flux resume helmrelease)');
 	});
 
 	it('exits 7 for a stale digest', async () => {

@@ -28,7 +28,7 @@ describe('unlock in the UI', () => {
 		ui.type('api\r');
 		await ui.see('Watching for a late write');
 		ui.press('quit');
-		await ui.see('Unavailable: the plan is running');
+		await ui.see('Unavailable: the release is being watched');
 		ui.press('stop');
 		await ui.see('Unlocked api: mark failed', 'restores them unless the release has', '2 failed');
 		expect(
