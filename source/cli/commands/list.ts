@@ -270,6 +270,22 @@ export const listCommand: Command = {
 	},
 };
 
+/** Searching a record for secrets costs more than decoding it. The separate cache keeps such records from other uses. */
+const skipSecretSearch = (session: Session): Session => ({
+	...session,
+	cache: new Map(),
+	redactor: {...session.redactor, learnRelease: () => undefined},
+});
+
+/** Without `-o wide`, only a record's errors and those of Flux can quote its contents. */
+const learnQuotedReleases = ({redactor}: Session, rows: readonly RowWithHealth[]): void => {
+	for (const {newest, faults, fluxProblem} of rows) {
+		if (newest?.decoded?.release && (faults.length > 0 || fluxProblem !== undefined)) {
+			redactor.learnRelease(newest.decoded.release);
+		}
+	}
+};
+
 const printReleases = async (
 	allRows: readonly RowWithHealth[],
 	{output, format, flags}: CommandContext,
@@ -318,7 +334,9 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 	const facts = skipsHealth
 		? null
 		: collectListFacts(session.value, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
-	const result = await output.drain(listReleases(session.value, scope, signal));
+	const result = await output.drain(
+		listReleases(scope.check ? session.value : skipSecretSearch(session.value), scope, signal),
+	);
 
 	if (!result.ok) {
 		healthRead.abort();
@@ -344,6 +362,7 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		})),
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
+	learnQuotedReleases(session.value, allRows);
 	await printReleases(allRows, context, {
 		isWide: format === 'wide',
 		hasHealth: health !== null,
