@@ -97,7 +97,7 @@ describe('a dump of several files', () => {
 			}));
 		save('monday.yaml', label('deployed', '99999'));
 		save('tuesday.yaml', label('failed', '100000'));
-		const {json} = await run('list', '--no-health');
+		const {json} = await run('list --no-health');
 		expect(json).toMatchObject({releases: [{revision: 1, status: 'failed'}]});
 	});
 

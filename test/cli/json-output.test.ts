@@ -144,6 +144,8 @@ describe('triage', () => {
 				'lock',
 				'target',
 				'match',
+				'checked',
+				'resolved',
 			]);
 			expectIn(listKeySets(list(result['match'])), [
 				'revision,status,objects,equal,differs,missing,unknown,ready,images',
@@ -157,7 +159,7 @@ describe('triage', () => {
 			expectIn(listKeySets(list(result['unknown'])), ['what,verb']);
 			const findings = list(result['findings']);
 			expectIn(listKeySets(findings), [
-				'row,severity,confidence,title,cause,impact,changes,symptomOf,evidence,options,avoid,team',
+				'row,severity,confidence,title,cause,impact,changes,symptomOf,upstream,evidence,options,avoid,team',
 			]);
 			expectIn(
 				findings.map(({severity}) => severity),
