@@ -43,10 +43,11 @@ function createSteps(trial: Trial, major: Major): Steps {
 			await waitForRestarts(trial, name);
 		},
 		async waitForFailedRequests() {
-			let failures = 0;
-			await eventually('eight failed requests in a row', async () => {
-				failures = (await isServing()) ? 0 : failures + 1;
-				return failures === 8;
+			// A request can also fail before it reaches the pod, which then logs nothing.
+			await eventually('five failed requests in the log', async () => {
+				await isServing();
+				const {stdout} = await trial.kubectl(['logs', '--selector=app=web', '--tail=-1'], {mayFail: true});
+				return stdout.split(/" 50\d /v).length > 5;
 			});
 		},
 	};
