@@ -97,6 +97,7 @@ const incidents: readonly Incident[] = [
 	{
 		code: 'readiness-probe',
 		path: 'readinessProbe',
+		isOverdue: true,
 		container: {readinessProbe: {tcpSocket: {port: 81}}},
 		status: {state: {running: {}}},
 		event: {reason: 'Unhealthy', message: 'Readiness probe failed: connect: connection refused'},

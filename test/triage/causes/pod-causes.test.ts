@@ -96,6 +96,12 @@ describe('pod causes', () => {
 		expect(await listCodes(deletedAt(now - 10))).toEqual([]);
 	});
 
+	it('names a wrong probe port without an event', async () => {
+		const probed = workload({container: {ports: [{containerPort: 8080}], readinessProbe: {tcpSocket: {port: 81}}}});
+		const {recommended} = await diagnose({live: run(probed, container({running: {startedAt: at(2000)}}))});
+		expect(recommended?.title).toContain('checks port 81, but the container declares 8080');
+	});
+
 	it('reports node-not-ready after its event has expired', async () => {
 		expect(await listCodes({live: run(web, {status: {}})})).toEqual(['node-not-ready']);
 	});

@@ -5,7 +5,7 @@ import type {ContainerContext, PodProblem} from '../../../health/types.ts';
 import {getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
-import {describeProbeFailure} from './probe-failures.ts';
+import {describeProbeFailure, suggestPort} from './probe-failures.ts';
 import type {PodFailure} from '../types.ts';
 
 /** A description may refine the code of its problem. */
@@ -233,9 +233,11 @@ const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext
 		fix: 'Check the controller that sets the readiness gate',
 		podFields: ['readinessGates'],
 	}),
-	'pod-not-ready': () => ({
+	'pod-not-ready': ({container, log}) => ({
 		message: 'has pods that do not become ready',
 		fix: "Fix what the pod's log and readiness probe report",
+		// Probe events can be late, expired or unreadable.
+		...(container.startedAt !== null && suggestPort(container.spec, 'readiness', log)),
 		isApplicationError: true,
 	}),
 };

@@ -286,7 +286,10 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 			!/retry|waiting|starting|loading|warming/iv.test(entry.message) &&
 			facts.now! - (entry.time ?? 0) < minUnreadyMs,
 	);
-	if (elapsedMs >= minUnreadyMs && (hasLastingError || typeof failure.valueEdit?.to === 'number')) {
+	if (
+		elapsedMs >= minUnreadyMs &&
+		(hasLastingError || (failure.reason === 'Unhealthy' && typeof failure.valueEdit?.to === 'number'))
+	) {
 		return {...reportFailure(facts, workload, observation, [pod]), confidence: 'likely'};
 	}
 

@@ -22,7 +22,7 @@ function describeTarget(container: ApiObject, type: ProbeType): string {
 	return /^.{1,60}$/v.test(command) ? ` "${command}"` : '';
 }
 
-function suggestPort(
+export function suggestPort(
 	container: ApiObject,
 	type: ProbeType,
 	log: readonly LogEntry[],
