@@ -18,7 +18,7 @@ const sleepBuffer = new Int32Array(new SharedArrayBuffer(4));
  * Returns this thread's CPU time in microseconds. The kernel updates the counter only on a scheduler tick or when the
  * thread sleeps, so this sleeps briefly first.
  */
-export const readCpuMicroseconds = (): number => {
+const readCpuMicroseconds = (): number => {
 	Atomics.wait(sleepBuffer, 0, 0, 0.05);
 	const {user, system} = process.threadCpuUsage();
 	return user + system;

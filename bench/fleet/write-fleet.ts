@@ -61,7 +61,7 @@ const pickRevisionStatus = ({revisions}: FleetSize, release: number, version: nu
 	return release % 50 === 7 ? 'failed' : release % 100 === 13 ? 'pending-upgrade' : 'deployed';
 };
 
-export const getFleetRelease = (
+const getFleetRelease = (
 	{namespaces}: FleetSize,
 	release: number,
 ): {readonly namespace: string; readonly name: string} => ({

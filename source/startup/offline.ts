@@ -102,10 +102,7 @@ export const createFileBackend = async (
 		store: applyDriverFilter(store, driver),
 		writer: null,
 		objects: null,
-		cluster:
-			recording === null
-				? cluster(namespace)
-				: createRecordedCluster(recording.load, services.clock, options.namespace),
+		cluster: recording === null ? cluster(namespace) : createRecordedCluster(recording.load, options.namespace),
 		helm: null,
 		clock: services.clock,
 		files: services.files,

@@ -126,7 +126,7 @@ describe.runIf(isFullRun())('Flux', () => {
 			await flux.change({...bad, upgrade: {...bad.upgrade, remediation: {retries: 1}}}, /^Stalled=True/v);
 			await record(trial, 'retries-exhausted');
 			expect(await flux.triage('web')).toMatchObject({
-				recommended: {command: null, effect: expect.stringContaining('remove tag (now missing)')},
+				recommended: {command: null, effect: expect.stringContaining('remove tag (now missing)') as string},
 			});
 			await flux.change({}, /^Ready=True/v);
 			await flux.expectToHold('1.0');

@@ -13,7 +13,7 @@ const enumKey =
 const userData = /\.(?:annotations|fieldsV1|matchLabels)$/v;
 
 /** Lists the key paths of a JSON value with their types and enum values, such as `.plan.verdict = go`. */
-export const describeJson = (value: unknown, path = ''): readonly string[] => {
+const describeJson = (value: unknown, path = ''): readonly string[] => {
 	if (value === null || userData.test(path)) {
 		return [path];
 	}

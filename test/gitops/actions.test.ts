@@ -45,7 +45,7 @@ describe('rollback', () => {
 		await clock.pass(3_600_000);
 		expect(await run('rollback web 1 --suspend --dry-run')).toMatchObject({
 			code: 3,
-			stdout: expect.stringContaining('lock-not-stale'),
+			stdout: expect.stringContaining('lock-not-stale') as string,
 		});
 	});
 
@@ -68,7 +68,10 @@ describe('rollback', () => {
 
 	it('reports a suspension by kubectl that a Kustomization will remove', async () => {
 		const {run} = await openRecording('suspended', suspendSetBy('kubectl-patch'));
-		expect(await run('triage web')).toMatchObject({code: 3, stdout: expect.stringContaining('will undo')});
+		expect(await run('triage web')).toMatchObject({
+			code: 3,
+			stdout: expect.stringContaining('will undo') as string,
+		});
 	});
 });
 
@@ -99,7 +102,7 @@ describe('flux', () => {
 	it('suspends, journals and resumes', async () => {
 		const backend = await openRecording('ignored-drift');
 		expect(await runConfirmed(['flux', 'web', 'suspend'], backend)).toMatchObject({code: 0});
-		expect(await backend.run('list')).toMatchObject({stdout: expect.stringContaining('Flux suspended')});
+		expect(await backend.run('list')).toMatchObject({stdout: expect.stringContaining('Flux suspended') as string});
 		expect(JSON.stringify(await backend.memory.files.readJournal())).toContain('spec.suspend');
 		await backend.clock.pass(1000);
 		expect(await runConfirmed(['flux', 'web', 'resume'], backend)).toMatchObject({code: 0});
@@ -122,7 +125,7 @@ describe('flux', () => {
 		['flux other reset', 'No Flux HelmRelease manages shop/other'],
 	])('rejects "%s"', async (line, message) => {
 		const {run} = await openRecording('suspended');
-		expect(await run(`${line} --dry-run`)).toMatchObject({stderr: expect.stringContaining(message)});
+		expect(await run(`${line} --dry-run`)).toMatchObject({stderr: expect.stringContaining(message) as string});
 	});
 });
 

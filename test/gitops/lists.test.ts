@@ -7,7 +7,7 @@ describe('list', () => {
 	it('puts HelmReleases without records under their own key', async () => {
 		const {json} = await openRecording('no-revision');
 		expect(await json('list')).toMatchObject({
-			releases: [{name: 'web', health: 'ready', problem: expect.stringContaining('tag is required')}],
+			releases: [{name: 'web', health: 'ready', problem: expect.stringContaining('tag is required') as string}],
 			helmReleases: ['api', 'blog', 'cart', 'db', 'feed'].map(name => ({name, helmRelease: {state: 'blocked'}})),
 		});
 	});
@@ -22,7 +22,9 @@ describe('list', () => {
 
 	it('does not show a rolled-back release as fine', async () => {
 		const {run} = await openRecording('retries-exhausted');
-		expect(await run('list')).toMatchObject({stdout: expect.stringContaining('Flux stalled: 2 failed upgrades')});
+		expect(await run('list')).toMatchObject({
+			stdout: expect.stringContaining('Flux stalled: 2 failed upgrades') as string,
+		});
 	});
 
 	it('warns about unreadable HelmReleases, and does not guess the health', async () => {

@@ -24,7 +24,7 @@ describe('failures before a revision', () => {
 		const {triage} = await openRecording('no-revision', variation);
 		const result = await triage(name);
 		expect(result.code).toBe(3);
-		expect(result.findings[0]).toMatchObject({cause: {code}, title: expect.stringMatching(title)});
+		expect(result.findings[0]).toMatchObject({cause: {code}, title: expect.stringMatching(title) as string});
 	});
 
 	it('reports a spec that the controller has not processed for long', async () => {
@@ -35,7 +35,7 @@ describe('failures before a revision', () => {
 		await clock.pass(600_000);
 		expect(await triage()).toMatchObject({
 			code: 3,
-			recommended: {title: expect.stringContaining('helm-controller')},
+			recommended: {title: expect.stringContaining('helm-controller') as string},
 		});
 	});
 });

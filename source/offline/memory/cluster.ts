@@ -207,7 +207,6 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
  */
 export const createRecordedCluster = (
 	load: (signal: AbortSignal) => Promise<Result<Scenario>>,
-	_clock: Clock,
 	namespace: string | null,
 ): Cluster => {
 	let scenario: Result<Scenario> | undefined;

@@ -27,7 +27,7 @@ export type DriftRun = {
 const kinds =
 	'configmaps,secrets,deployments,statefulsets,daemonsets,jobs,cronjobs,services,hpa,pdb,serviceaccounts,roles,rolebindings,ingresses,networkpolicies,pvc,resourcequotas,gadgets.outcomes.example.test';
 
-export const getResourceKey = (document: Document): string => `${document.kind}/${document.metadata.name}`;
+const getResourceKey = (document: Document): string => `${document.kind}/${document.metadata.name}`;
 
 /** The only case without a manifest creates `cm-unlisted` itself. */
 export const getCaseKey = (driftCase: DriftCase): string => {

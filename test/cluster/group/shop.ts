@@ -23,7 +23,7 @@ type PrintedMember = {
 };
 
 /** The plan printed by `group --dry-run -o json`. */
-export type PrintedGroup = {
+type PrintedGroup = {
 	readonly digest: string;
 	readonly verdict: string;
 	readonly confirm: string;

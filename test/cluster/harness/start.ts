@@ -20,7 +20,7 @@ import type {Programs} from './tool-list.ts';
 
 /** Users and their groups. `reader` and `nobody` have only the permissions that a test grants them. */
 const identities = {admin: 'system:masters', reader: 'readers', nobody: 'nobodies'} as const;
-export type Identity = keyof typeof identities;
+type Identity = keyof typeof identities;
 
 export type RunningCluster = {
 	readonly programs: Programs;

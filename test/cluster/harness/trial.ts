@@ -13,15 +13,15 @@ import type {Programs} from './tool-list.ts';
 export type Major = 3 | 4;
 export const majors: readonly Major[] = [3, 4];
 
-export type CommandResult = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
+type CommandResult = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
 
 /** A running Helm process. `kill` resolves once it has exited. */
-export type RunningHelm = {
+type RunningHelm = {
 	readonly kill: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGINT') => Promise<void>;
 	readonly ended: Promise<unknown>;
 };
 
-export type FailedCommand = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
+type FailedCommand = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
 
 type RunOptions = {
 	readonly mayFail?: boolean;

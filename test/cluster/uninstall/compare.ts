@@ -26,7 +26,7 @@ export type UninstallComparison = {
 export type UninstallOptions = {readonly release: string; readonly keepHistory?: boolean; readonly flags?: PolicyFlags};
 
 /** Plans an uninstall with every possible acknowledgment. Returns null if the release does not exist. */
-export const planAcknowledgedUninstall = async (
+const planAcknowledgedUninstall = async (
 	trial: Trial,
 	major: Major,
 	{release, keepHistory = false, flags = {timeout: 20}}: UninstallOptions,

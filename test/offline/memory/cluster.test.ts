@@ -102,14 +102,10 @@ const objects = [
 describe('a recorded cluster', () => {
 	it('loads once, on first use', async () => {
 		let loaded = 0;
-		const cluster = createRecordedCluster(
-			async () => {
-				loaded += 1;
-				return ok({...emptyScenario, objects});
-			},
-			stoppedClock(0),
-			null,
-		);
+		const cluster = createRecordedCluster(async () => {
+			loaded += 1;
+			return ok({...emptyScenario, objects});
+		}, null);
 		expect(loaded).toBe(0);
 		expect(await cluster.read([target], neverAborted)).toEqual([
 			{ok: true, value: {found: 'here', value: objects[0]!.value}},
@@ -119,7 +115,7 @@ describe('a recorded cluster', () => {
 	});
 
 	it('reports a resource as absent only if its kind and namespace were recorded', async () => {
-		const cluster = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
+		const cluster = createRecordedCluster(async () => ok({...emptyScenario, objects}), null);
 		expect(
 			await cluster.read(
 				[
@@ -137,11 +133,7 @@ describe('a recorded cluster', () => {
 			{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']},
 			{apiVersion: 'apps/v1beta1', kind: 'Deployment', namespaces: ['payments']},
 		];
-		const cluster = createRecordedCluster(
-			async () => ok({...emptyScenario, objects, listed}),
-			stoppedClock(0),
-			null,
-		);
+		const cluster = createRecordedCluster(async () => ok({...emptyScenario, objects, listed}), null);
 		const query = [
 			{kind: 'Secret'},
 			{kind: 'Secret', namespace: 'shop'},
@@ -159,7 +151,7 @@ describe('a recorded cluster', () => {
 
 	it('returns an empty list only for kinds that were recorded', async () => {
 		const query = {labelSelector: null, fieldSelector: null, limit: null};
-		const unlisted = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
+		const unlisted = createRecordedCluster(async () => ok({...emptyScenario, objects}), null);
 		expect(await unlisted.list({...target, kind: 'Secret', ...query}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
@@ -178,7 +170,6 @@ describe('a recorded cluster', () => {
 		const fullyListed = createRecordedCluster(
 			async () =>
 				ok({...emptyScenario, objects, listed: [{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']}]}),
-			stoppedClock(0),
 			null,
 		);
 		expect(
@@ -187,7 +178,7 @@ describe('a recorded cluster', () => {
 	});
 
 	it('rejects a server-side dry run', async () => {
-		const cluster = createRecordedCluster(async () => ok(emptyScenario), stoppedClock(0), null);
+		const cluster = createRecordedCluster(async () => ok(emptyScenario), null);
 		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'usage'},
@@ -201,11 +192,7 @@ describe('a recorded cluster', () => {
 	});
 
 	it('fails every read when the recording cannot be loaded', async () => {
-		const cluster = createRecordedCluster(
-			async () => fail('input-unreadable', 'It is broken.'),
-			stoppedClock(0),
-			null,
-		);
+		const cluster = createRecordedCluster(async () => fail('input-unreadable', 'It is broken.'), null);
 		expect(await cluster.read([target, target], neverAborted)).toMatchObject([
 			{ok: false, problem: {code: 'input-unreadable'}},
 			{ok: false},

@@ -7,11 +7,7 @@ import {matchesFields, matchesLabels} from './api-selector.ts';
 import type {ApiKind, ApiObject, ApiReply, ApiRequest} from './api-types.ts';
 
 /** A null namespace means all namespaces, or a cluster-scoped kind. */
-export type ApiCollection = {
-	readonly resource: ApiKind;
-	readonly apiVersion: string;
-	readonly namespace: string | null;
-};
+type ApiCollection = {readonly resource: ApiKind; readonly apiVersion: string; readonly namespace: string | null};
 
 export type ApiObjects = {
 	/** Creates or replaces a resource and returns it. Assigns a resourceVersion unless it has one. */

@@ -1,7 +1,7 @@
 import type {IncomingHttpHeaders} from 'node:http';
 import type {ServerOptions} from 'node:https';
 
-export type ApiMetadata = {
+type ApiMetadata = {
 	readonly name: string;
 	readonly namespace?: string;
 	readonly uid?: string;

@@ -6,7 +6,7 @@ import type {Cluster, ResourceWriter} from '../../../source/kubernetes/types.ts'
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {ApiObject} from './api-types.ts';
 
-export type ResourceWriterFixture = {
+type ResourceWriterFixture = {
 	readonly objects: ResourceWriter;
 	readonly cluster: Cluster;
 	/** Updates a resource as another client would, changing its resourceVersion. */

@@ -24,7 +24,7 @@ export type ApiObject = {
 	readonly type?: string;
 };
 
-export type StoreFixture = {
+type StoreFixture = {
 	readonly store: ReleaseStore;
 	/** Returns the record as stored. A real server assigns its own uid, timestamps and field managers. */
 	readonly seen?: (object: ApiObject) => ApiObject;

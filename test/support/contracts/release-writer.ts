@@ -5,7 +5,7 @@ import type {StorageDriver, StoredRecord} from '../../../source/kubernetes/objec
 import type {ReleaseRecordWriter, ReleaseStore} from '../../../source/release/storage/types.ts';
 import {buildContractRecords, type ApiObject} from './release-store.ts';
 
-export type WriterFixture = {
+type WriterFixture = {
 	readonly writer: ReleaseRecordWriter;
 	readonly store: ReleaseStore;
 	/** Updates a record as another client would, changing its resourceVersion. */

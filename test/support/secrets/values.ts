@@ -1,5 +1,5 @@
 /** Where or in what format a planted secret appears. */
-export type PlantedKind =
+type PlantedKind =
 	| 'secret data'
 	| 'stringData'
 	| 'secret in a list'

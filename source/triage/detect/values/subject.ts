@@ -1,6 +1,6 @@
 import {findTrial, isFailedTrial} from '../../recommend/upgrade-options.ts';
 import type {Subject} from '../types.ts';
-import {collectRenderedValues} from './collect.ts';
+import {collectRenderedValues} from '../../collect/values.ts';
 import {getValuesSubject, traceIgnoredValues} from './ignored-values.ts';
 import {detectRejectedTypes, traceValueMistakes} from './mistakes.ts';
 import {detectStaleDefaults} from './stale-defaults.ts';

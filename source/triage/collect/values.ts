@@ -1,19 +1,19 @@
-import type {Release} from '../../../helm/types.ts';
-import {getRevisionByNumber} from '../../../release/history/revisions.ts';
-import type {CachedSession} from '../../../session/types.ts';
-import {lookupField} from '../../../shared/field-path.ts';
-import type {Mapping} from '../../../shared/json.ts';
-import {applyValueChanges} from '../../../values/changes.ts';
-import {checkValues} from '../../../values/collect.ts';
-import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '../../../values/experiment.ts';
-import type {FieldChange} from '../../../values/fields.ts';
-import type {ValuesSubject} from '../../../values/ignored.ts';
-import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../../values/paths.ts';
-import {addressesSubchart, hasStoredChart, readStoredChart} from '../../../values/subcharts.ts';
-import {listValueFlags} from '../../recommend/upgrade-options.ts';
-import type {Facts, Option, Triage} from '../../types.ts';
-import type {ValuesSubjectFacts} from './facts.ts';
-import {getValuesSubject, listCorrections} from './ignored-values.ts';
+import type {Release} from '../../helm/types.ts';
+import {getRevisionByNumber} from '../../release/history/revisions.ts';
+import type {CachedSession} from '../../session/types.ts';
+import {lookupField} from '../../shared/field-path.ts';
+import type {Mapping} from '../../shared/json.ts';
+import {applyValueChanges} from '../../values/changes.ts';
+import {checkValues} from '../../values/collect.ts';
+import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '../../values/experiment.ts';
+import type {FieldChange} from '../../values/fields.ts';
+import type {ValuesSubject} from '../../values/ignored.ts';
+import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../values/paths.ts';
+import {addressesSubchart, hasStoredChart, readStoredChart} from '../../values/subcharts.ts';
+import {listValueFlags} from '../recommend/upgrade-options.ts';
+import type {Facts, Option, Triage} from '../types.ts';
+import type {ValuesSubjectFacts} from '../detect/values/facts.ts';
+import {getValuesSubject, listCorrections} from '../detect/values/ignored-values.ts';
 
 const maxTracedValues = 24;
 
