@@ -296,6 +296,15 @@ function findDoubt(sample: Sample, expectation: Expectation): Assessment | null 
 		return notConfirmed('unknown', 'failing', `${health.known ? 'pods' : 'live resources'} could not be read.`);
 	}
 
+	const isUnread = ({logs = [], logErrors = []}: Workload): boolean => logs.length === 0 && logErrors.length > 0;
+	const unread = listLongRunning(sample.facts).find(workload => isUnread(workload));
+	if (
+		unread !== undefined &&
+		expectation.symptoms.findings.some(({row}) => row === 'log-errors' || row === 'dependency-failed')
+	) {
+		return notConfirmed('unknown', 'failing', `the logs of ${formatResource(unread)} could not be read.`);
+	}
+
 	const young = measureWorkloads(sample, expectation).filter(
 		({uptime}) => uptime !== null && uptime.passed < uptime.total,
 	);
