@@ -49,11 +49,7 @@ try {
 			const results = [];
 			for (let run = 0; run < runs; run++) {
 				const trial = await openTrial(programs, node.kubeconfig);
-				try {
-					results.push(await measure(trial, major, name));
-				} finally {
-					await trial.end();
-				}
+				results.push(await measure(trial, major, name).finally(trial.end));
 			}
 
 			const verdict = results.every(({watch}) => watch <= targetSeconds) ? 'met' : 'missed';
