@@ -57,6 +57,7 @@ describe('resources of a release', () => {
 		['fraud.payments.svc.cluster.local', 'payments/fraud'],
 		['postgres-0', 'data/postgres'],
 		['job/ledger-migrate -n payments', 'payments/ledger'],
+		['ledger-migrate -n payments', 'payments/ledger'],
 		['https://pay.example.com/charge', 'payments/api'],
 	])('resolves %s to %s', async (line, release) => {
 		const {code, stdout, stderr} = await triage(line);

@@ -42,6 +42,8 @@ const offlineKinds = [
 	{apiVersion: 'apps/v1', kind: 'ReplicaSet'},
 ];
 
+const bareNameKinds = ['pod', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob'];
+
 const maxOwnerDepth = 6;
 const maxListedChoices = 10;
 
@@ -227,9 +229,10 @@ const parseResources = ({kinds}: Search, text: string, namespace: string | null)
 	const resolve = (address: string): readonly ObjectName[] =>
 		isResourceAddress(address) ? resolveResourceArgument(address, kinds, namespace) : [];
 	const [first, second, third] = text.split('/');
-	// Alerts also write NAMESPACE/KIND/NAME and NAMESPACE/POD.
-	const otherForm = third === undefined ? `pod/${text}` : `${second}/${first}/${third}`;
-	return resolve(text).length > 0 ? resolve(text) : resolve(otherForm);
+	// Alerts also write NAMESPACE/KIND/NAME and NAMESPACE/POD, or only the name of a workload.
+	const otherForms =
+		third === undefined ? bareNameKinds.map(kind => `${kind}/${text}`) : [`${second}/${first}/${third}`];
+	return resolve(text).length > 0 ? resolve(text) : otherForms.flatMap(form => resolve(form));
 };
 
 const findInScope = async (
