@@ -36,16 +36,13 @@ export const subjects: readonly Subject[] = [
 ];
 
 export function detectCauses(facts: Facts): readonly Cause[] {
-	const status = getLastRevision(facts.history)?.status;
+	const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
 	// Resources are expected to fail or disappear while their release or namespace is being removed.
-	const isBeingRemoved = status?.startsWith('uninstall') === true || getTerminatingNamespace(facts) !== null;
+	const isBeingRemoved = isUninstall || getTerminatingNamespace(facts) !== null;
 	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts)));
 	const resourceCauses = detected.filter(({isReleaseState}) => !isReleaseState);
 	return [...subjects.flatMap(({trace}) => trace?.(facts, resourceCauses) ?? []), ...detected].filter(
 		({isReleaseState = false, rule}) =>
-			!isBeingRemoved ||
-			isReleaseState ||
-			(rule === 'hook-failed' && status === 'uninstalling') ||
-			rule === 'gitops-failed',
+			!isBeingRemoved || isReleaseState || (rule === 'hook-failed' && isUninstall) || rule === 'gitops-failed',
 	);
 }

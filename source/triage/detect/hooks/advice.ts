@@ -74,7 +74,9 @@ function adviseOnDeleteHook(facts: Facts, hook: Hook, {options, avoid}: Advice):
 	const log = offerHookLog(
 		facts,
 		hook,
-		'A delete hook may refuse on purpose. Resolve what it reports, then uninstall again.',
+		getLastRevision(facts.history)?.status === 'uninstalled'
+			? 'The release is uninstalled, so Helm will not run the hook again. Finish its cleanup by hand.'
+			: 'A delete hook may refuse on purpose. Resolve what it reports, then uninstall again.',
 	);
 	return recommendFix(log, {
 		options: options.filter(({id}) => id !== 'upgrade'),

@@ -2,6 +2,7 @@ import {isBatchKind} from '../../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getLabels, isPodReady, mapAt} from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import type {Facts, Impact, Workload} from '../../types.ts';
 import {formatResource} from '../cause.ts';
@@ -32,9 +33,10 @@ export function describeImpact(facts: Facts, workload: Workload, failing: readon
 	const {live, pods, isHook} = workload;
 	const name = formatResource(workload);
 	if (isHook || isBatchKind(workload.kind)) {
+		const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
 		return {
 			level: 'blocked',
-			summary: isHook ? 'Deploys fail until this hook succeeds.' : `${name} does not complete.`,
+			summary: isHook && !isUninstall ? 'Deploys fail until this hook succeeds.' : `${name} does not complete.`,
 		};
 	}
 

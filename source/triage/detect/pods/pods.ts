@@ -187,8 +187,9 @@ function isCurrentHook({history}: Facts, {live, kind, name}: Workload): boolean 
 	const events =
 		last?.record.decoded?.release?.hooks.find(hook => hook.kind === kind && hook.name === name)?.events ?? [];
 	const created = timeAt(live, 'metadata.creationTimestamp') ?? Infinity;
+	const isComplete = last?.status === 'deployed' || last?.status === 'uninstalled';
 	return (
-		events.some(event => event.endsWith('-delete') || (last?.status !== 'deployed' && !event.startsWith('test'))) &&
+		events.some(event => event.endsWith('-delete') || (!isComplete && !event.startsWith('test'))) &&
 		created >= (parseTimestamp(last?.record.object.createdAt ?? null) ?? 0)
 	);
 }
