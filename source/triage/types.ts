@@ -280,5 +280,7 @@ export type Triage = {
 	} | null;
 	/** What was checked besides readiness and drift. */
 	readonly checked: readonly string[];
+	/** Some pods, events or logs could not be read, so finding nothing does not prove health. */
+	readonly hasUnreadWorkloads: boolean;
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

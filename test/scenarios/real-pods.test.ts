@@ -10,6 +10,7 @@ import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {getHealthVerdict} from '../../source/triage/render/view.ts';
 import {readLog} from '../../source/tui/runtime/inspect.ts';
 import {runCli} from '../cli/host.ts';
 import {
@@ -88,6 +89,9 @@ describe('triage', () => {
 	] as const)('lists a log read that was %s as not checked', async (code, expected) => {
 		const session = withCluster(await open('noisy-workloads'), {log: async () => fail(code, 'No log.')});
 		expect(await listUnchecked(session)).toContain(expected);
+		const {triage} = await valueOf(triageRelease(session, {...shop, live: true}, signal));
+		expect(triage.hasUnreadWorkloads).toBe(true);
+		expect(getHealthVerdict(triage)).not.toBe('Nothing to do');
 	});
 });
 

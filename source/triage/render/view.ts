@@ -27,12 +27,13 @@ export function describeChecks(triage: Triage): string | null {
 }
 
 /** Returns null if a finding deserves the headline. */
-export function getHealthVerdict({findings, live}: Triage): string | null {
+export function getHealthVerdict({findings, live, hasUnreadWorkloads}: Triage): string | null {
 	if (findings.some(({isNote}) => !isNote)) {
 		return null;
 	}
 
-	return live === null || live.ready === live.objects ? 'Nothing to do' : 'No problem found so far';
+	const isReady = live === null || live.ready === live.objects;
+	return isReady && !hasUnreadWorkloads ? 'Nothing to do' : 'No problem found so far';
 }
 
 export const formatUnchecked = ({unknown}: Triage): readonly string[] =>

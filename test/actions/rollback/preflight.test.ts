@@ -268,7 +268,7 @@ describe('releases managed by another tool', () => {
 		expect(plan.verdict).toBe('go');
 		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
 		expect(plan.notes.filter(note => note.startsWith('Afterward, '))).toEqual([
-			expect.stringContaining('flux NAME resume'),
+			expect.stringContaining('flux resume helmrelease'),
 			expect.stringContaining('next apply'),
 		]);
 	});
