@@ -2,11 +2,11 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import type {ContainerContext, PodProblem} from '../../../health/types.ts';
-import {getName, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {getContainerStatuses, getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
+import type {PodFailure} from '../types.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
 import {describeProbeFailure, suggestPort} from './probe-failures.ts';
-import type {PodFailure} from '../types.ts';
 
 /** A description may refine the code of its problem. */
 type Description = Omit<PodFailure, 'code' | 'reason'> & {readonly code?: string};
@@ -233,11 +233,13 @@ const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext
 		fix: 'Check the controller that sets the readiness gate',
 		podFields: ['readinessGates'],
 	}),
-	'pod-not-ready': ({container, log}) => ({
+	'pod-not-ready': ({pod, container, log}) => ({
 		message: 'has pods that do not become ready',
 		fix: "Fix what the pod's log and readiness probe report",
 		// Probe events can be late, expired or unreadable.
-		...(container.startedAt !== null && suggestPort(container.spec, 'readiness', log)),
+		...(getContainerStatuses(pod).length > 0 &&
+			container.startedAt !== null &&
+			suggestPort(container.spec, 'readiness', log)),
 		isApplicationError: true,
 	}),
 };
