@@ -1,4 +1,4 @@
-import {createWriteStream, fchmodSync, openSync, type WriteStream} from 'node:fs';
+import {appendFileSync, fchmodSync, openSync} from 'node:fs';
 import type {HelmRunner} from '../helm/types.ts';
 import type {StoredObject} from '../kubernetes/object-metadata.ts';
 import {describeObjectName, getLiveObjectName} from '../kubernetes/resource-name.ts';
@@ -15,35 +15,29 @@ import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 type Trace = (request: string, response: string) => void;
 
 /** A session for another kube context continues the same trace. */
-const traceStreams = new Map<string, WriteStream>();
-
-const createTraceStream = (file: string): WriteStream => {
-	// The trace stays open until exit, and Node warns when it garbage-collects an open FileHandle.
-	const fd = openSync(file, 'w', 0o600);
-	fchmodSync(fd, 0o600);
-	const stream = createWriteStream(file, {fd});
-	return stream.on('error', () => {
-		stream.destroy();
-	});
-};
+const traceDescriptors = new Map<string, number>();
 
 /**
  * Creates or replaces a trace file (0600) in JSON Lines format, with the keys `time`, `asked` (the request) and
  * `answered` (the result).
- * Both texts are redacted. Write errors are ignored so that tracing cannot break the command. Errors: `usage` if the
- * file cannot be created.
+ * Both texts are redacted. Errors: `usage` if the file cannot be created.
  */
 export const openTrace = (file: string, clock: Clock, redact: (text: string) => string): Result<Trace> => {
 	try {
-		const stream = traceStreams.get(file) ?? createTraceStream(file);
-		traceStreams.set(file, stream);
+		const descriptor = traceDescriptors.get(file) ?? openSync(file, 'w', 0o600);
+		fchmodSync(descriptor, 0o600);
+		traceDescriptors.set(file, descriptor);
 		return ok((request, response) => {
 			const line = {
 				time: new Date(clock.now()).toISOString(),
 				asked: redact(request),
 				answered: redact(response),
 			};
-			stream.write(`${JSON.stringify(line)}\n`);
+			try {
+				appendFileSync(descriptor, `${JSON.stringify(line)}\n`);
+			} catch {
+				// Tracing must not break the command.
+			}
 		});
 	} catch (error) {
 		return fail(
