@@ -143,7 +143,12 @@ function listMemberRows(member: GroupMember, index: number, group: GroupPlan): r
 	return [
 		{
 			section: 'releases',
-			cells: [String(index + 1), release, describeMemberPlan(member, group), verdict],
+			cells: [
+				String(index + 1),
+				release,
+				describeMemberPlan(member, group),
+				verdict === 'stop' ? 'blocked' : verdict,
+			],
 			text: after.length === 0 ? '' : `after ${joinWithAnd(after)}`,
 			style: ({go: 'good', stop: 'bad', skipped: 'quiet'} as const)[verdict],
 			details: describeMember(member),
