@@ -101,7 +101,7 @@ describe('--dry-run', () => {
 		expect(code).toBe(3);
 		expect(stdout).toContain('Blockers\n  shop/api target-not-completed\n');
 		expect(stdout).toContain('    Override with --acknowledge shop/api:target-not-completed\n');
-		expect(stdout).toMatch(/2 {2}shop\/api {2}3 to 3 {2}stop/v);
+		expect(stdout).toMatch(/2 {2}shop\/api {2}3 to 3 {2}blocked/v);
 		const accepted = await cli([...line, '--dry-run', '--acknowledge', 'api:target-not-completed']);
 		expect(accepted.code).toBe(0);
 		expect(accepted.stdout).toContain('Acknowledged\n  shop/api target-not-completed (acknowledged)\n');
