@@ -66,7 +66,9 @@ async function runAll(trial: Trial, seed: string): Promise<Recording> {
 }
 
 export async function recordRuns(seed: string): Promise<Recording> {
-	const tools = await ensureTools(line => process.stderr.write(`${line}\n`), clientTools);
+	const tools = await ensureTools(line => {
+		process.stderr.write(`${line}\n`);
+	}, clientTools);
 	const node = await openNode();
 	const trial = await openTrial(tools, node.kubeconfig);
 	try {
