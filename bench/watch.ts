@@ -43,13 +43,22 @@ const programs = await ensureTools(text => {
 	process.stderr.write(`${text}\n`);
 });
 const node = await openNode();
+
+const measureInTrial = async (major: Major, name: string): ReturnType<typeof measure> => {
+	const trial = await openTrial(programs, node.kubeconfig);
+	try {
+		return await measure(trial, major, name);
+	} finally {
+		await trial.end();
+	}
+};
+
 try {
 	for (const major of majors) {
 		for (const name of Object.keys(failingDeploys)) {
 			const results = [];
 			for (let run = 0; run < runs; run++) {
-				const trial = await openTrial(programs, node.kubeconfig);
-				results.push(await measure(trial, major, name).finally(trial.end));
+				results.push(await measureInTrial(major, name));
 			}
 
 			const verdict = results.every(({watch}) => watch <= targetSeconds) ? 'met' : 'missed';

@@ -106,7 +106,7 @@ describe('flux', () => {
 		expect(JSON.stringify(await backend.memory.files.readJournal())).toContain('spec.suspend');
 		await backend.clock.pass(1000);
 		expect(await runConfirmed(['flux', 'web', 'resume'], backend)).toMatchObject({code: 0});
-		expect(await backend.run('list')).toMatchObject({stdout: expect.not.stringContaining('suspended')});
+		expect(await backend.run('list')).toMatchObject({stdout: expect.not.stringContaining('suspended') as string});
 	});
 
 	it('rejects a resume if the spec changed after the preview', async () => {

@@ -98,7 +98,7 @@ describe('a target namespace', () => {
 		'is healthy in %s',
 		async line => {
 			const {run} = await openRecording('target-namespace');
-			expect(await run(line)).toMatchObject({code: 0, stdout: expect.not.stringContaining('copied')});
+			expect(await run(line)).toMatchObject({code: 0, stdout: expect.not.stringContaining('copied') as string});
 		},
 	);
 
