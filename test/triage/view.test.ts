@@ -2,12 +2,19 @@ import {describe, expect, it} from 'vitest';
 import {describeChanges, describeChecks, getHealthVerdict} from '../../source/triage/render/view.ts';
 import type {Change} from '../../source/triage/types.ts';
 import {workload} from '../support/builders/manifests.ts';
+import {runCli} from '../cli/host.ts';
 import {diagnose, run, waiting} from './causes/situation.ts';
 
 describe('the healthy verdict', () => {
+	it('is definite once pods, events and logs were read', async () => {
+		const {stdout} = await runCli(['triage', 'shop/catalog', '--from=fixtures/demo/recording']);
+		expect(stdout).toContain('Nothing to do');
+	});
+
 	it('says what was checked and what was not', async () => {
 		const result = await diagnose({live: run(workload())});
-		expect(getHealthVerdict(result)).toBe('Nothing to do');
+		expect(result.unknown.map(({what}) => what).join(', ')).toContain('warning events');
+		expect(getHealthVerdict(result)).toBe('No problem found so far');
 		expect(describeChecks(result)).toMatch(/^1 of 1 resource ready, no drift.*1 pod, logs not read/v);
 	});
 
