@@ -460,11 +460,10 @@ export function compareStoredResource(
 		}
 
 		case 'unseen': {
-			return reportUnknownResource(
-				object,
+			const why =
 				`Cannot tell whether it is missing: the input has no ${object.kind} ` +
-					`resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`,
-			);
+				`resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`;
+			return {...reportUnknownResource(object, why), isUnsaved: true};
 		}
 	}
 }

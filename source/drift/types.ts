@@ -32,6 +32,8 @@ export type FieldOwner = {
 	readonly time: string | null;
 	/** A display label such as `kubectl edit`, or null for an unrecognized field manager. */
 	readonly label: string | null;
+	/** A removed field has no owner, so the manager is inferred from nearby fields. */
+	readonly isGuess?: boolean;
 };
 
 /** A field whose stored and live values differ. The value is null on a side that lacks the field. */
@@ -70,6 +72,8 @@ export type ObjectDrift = {
 	readonly state: DriftState;
 	/** Explains the state. Null for `equal` and `differs`. */
 	readonly why: string | null;
+	/** Offline input has no resource of this kind, so it may have been deleted or just not saved. */
+	readonly isUnsaved?: boolean;
 	readonly changes: readonly DriftChange[];
 	readonly folded: readonly IgnoredDifference[];
 	readonly extras: readonly ExtraField[];

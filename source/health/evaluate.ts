@@ -4,13 +4,7 @@ import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
 import {getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {indexWarnings, mergeWarnings} from './events.ts';
-import {
-	formatStatusReason,
-	joinReasons,
-	podCreationFailurePrefix,
-	reportFailed,
-	reportProgressing,
-} from './messages.ts';
+import {describePodRejection, formatStatusReason, joinReasons, reportFailed, reportProgressing} from './messages.ts';
 import {
 	createDependentsFinder,
 	evaluatePods,
@@ -114,26 +108,16 @@ const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): s
 	);
 };
 
-/**
- * Deployments and ReplicaSets report pod creation failures in a condition that clears on recovery; their reason already
- * includes it, so the result is an empty string. Other controllers only emit an event.
- */
-const findPodCreationFailure = (
-	object: ApiObject,
-	pods: readonly EvaluatedPod[] | null,
-	warnings: readonly EventRecord[],
-): string | null => {
-	if (getStringField(object, 'kind') === 'Deployment' || getStringField(object, 'kind') === 'ReplicaSet') {
-		return findConditionWithStatus(object, 'ReplicaFailure', 'True') === null ? null : '';
+/** Deployments and ReplicaSets report a rejection in a condition that clears on recovery. Others only emit an event. */
+const findPodRejection = (object: ApiObject, {pods, warnings}: RelatedHealth): string | undefined => {
+	const condition = findConditionWithStatus(object, 'ReplicaFailure', 'True');
+	if (condition !== null || object['kind'] === 'Deployment' || object['kind'] === 'ReplicaSet') {
+		return condition?.message;
 	}
 
 	const newestPod = Math.max(0, ...(pods ?? []).map(({created}) => created ?? 0));
-	const failureEvent = warnings.find(
-		({reason, time, at}) => reason === 'FailedCreate' && (time === null || at >= newestPod),
-	);
-	return failureEvent === undefined
-		? null
-		: formatStatusReason(podCreationFailurePrefix, {reason: '', message: failureEvent.message});
+	return warnings.find(({reason, time, at}) => reason === 'FailedCreate' && (time === null || at >= newestPod))
+		?.message;
 };
 
 const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: readonly EvaluatedPod[]): HealthResult => {
@@ -178,11 +162,8 @@ const appendLatestWarning = (baseHealth: HealthResult, warnings: readonly EventR
  * A progressing workload counts as failed if its pods crash, lack their image or configuration, or cannot be created.
  * Its controller would report that only after the progress deadline (600 s for a Deployment), or never.
  */
-const combineHealth = (
-	object: ApiObject,
-	baseHealth: HealthResult,
-	{pods, warnings, job, claim}: RelatedHealth,
-): HealthResult => {
+const combineHealth = (object: ApiObject, baseHealth: HealthResult, related: RelatedHealth): HealthResult => {
+	const {pods, warnings, job, claim} = related;
 	if (claim !== null) {
 		return explainUnboundPvc(baseHealth, claim, warnings);
 	}
@@ -192,6 +173,7 @@ const combineHealth = (
 			? baseHealth
 			: {
 					status: job.status,
+					podRejection: job.podRejection,
 					reason: joinReasons(baseHealth.reason, `latest Job ${job.name}: ${job.reason ?? ''}`),
 				};
 	}
@@ -202,12 +184,16 @@ const combineHealth = (
 		baseHealth.status === 'ready' &&
 		findConditionWithStatus(object, 'Complete', 'True') === null &&
 		(getIntegerField(getResourceStatus(object), 'active') ?? 0) === 0;
-	const creationFailure =
-		baseHealth.status === 'progressing' || isJobWithoutPods ? findPodCreationFailure(object, pods, warnings) : null;
-	if (creationFailure !== null) {
-		return reportFailed(
-			joinReasons(baseHealth.reason, creationFailure, 'unlikely to become ready without intervention'),
-		);
+	const isRejected = findConditionWithStatus(object, 'ReplicaFailure', 'True') !== null;
+	const isWaitingForPods = baseHealth.status === 'progressing' || isJobWithoutPods;
+	const podRejection =
+		isWaitingForPods || (isRejected && baseHealth.status === 'failed')
+			? findPodRejection(object, related)
+			: undefined;
+	if (podRejection !== undefined) {
+		const event = isRejected ? null : describePodRejection({reason: '', message: podRejection});
+		const outlook = isWaitingForPods ? 'unlikely to become ready without intervention' : null;
+		return {...reportFailed(joinReasons(baseHealth.reason, event, outlook)), podRejection};
 	}
 
 	// Pod evaluation already takes warning events into account.

@@ -6,8 +6,8 @@ export const formatStatusReason = (
 	{reason, message}: {readonly reason: string; readonly message: string},
 ): string => [prefix, message.includes(reason) ? '' : reason, message].filter(part => part !== '').join(': ');
 
-/** Precedes the controller's error message. Runbook rules split on it to recover that message. */
-export const podCreationFailurePrefix = 'pods cannot be created';
+export const describePodRejection = (rejection: {readonly reason: string; readonly message: string}): string =>
+	formatStatusReason('pods cannot be created', rejection);
 
 export const joinReasons = (...parts: ReadonlyArray<string | null>): string =>
 	parts.filter(part => part !== null && part !== '').join('; ');

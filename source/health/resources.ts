@@ -51,7 +51,7 @@ export const evaluateApiService: KindEvaluator = object => {
 /** `autoscaling/v1` exposes conditions in this annotation instead of the status. */
 const autoscalerConditionsAnnotation = 'autoscaling.alpha.kubernetes.io/conditions';
 
-const getAutoscalerConditions = (object: ApiObject): readonly Condition[] => {
+export const getAutoscalerConditions = (object: ApiObject): readonly Condition[] => {
 	const list = parseJson(getAnnotations(object)[autoscalerConditionsAnnotation] ?? '[]');
 	return [...getConditions(object), ...(Array.isArray(list) ? parseConditions(list.filter(isApiObject)) : [])];
 };

@@ -9,9 +9,9 @@ import {
 import {formatCount} from '../shared/format.ts';
 import {getNonEmptyStringField, getObjectField, getStringField} from '../shared/json.ts';
 import {
+	describePodRejection,
 	formatStatusReason,
 	joinReasons,
-	podCreationFailurePrefix,
 	reportFailed,
 	reportProgressing,
 	reportReady,
@@ -121,7 +121,7 @@ export const evaluateDeployment: KindEvaluator = object => {
 				'the rollout exceeded its progress ' +
 					`deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ` +
 					`${counts.available} of ${desired} replicas are available`,
-				replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure),
+				replicaFailure && describePodRejection(replicaFailure),
 			),
 		);
 	}
@@ -131,7 +131,7 @@ export const evaluateDeployment: KindEvaluator = object => {
 		return reportProgressing(
 			joinReasons(
 				mismatch,
-				replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure),
+				replicaFailure && describePodRejection(replicaFailure),
 				isPaused ? 'the rollout is paused and will not progress until resumed' : null,
 			),
 		);
@@ -205,7 +205,7 @@ export const evaluateJob: KindEvaluator = object => {
 export const evaluateReplicaSet: KindEvaluator = object => {
 	const replicaFailure = findConditionWithStatus(object, 'ReplicaFailure', 'True');
 	if (replicaFailure !== null) {
-		return reportProgressing(formatStatusReason(podCreationFailurePrefix, replicaFailure));
+		return reportProgressing(describePodRejection(replicaFailure));
 	}
 
 	const status = getResourceStatus(object);

@@ -3,7 +3,7 @@ import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ServedKind} from '../kubernetes/types.ts';
-import {isApiObject, type JsonValue} from '../shared/json.ts';
+import {isApiObject, parseJson, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
 /** Candidate locations relative to the bundle's entry point, its chunks and the source tree. */
@@ -125,14 +125,6 @@ const parseRecordedLog = (value: unknown): ScenarioLog | null => {
 		: null;
 };
 
-const tryParseJson = (json: string): unknown => {
-	try {
-		return JSON.parse(json) as unknown;
-	} catch {
-		return null;
-	}
-};
-
 /** An unreadable file yields one invalid entry, so that it is reported like other invalid kinds. */
 const readSharedKinds = async (relativePath: unknown, scenarioFile: string): Promise<readonly unknown[]> => {
 	if (typeof relativePath !== 'string') {
@@ -140,7 +132,7 @@ const readSharedKinds = async (relativePath: unknown, scenarioFile: string): Pro
 	}
 
 	const file = path.join(path.dirname(scenarioFile), relativePath);
-	const kinds = file.endsWith('.json') ? tryParseJson(await readFile(file, 'utf8').catch(() => '')) : null;
+	const kinds = file.endsWith('.json') ? parseJson(await readFile(file, 'utf8').catch(() => '')) : null;
 	return Array.isArray(kinds) ? (kinds as unknown[]) : [null];
 };
 
@@ -151,7 +143,7 @@ const readSharedKinds = async (relativePath: unknown, scenarioFile: string): Pro
  * An `input-unreadable` error lists the missing fields.
  */
 export const parseScenarioFacts = async (json: string, file: string): Promise<Result<ScenarioMetadata>> => {
-	const value = tryParseJson(json);
+	const value = parseJson(json);
 	if (!isApiObject(value)) {
 		return fail(
 			'input-unreadable',

@@ -1,10 +1,10 @@
 import {getObjectList} from '../kubernetes/object-fields.ts';
 import {buildHistory} from '../release/history/build.ts';
-import {isPending} from '../release/history/status.ts';
+import {isPending, isUninstallStatus} from '../release/history/status.ts';
 import {groupRecordsByRelease} from '../release/history/summaries.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {getLastHelmWriteTime} from '../release/history/writers.ts';
-import {describeOutcome, listChanges} from './summary.ts';
+import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {readRecords} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
@@ -12,10 +12,10 @@ import {getObjectField, getStringField} from '../shared/json.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
-import {getWorkloads} from '../triage/detect/pods/workloads.ts';
 import {collectReleaseFacts} from '../triage/collect/facts.ts';
+import {getWorkloads} from '../triage/detect/pods/workloads.ts';
 import type {Facts} from '../triage/types.ts';
-import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
+import {describeOutcome, listChanges} from './summary.ts';
 
 export type ChangesQuery = {
 	/** Null covers all namespaces. */
@@ -80,7 +80,7 @@ function findBreakage(facts: Facts): Breakage | null {
 
 /** An uninstall rewrites the latest record instead of creating one. */
 const getUninstallTime = ({status, record}: Revision): number | null =>
-	status?.startsWith('uninstall')
+	isUninstallStatus(status)
 		? (getLastHelmWriteTime(record.object) ?? parseTimestamp(record.decoded?.release?.deleted ?? null))
 		: null;
 
@@ -91,7 +91,7 @@ const isInWindow = (time: number | null, {from, to}: TimeWindow): time is number
 const mayMatch = (revision: Revision, window: TimeWindow): boolean =>
 	revision.created === null ||
 	isInWindow(parseTimestamp(revision.created), window) ||
-	(revision.status?.startsWith('uninstall') === true && isInWindow(getUninstallTime(revision) ?? window.to, window));
+	(isUninstallStatus(revision.status) && isInWindow(getUninstallTime(revision) ?? window.to, window));
 
 /** Decodes only the matching revisions and the one before each, which it is compared with. */
 async function readReleaseChanges(

@@ -1,7 +1,7 @@
 import type {Health} from '../health/types.ts';
 import type {Release} from '../helm/types.ts';
 import {findConditionWithStatus, getResourceStatus} from '../kubernetes/object-fields.ts';
-import {isPending, parseDescription, unfinishedDescriptionKinds} from '../release/history/status.ts';
+import {isPending, isUninstallStatus, parseDescription, unfinishedDescriptionKinds} from '../release/history/status.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {evaluateReadiness} from './readiness.ts';
 import type {
@@ -33,7 +33,7 @@ export type LiveRelease = {
 
 /** Infers the operation that last wrote a record. */
 export const getOperation = ({status, description, version, rollbackRevision}: Release): Operation => {
-	if (status?.startsWith('uninstall')) {
+	if (isUninstallStatus(status)) {
 		return 'delete';
 	}
 

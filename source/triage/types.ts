@@ -32,8 +32,11 @@ export type Evidence = {
 	readonly where: string;
 	readonly seen: boolean;
 	readonly revision: number | null;
-	/** `log` is a line of a container log, `statement` comes from the user, and `activity` from watching a lock. */
-	readonly kind?: 'log' | 'statement' | 'activity';
+	/**
+	 * `log` is a line of a container log, `statement` comes from the user, `activity` from watching a lock, and `match`
+	 * from comparing live resources with a revision.
+	 */
+	readonly kind?: 'log' | 'statement' | 'activity' | 'match';
 	/** Set if it only says that this resource is not ready, which a cause says better. */
 	readonly unready?: Pick<ResourceReference, 'kind' | 'name'>;
 };
@@ -52,7 +55,6 @@ export type Workload = ResourceReference & {
 	/** All warning events in the workload's namespace, newest first. */
 	readonly events: readonly EventRecord[];
 	readonly logs?: readonly ContainerLog[];
-	readonly logErrors?: readonly ReadFailure[];
 };
 
 /** The effect on users, most severe first. `blocked` means that deploys fail or do not take effect. */
@@ -157,6 +159,8 @@ export type LiveHealth = {
 	}>;
 	readonly hooks: readonly LiveHook[];
 	readonly workloads?: readonly Workload[];
+	/** The pods, events and logs of those workloads that could not be read. */
+	readonly readErrors?: readonly ReadFailure[];
 };
 
 /**

@@ -21,7 +21,12 @@ import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
 import {formatResource} from '../../triage/detect/cause.ts';
 import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
-import {evaluateWorkloadPods, getWorkloads, isSameResource} from '../../triage/detect/pods/workloads.ts';
+import {
+	evaluateWorkloadPods,
+	getWorkloadReadErrors,
+	getWorkloads,
+	isSameResource,
+} from '../../triage/detect/pods/workloads.ts';
 import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 
@@ -296,10 +301,10 @@ function findDoubt(sample: Sample, expectation: Expectation): Assessment | null 
 		return notConfirmed('unknown', 'failing', `${health.known ? 'pods' : 'live resources'} could not be read.`);
 	}
 
-	const isUnread = ({logs = [], logErrors = []}: Workload): boolean => logs.length === 0 && logErrors.length > 0;
-	const unread = listLongRunning(sample.facts).find(workload => isUnread(workload));
+	const unread = listLongRunning(sample.facts).find(({logs = []}) => logs.length === 0);
 	if (
 		unread !== undefined &&
+		getWorkloadReadErrors(sample.facts).length > 0 &&
 		expectation.symptoms.findings.some(({row}) => row === 'log-errors' || row === 'dependency-failed')
 	) {
 		return notConfirmed('unknown', 'failing', `the logs of ${formatResource(unread)} could not be read.`);

@@ -96,7 +96,7 @@ const describeOverwrittenFields = (objects: readonly PlannedObject[]): readonly 
 					owner !== null &&
 					owner.manager !== helmManager &&
 					!isHelmRecordManager(owner.manager ?? '') &&
-					owner.label?.startsWith('perhaps ') !== true,
+					owner.isGuess !== true,
 			)
 			.map(
 				({path, owner}) =>

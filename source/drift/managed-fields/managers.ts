@@ -188,7 +188,7 @@ const guessFieldRemover = (
 		);
 		return found === undefined
 			? null
-			: {...toFieldOwner(found), label: `perhaps ${describeFieldManager(found) ?? found.manager}`};
+			: {...toFieldOwner(found), label: `perhaps ${describeFieldManager(found) ?? found.manager}`, isGuess: true};
 	}
 
 	return null;

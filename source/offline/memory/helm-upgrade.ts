@@ -1,6 +1,7 @@
 /** Simulates `helm upgrade`. There is no template engine, so only what the real Helm rendered can be deployed. */
 import {Buffer} from 'node:buffer';
 import type {HelmInputs} from '../../helm/types.ts';
+import {isUninstallStatus} from '../../release/history/status.ts';
 import {isJsonEqual, isList, isMapping, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {
@@ -70,7 +71,7 @@ export const simulateUpgrade = async (
 	const release = createReleaseRecords(simulation.records, simulation.clock, request, simulation.major);
 	const history = release.history();
 	const last = history.at(-1);
-	if (last === undefined || last.release.status?.startsWith('uninstall') === true) {
+	if (last === undefined || isUninstallStatus(last.release.status)) {
 		return {error: `"${request.name}" has no deployed releases`};
 	}
 

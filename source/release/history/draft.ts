@@ -18,7 +18,7 @@ export type CompletionFacts = {
 /** These descriptions replace the original one, so the revision's outcome can no longer be determined. */
 const overwritingDescriptionKinds: ReadonlySet<DescriptionKind> = new Set(['superseded-by-new', 'uninstall-complete']);
 
-const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean =>
+const hasRollbackTarget = ({description, rollbackRevision}: CompletionFacts): boolean =>
 	rollbackRevision !== null || parseDescription(description).kind === 'rollback-to';
 
 /**
@@ -46,7 +46,9 @@ export const didRevisionComplete = (facts: CompletionFacts, newer: CompletionFac
 
 	return facts.status === 'superseded' &&
 		(overwritingDescriptionKinds.has(kind) ||
-			(isRollback(facts) && newer !== null && parseDescription(newer.description).kind === 'rollback-failed'))
+			(hasRollbackTarget(facts) &&
+				newer !== null &&
+				parseDescription(newer.description).kind === 'rollback-failed'))
 		? null
 		: true;
 };

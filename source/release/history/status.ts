@@ -98,3 +98,6 @@ const pendingStatuses: ReadonlySet<string> = new Set(['pending-install', 'pendin
  * A pending status on the latest record locks the release; `uninstalling` does not (verified on Helm 3.22.0 and 4.3.1).
  */
 export const isPending = (status: string | null): boolean => status !== null && pendingStatuses.has(status);
+
+export const isUninstallStatus = (status: string | null | undefined): boolean =>
+	status === 'uninstalling' || status === 'uninstalled';

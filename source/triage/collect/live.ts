@@ -145,5 +145,5 @@ export async function* readLiveFacts(
 	);
 	const {hooks, targets} = await liveHooks;
 	const workloads = await collectWorkloads(session, {resources: report.objects, hooks: targets, sampleLogs}, signal);
-	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, workloads})});
+	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, ...workloads})});
 }

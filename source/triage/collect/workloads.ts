@@ -5,7 +5,7 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isApiObject} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
-import type {Workload} from '../types.ts';
+import type {LiveHealth, Workload} from '../types.ts';
 
 type WorkloadQuery = {
 	readonly resources: readonly ObjectDrift[];
@@ -19,16 +19,16 @@ export async function collectWorkloads(
 	session: CachedSession,
 	{resources, hooks, sampleLogs}: WorkloadQuery,
 	signal: AbortSignal,
-): Promise<readonly Workload[]> {
+): Promise<Pick<LiveHealth, 'workloads' | 'readErrors'>> {
 	const targets = [...resources.filter(({state}) => state !== 'unlisted'), ...hooks].filter(
 		target => target.live !== null && mayHavePods(target),
 	);
 	const inspection = await drainSteps(inspectHealth(session, targets, signal, sampleLogs ? 'all' : 'failing'));
 	if (!inspection.ok) {
-		return [];
+		return {};
 	}
 
-	return [...Map.groupBy(targets, ({namespace}) => namespace)].flatMap(([namespace, group]) => {
+	const workloads = [...Map.groupBy(targets, ({namespace}) => namespace)].flatMap(([namespace, group]) => {
 		const related = inspection.value.getRelated(namespace);
 		const findDependents = createDependentsFinder(related.pods ?? [], related.between);
 		return group.flatMap((target): Workload[] => {
@@ -55,9 +55,9 @@ export async function collectWorkloads(
 					podOwners,
 					events: related.warnings,
 					logs: inspection.value.logs.get(address) ?? [],
-					logErrors: inspection.value.readErrors,
 				},
 			];
 		});
 	});
+	return {workloads, readErrors: workloads.length === 0 ? [] : inspection.value.readErrors};
 }

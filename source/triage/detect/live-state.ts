@@ -157,7 +157,7 @@ export const buildMatchEvidence = (facts: Pick<Facts, 'drift' | 'health'>): read
 				),
 				...buildReadyCountEvidence(facts),
 				...describeImageDifferences(facts, scores),
-			];
+			].map(evidence => ({...evidence, kind: 'match'}));
 };
 
 export const buildLiveEvidence = (facts: Pick<Facts, 'drift' | 'health'>): readonly Evidence[] => [

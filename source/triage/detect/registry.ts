@@ -1,4 +1,5 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
+import {isUninstallStatus} from '../../release/history/status.ts';
 import type {Facts} from '../types.ts';
 import {changes} from './changes/subject.ts';
 import {getTerminatingNamespace} from './cluster/conditions.ts';
@@ -36,7 +37,7 @@ export const subjects: readonly Subject[] = [
 ];
 
 export function detectCauses(facts: Facts): readonly Cause[] {
-	const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
+	const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
 	// Resources are expected to fail or disappear while their release or namespace is being removed.
 	const isBeingRemoved = isUninstall || getTerminatingNamespace(facts) !== null;
 	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts)));

@@ -4,7 +4,6 @@ import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import type {ValueEdit} from '../recommend/upgrade-options.ts';
 import type {
-	Advice,
 	Change,
 	Evidence,
 	Facts,
@@ -104,8 +103,6 @@ export type Subject = {
 	readonly trace?: (facts: Facts, causes: readonly Cause[]) => readonly Cause[];
 	/** Links two causes that `Cause.explains` does not. */
 	readonly dependsOn?: (facts: Facts, effect: Cause, cause: Cause) => boolean;
-	/** Constrains the options for any cause, and may add evidence that says why. */
-	readonly advise?: (facts: Facts, cause: Cause, advice: Advice) => Advice;
 	/** Phrases for the verdict on a healthy release, such as `no errors in 2 logs`. */
 	readonly listChecked?: (facts: Facts) => readonly string[];
 	readonly listUnchecked?: (facts: Facts) => readonly ReadFailure[];
@@ -119,6 +116,8 @@ export type PodFailure = {
 	readonly message: string;
 	/** Kubernetes' own error, which is redacted, shortened and appended to the message. */
 	readonly detail?: string;
+	/** Identifies the failure across workloads, if their messages can differ. */
+	readonly groupKey?: string;
 	/** An imperative sentence without a final period. */
 	readonly fix: string;
 	/** The value that carries out the fix, if the chart has it. */

@@ -5,7 +5,7 @@ import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from 
 import type {Facts, Option, OptionId, Risk} from '../types.ts';
 import {predictDamage} from './consequences.ts';
 import {buildTriageCommand, type OptionCommand} from './options.ts';
-import {canUpgradeFromRecord} from './upgrade-options.ts';
+import {canUpgradeFromRecord, findTrial, isFailedTrial} from './upgrade-options.ts';
 
 /** The result of the rollback action's preflight for one target revision. */
 export type RollbackCheck = {
@@ -152,6 +152,11 @@ function checkFollowingUpgrade(facts: Facts, {unblocksUpgrade, command, needs}: 
 	};
 }
 
+/** A render has shown that the proposed values have no effect, or that the chart rejects them. */
+const checkRenderedValues = (facts: Facts, {request}: Option): Objection => ({
+	isUnsafe: isFailedTrial(findTrial(facts, request?.arguments ?? [])),
+});
+
 type AssessmentContext = {
 	readonly rule: RuleId;
 	readonly survivesRollback?: string | null;
@@ -173,6 +178,7 @@ export function assessOption(
 				preflight.isUnsafe ? {} : checkDamage(facts, proposed),
 				checkRollbackHelps(facts, proposed, survivesRollback),
 				checkFollowingUpgrade(facts, proposed),
+				checkRenderedValues(facts, proposed),
 				rule === 'stolen-object' ? {} : checkOwnership(facts, proposed),
 				checkPolicy(facts, proposed),
 			];

@@ -1,11 +1,12 @@
 import type {Blame} from '../blame/blame.ts';
 import {getMatchScore} from '../detect/live-state.ts';
-import {subjects} from '../detect/registry.ts';
 import type {Cause} from '../detect/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
 import type {Problem} from '../link/types.ts';
 import type {Advice, Facts, OptionId} from '../types.ts';
 import {assessOption, runsRollback, type RollbackCheck} from './assess.ts';
+import {adviseForOwners} from './gitops.ts';
+import {adviseOnHooks} from './hooks.ts';
 import {recommendFix} from './undo.ts';
 
 function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advice {
@@ -76,11 +77,15 @@ const helmOptionIds: ReadonlySet<OptionId> = new Set(['rollback', 'upgrade', 'un
 /** The other options need evidence that only their detector can weigh. */
 const fallbackOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'upgrade', 'fix', 'delete-pod', 'restart']);
 
-/** Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. */
+/**
+ * Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. The result is
+ * expressed in terms of the tool that manages the release.
+ */
 export function recommend(facts: Facts, problem: Problem, blame: Blame | null, check?: RollbackCheck): Advice {
 	const {root, rule, severity, impact, symptomOf} = problem;
 	const survivesRollback = findLastingState(root, blame);
-	const proposal = proposeOptions(facts, problem, blame);
+	const cause = {...root, rule, severity, impact, changes: root.changes ?? blame?.changes ?? []};
+	const proposal = adviseOnHooks(facts, cause, proposeOptions(facts, problem, blame));
 	const assessed = proposal.options
 		// With a moved record, Helm would report success in the wrong namespace (verified on Helm 3 and 4).
 		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
@@ -93,8 +98,8 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 						isSafe && fallbackOptionIds.has(option.id) && option.risk !== 'high' && !runsRollback(option),
 				)
 			: preferred;
-	const cause = {...root, rule, severity, impact, changes: root.changes ?? blame?.changes ?? []};
-	let advice: Advice = {
+	return adviseForOwners(facts, cause, {
+		...proposal,
 		options: (chosen && chosen !== preferred ? [...new Set([chosen, ...assessed])] : assessed).map(
 			({option}) => option,
 		),
@@ -103,10 +108,5 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 			...(survivesRollback === null || root.avoid ? [] : [`Do not count on a rollback. ${survivesRollback}`]),
 			...proposal.avoid,
 		],
-	};
-	for (const {advise} of subjects) {
-		advice = advise?.(facts, cause, advice) ?? advice;
-	}
-
-	return advice;
+	});
 }

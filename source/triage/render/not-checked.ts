@@ -1,13 +1,8 @@
-import type {DriftReport, ObjectDrift} from '../../drift/types.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {filterDeniedPermissions} from '../detect/cluster/rbac.ts';
 import {formatResourceList} from '../detect/foreign-resources.ts';
 import {isPartialHistory} from '../revisions.ts';
 import type {Facts, Triage} from '../types.ts';
-
-/** Finds resources whose kind is absent from offline input. They may have been deleted or just not saved. */
-export const findUnsavedResources = ({objects, unknown}: DriftReport): readonly ObjectDrift[] =>
-	objects.filter(({state, address}) => state === 'unknown' && !unknown.some(({what}) => what.startsWith(address)));
 
 type UncheckedItem = Triage['unknown'][number];
 
@@ -59,7 +54,7 @@ const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly
 
 /** Reports the resources that offline input does not cover, because the diagnosis does not apply to them. */
 const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly UncheckedItem[] => {
-	const unsavedResources = drift.known ? findUnsavedResources(drift.value.report) : [];
+	const unsavedResources = drift.known ? drift.value.report.objects.filter(({isUnsaved}) => isUnsaved) : [];
 	return unsavedResources.length === 0
 		? []
 		: [

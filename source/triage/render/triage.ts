@@ -1,7 +1,7 @@
 import {isResourceIgnored} from '../../drift/ignore.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {recommendTarget} from '../../release/history/rollback-target.ts';
-import {getWorkloads, listRunningImages} from '../detect/pods/workloads.ts';
+import {getWorkloadReadErrors, listRunningImages} from '../detect/pods/workloads.ts';
 import {subjects} from '../detect/registry.ts';
 import type {Diagnosis} from '../link/types.ts';
 import type {RollbackCheck} from '../recommend/assess.ts';
@@ -56,7 +56,7 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 			: [],
 		live: countLiveResources(facts),
 		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
-		hasUnreadWorkloads: getWorkloads(facts).some(({logErrors = []}) => logErrors.length > 0),
+		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
 		unknown: [...new Map(unknown.map(item => [item.what, item])).values()],
 	};
 }

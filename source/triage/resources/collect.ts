@@ -4,6 +4,7 @@ import {formatResourceAddress} from '../../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import {isUninstallStatus} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import type {CachedSession} from '../../session/types.ts';
@@ -148,7 +149,7 @@ export async function readRelatedResources(
 	signal: AbortSignal,
 ): Promise<RelatedResources | null> {
 	const {cluster} = session;
-	if (cluster === null || !facts.drift.known || getLastRevision(facts.history)?.status?.startsWith('uninstall')) {
+	if (cluster === null || !facts.drift.known || isUninstallStatus(getLastRevision(facts.history)?.status)) {
 		return null;
 	}
 

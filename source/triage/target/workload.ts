@@ -107,16 +107,14 @@ const withStandInOwner = (cluster: Cluster, live: Mapping, namespace: string | n
 
 /** Drops what refers to the stand-in release. Actions on another release, such as a failed database, still apply. */
 const withoutRelease = (finding: Finding, resource: string): Finding => {
-	const options = finding.options.filter(({id, request, command}) =>
-		request === undefined
-			? id !== 'upgrade' && (command === null || command.startsWith('kubectl '))
-			: request.release !== undefined,
+	const options = finding.options.filter(({id, request}) =>
+		request === undefined ? id !== 'upgrade' : request.release !== undefined,
 	);
 	return {
 		...finding,
 		...(finding.cause === undefined && {title: `${resource} is not ready.`, meaning: 'No cause was identified.'}),
 		changes: finding.upstream === undefined ? [] : (finding.changes ?? []),
-		evidence: finding.evidence.filter(({revision, what}) => revision === null && !what.endsWith(' revision 1')),
+		evidence: finding.evidence.filter(({revision, kind}) => revision === null && kind !== 'match'),
 		options: options.map(option =>
 			option.command === null
 				? {

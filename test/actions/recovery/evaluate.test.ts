@@ -76,9 +76,9 @@ it.each([
 	['stale-upgrade-lock', 'recovered'],
 ] as const)('a release that had %s and whose logs cannot be read is %s', (row, verdict) => {
 	const base = buildFacts(buildTestHistory({revision: 1, status: 'deployed'}));
-	const logErrors = [{what: 'log of web: no answer within 5s', verb: null}];
-	const workload = {kind: 'Deployment', name: 'web', health: {status: 'ready'}, pods: [], logs: [], logErrors};
-	const facts = {...base, health: toKnown({objects: [], hooks: [], workloads: [workload]})};
+	const readErrors = [{what: 'log of web: no answer within 5s', verb: null}];
+	const workload = {kind: 'Deployment', name: 'web', health: {status: 'ready'}, pods: [], logs: []};
+	const facts = {...base, health: toKnown({objects: [], hooks: [], workloads: [workload], readErrors})};
 	const symptoms = {findings: [{row}], survivedSeconds: {}, podUids: []};
 	const expectation = {symptoms, action: 'restart', from: 1, revision: 1, settleSeconds: 10};
 	const sample = {facts, triage: {findings: []}, pods: null} as unknown as Sample;

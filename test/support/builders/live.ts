@@ -76,6 +76,7 @@ export const buildObject = (spec: ResourceStateSpec, index: number, changes?: re
 		namespace: 'shop',
 		name: `web-${index}`,
 		state,
+		isUnsaved: stateName === 'unseen',
 		why: stateName === 'unseen' ? 'There is no Deployment here at all.' : null,
 		changes: changes ?? (state === 'differs' ? [handEdit('restored')] : []),
 		folded: [],

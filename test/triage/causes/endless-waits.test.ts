@@ -71,3 +71,21 @@ it.each([
 	expect(JSON.stringify(findings[0]?.evidence)).toContain('post-install hook Job/setup has not run');
 	expect(JSON.stringify(findings[0]?.options)).toContain(advice);
 });
+
+it('warns about data loss when it offers to reinstall after a failed install hook', async () => {
+	const {findings} = await diagnose({
+		live: [{...claim({}), status: {phase: 'Bound'}}],
+		revisions: [
+			{
+				status: 'failed',
+				description: 'Release "web" failed: failed post-install: job setup failed: BackoffLimitExceeded',
+				hooks: [{name: 'setup', events: ['post-install'], phase: 'Failed'}],
+			},
+		],
+	});
+	expect(findings[0]?.options.find(({id}) => id === 'uninstall')).toMatchObject({
+		title: 'Uninstall, then install again',
+		risk: 'high',
+		effect: expect.stringContaining('PersistentVolumeClaim') as string,
+	});
+});

@@ -380,7 +380,7 @@ export const withRejectedPods = (message: string, last: RecordInput): Facts => {
 	const reason = `0 of 2 replicas are updated; pods cannot be created: FailedCreate: ${message}`;
 	return buildFacts(
 		buildHistory({revision: 1, status: last.status === 'failed' ? 'deployed' : 'superseded'}, last),
-		buildLiveFacts(2, [{...object, health: {...object.health!, reason}}]),
+		buildLiveFacts(2, [{...object, health: {...object.health!, reason, podRejection: message}}]),
 	);
 };
 

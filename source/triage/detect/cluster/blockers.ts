@@ -1,5 +1,4 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
-import {podCreationFailurePrefix} from '../../../health/messages.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
@@ -113,8 +112,8 @@ const checkUnavailableWebhooks = (facts: Facts): readonly Cause[] => {
 /** Finds workloads of the latest revision whose controller reports that pod creation was rejected. */
 const findRejectedWorkloads = (facts: Facts) =>
 	findUnreadyResources(facts).flatMap(object => {
-		const [, message = null] = (object.health.reason ?? '').split(`${podCreationFailurePrefix}: `);
-		const rejection = message === null ? null : classifyClusterRejection(message);
+		const {podRejection} = object.health;
+		const rejection = podRejection === undefined ? null : classifyClusterRejection(podRejection);
 		return rejection === null ? [] : [{object, ...rejection}];
 	});
 

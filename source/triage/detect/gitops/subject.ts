@@ -1,6 +1,5 @@
 import {collectGitOpsFacts} from '../../../gitops/collect.ts';
 import type {Subject} from '../types.ts';
-import {adviseForOwners} from './advise.ts';
 import {detectArgoApplications} from './argo.ts';
 import {detectHelmReleaseState} from './helm-release.ts';
 import {traceRemediation} from './remediation.ts';
@@ -9,7 +8,6 @@ export const gitops: Subject = {
 	collect: collectGitOpsFacts,
 	detectors: [detectHelmReleaseState, detectArgoApplications],
 	trace: traceRemediation,
-	advise: adviseForOwners,
 	listChecked: ({gitops: facts}) => (facts?.flux?.helmRelease.state === 'ready' ? ['HelmRelease ready'] : []),
 	listUnchecked: ({gitops: facts}) => facts?.notChecked ?? [],
 };

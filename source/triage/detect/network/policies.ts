@@ -1,3 +1,4 @@
+import {getAutoscalerConditions} from '../../../health/resources.ts';
 import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
@@ -67,7 +68,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 		evidence: [observe(autoscaler, health.reason ?? 'unable to scale')],
 		explains: [autoscaler],
 	} as const;
-	if (health.reason?.includes('FailedGetScale') && !isInManifest(facts, target)) {
+	if (getAutoscalerConditions(live).some(({reason}) => reason === 'FailedGetScale') && !isInManifest(facts, target)) {
 		const candidates = listReleaseResources(facts, 'Deployment', 'StatefulSet').filter(
 			item => item.namespace === namespace,
 		);

@@ -6,7 +6,6 @@ import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
 import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
 import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {findUnsavedResources} from '../../render/not-checked.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {formatResource, reportState} from '../cause.ts';
 import {createEvidence, createRecordEvidence, limitEvidence} from '../evidence.ts';
@@ -115,7 +114,7 @@ export const detectDrift: Detector = facts => {
 
 	const objects = report.objects.filter(object => isDrift(object, facts));
 	if (objects.length === 0) {
-		const unsaved = findUnsavedResources(report);
+		const unsaved = report.objects.filter(({isUnsaved}) => isUnsaved);
 		return unsaved.length === 0 ? [] : reportUnknownDrift(facts, last.revision, unsaved);
 	}
 

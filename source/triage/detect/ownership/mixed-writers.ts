@@ -7,7 +7,7 @@ import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {reportState, type ReleaseCauseInput} from '../cause.ts';
-import {describeDriftCorrection} from '../gitops/advise.ts';
+import {describeDriftCorrection} from '../../recommend/gitops.ts';
 import {createFailureCause, findOperationFailure, type OperationFailure} from '../operations/failure.ts';
 import {createEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence.ts';
 import {buildUpgradeOption} from '../../recommend/options.ts';

@@ -3,6 +3,7 @@ import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getLabels, isPodReady, mapAt} from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
+import {isUninstallStatus} from '../../../release/history/status.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import type {Facts, Impact, Workload} from '../../types.ts';
 import {formatResource} from '../cause.ts';
@@ -33,7 +34,7 @@ export function describeImpact(facts: Facts, workload: Workload, failing: readon
 	const {live, pods, isHook} = workload;
 	const name = formatResource(workload);
 	if (isHook || isBatchKind(workload.kind)) {
-		const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
+		const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
 		return {
 			level: 'blocked',
 			summary: isHook && !isUninstall ? 'Deploys fail until this hook succeeds.' : `${name} does not complete.`,

@@ -34,6 +34,7 @@ export function classifyMissingReference(reason: string | null, text: string): P
 			message: `needs key ${key}, which is missing from ${owner}/${ownerName} (${reason})`,
 			fix: `Add key ${key} to ${owner}/${ownerName}, or correct the reference`,
 			dependency: {kind: owner, name: ownerName},
+			groupKey: `${owner}/${ownerName} ${key}`,
 		};
 	}
 
@@ -47,6 +48,7 @@ export function classifyMissingReference(reason: string | null, text: string): P
 				message: `needs ${kind}/${name}, which does not exist (${reason})`,
 				fix: `Create ${kind}/${name}, or correct the reference`,
 				dependency: {kind, name},
+				groupKey: `${kind}/${name}`,
 			};
 		}
 	}
@@ -184,6 +186,7 @@ const schedulerReasons: ReadonlyArray<
 	Pick<PodFailure, 'fix' | 'podFields' | 'containerFields'> & {
 		readonly pattern: RegExp;
 		readonly label?: string;
+		readonly appliesToAllNodes?: boolean;
 		/** Names the setting that no node satisfies. */
 		readonly describe?: (pod: ApiObject, error: string) => string;
 	}
@@ -191,18 +194,21 @@ const schedulerReasons: ReadonlyArray<
 	{
 		pattern: /anti-affinity rules/v,
 		label: 'no node satisfies pod anti-affinity',
+		appliesToAllNodes: true,
 		fix: 'Relax the anti-affinity, allow maxUnavailable: 1, or add a node',
 		podFields: ['affinity', 'replicas', 'strategy'],
 	},
 	{
 		pattern: /pod affinity rules/v,
 		label: 'no node satisfies pod affinity',
+		appliesToAllNodes: true,
 		fix: 'Start the pods that it must run beside, or relax the affinity',
 		podFields: ['affinity'],
 	},
 	{
 		pattern: /topology spread/v,
 		label: 'no node satisfies its topology spread constraints',
+		appliesToAllNodes: true,
 		describe: describeField('topologySpreadConstraints', 'topologyKey'),
 		fix: 'Relax topologySpreadConstraints, or add nodes with the topology label',
 		podFields: ['topologySpreadConstraints', 'replicas'],
@@ -255,6 +261,7 @@ const schedulerReasons: ReadonlyArray<
 	{
 		pattern: /node affinity\/selector|node selector/v,
 		label: 'no node matches its node selector or affinity',
+		appliesToAllNodes: true,
 		describe: describeNodeSelection,
 		fix: 'Correct the nodeSelector or affinity, or label a node to match',
 		podFields: ['nodeSelector', 'affinity', 'tolerations'],
@@ -284,7 +291,7 @@ export function describeSchedulingFailure({code, reason, detail}: PodProblem, po
 	const [main] = matches;
 	// Nodes that a later filter rejected passed the earlier ones, so "no node" is only true of the last.
 	const labels = matches
-		.filter(match => match === main || match.label?.startsWith('no node') !== true)
+		.filter(match => match === main || !match.appliesToAllNodes)
 		.slice(0, 2)
 		.map(({pattern, describe, label = [...new Set(text.match(pattern))].join(', ')}) => {
 			const setting = describe?.(pod, text) ?? '';

@@ -57,6 +57,8 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 	const why = secret === null ? label : `pull Secret ${secret} is missing`;
 	return {
 		message: `cannot pull image ${image}${why === undefined ? '' : `: ${why}`} (${reason})`,
+		// The reason alternates between ErrImagePull and ImagePullBackOff.
+		groupKey: `${image} ${why}`,
 		fix: secret === null ? fix : `Create the image pull Secret ${secret}`,
 		containerFields: ['image'],
 		...((why === undefined || why === 'not found') && {

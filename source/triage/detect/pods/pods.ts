@@ -1,7 +1,6 @@
 import type {RuleId} from '../../../explain/types.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
-import {podCreationFailurePrefix} from '../../../health/messages.ts';
 import {findLatestJob, isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
 import {getTransitionTime, podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
 import {objectAt, timeAt} from '../../../kubernetes/fields.ts';
@@ -18,8 +17,8 @@ import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../re
 import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
 import {buildInspection, createCause, formatResource} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Cause, Suspect, PodFailure} from '../types.ts';
+import {createEvidence, getFirstLine} from '../evidence.ts';
+import type {Cause, PodFailure, Suspect} from '../types.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
 import {explainFailure, getLogEntries, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
 import {describeImpact} from './impact.ts';
@@ -147,13 +146,8 @@ function observeController(facts: Facts, workload: Workload, hasFailingPods: boo
 		pod: null,
 		evidence: [createEvidence(`${failure.reason}: ${message}`, formatResource(workload))],
 	});
-	const rejection =
-		findConditionWithStatus(live, 'ReplicaFailure', 'True') ??
-		(health.reason?.includes(podCreationFailurePrefix) === true
-			? health.events.find(({reason}) => reason === 'FailedCreate')
-			: undefined);
-	if (rejection !== undefined && health.status !== 'ready') {
-		return observe(classifyCreationFailure(rejection.message), rejection.message);
+	if (health.podRejection !== undefined) {
+		return observe(classifyCreationFailure(health.podRejection), health.podRejection);
 	}
 
 	const job = workload.kind === 'CronJob' ? findLatestJob(workload.podOwners) : live;
@@ -267,7 +261,7 @@ function reportFailure(
 		wasHealthy: !isBatchKind(workload.kind) && hasRolledOut(workload),
 		symptoms: listSymptoms(workload, failure),
 		// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
-		...(!isApplication && !isHook && {groupKey: message.replace(` (${reason})`, '')}),
+		...(!isApplication && !isHook && {groupKey: failure.groupKey ?? message}),
 	});
 }
 
@@ -374,7 +368,8 @@ export const detectPodFailures = (facts: Facts): readonly Cause[] =>
 		.toSorted((a, b) =>
 			chainComparisons(
 				rankCause(a) - rankCause(b),
-				Number(isConnectionError(a.summary)) - Number(isConnectionError(b.summary)),
+				Number(isConnectionError(getFirstLine(a.error?.text ?? null))) -
+					Number(isConnectionError(getFirstLine(b.error?.text ?? null))),
 			),
 		);
 

@@ -2,7 +2,7 @@ import {formatCount} from '../../../shared/format.ts';
 import type {Facts} from '../../types.ts';
 import type {Subject} from '../types.ts';
 import {detectPodFailures} from './pods.ts';
-import {getWorkloads} from './workloads.ts';
+import {getWorkloadReadErrors, getWorkloads} from './workloads.ts';
 
 function listChecked(facts: Facts): readonly string[] {
 	const workloads = getWorkloads(facts);
@@ -16,8 +16,4 @@ function listChecked(facts: Facts): readonly string[] {
 			];
 }
 
-export const pods: Subject = {
-	detectors: [detectPodFailures],
-	listChecked,
-	listUnchecked: facts => [...new Set(getWorkloads(facts).flatMap(({logErrors = []}) => logErrors))],
-};
+export const pods: Subject = {detectors: [detectPodFailures], listChecked, listUnchecked: getWorkloadReadErrors};

@@ -3,6 +3,7 @@ import {indexWarnings} from '../../../health/events.ts';
 import {evaluatePods} from '../../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import {getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import type {ReadFailure} from '../../../session/read-errors.ts';
 import {getStringField} from '../../../shared/json.ts';
 import type {Facts, ResourceReference, Workload} from '../../types.ts';
 
@@ -42,3 +43,6 @@ export function listRunningImages(
 		.map(spec => getStringField(spec, 'image') ?? '');
 	return images === undefined ? null : [...new Set(images)].toSorted();
 }
+
+export const getWorkloadReadErrors = ({health}: Pick<Facts, 'health'>): readonly ReadFailure[] =>
+	health.known ? (health.value.readErrors ?? []) : [];

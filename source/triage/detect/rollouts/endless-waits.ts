@@ -24,7 +24,7 @@ import {
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
-import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/advice.ts';
+import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../../recommend/hooks.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import {getWorkloads} from '../pods/workloads.ts';
 import type {Cause, Detector} from '../types.ts';

@@ -7,7 +7,7 @@ import {
 	objectAt,
 	textAt,
 } from '../../../kubernetes/fields.ts';
-import {getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
+import {findCondition, getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../recommend/options.ts';
@@ -193,7 +193,9 @@ function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObjec
 	const awaitsPod =
 		textAt(storageClass, 'volumeBindingMode') === 'WaitForFirstConsumer' &&
 		!Object.hasOwn(getAnnotations(claim.live), 'volume.kubernetes.io/selected-node') &&
-		!claim.users.some(({health}) => health.pods.some(({reason}) => reason?.includes('persistent volumes to bind')));
+		!claim.users
+			.flatMap(({pods}) => pods ?? [])
+			.some(pod => findCondition(pod, 'PodScheduled')?.message.includes('persistent volumes to bind'));
 	if (provisioner === null || awaitsPod || !isPastGracePeriod(facts, claim.live)) {
 		return null;
 	}

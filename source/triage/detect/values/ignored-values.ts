@@ -1,6 +1,7 @@
 /** Helm accepts values that no template reads, so a misspelled, misplaced or renamed key silently has no effect. */
-import type {History} from '../../../release/history/types.ts';
 import {limitItems} from '../../../diff/condense.ts';
+import {isUninstallStatus} from '../../../release/history/status.ts';
+import type {History} from '../../../release/history/types.ts';
 import {lookupField} from '../../../shared/field-path.ts';
 import {isJsonEqual, isList} from '../../../shared/json.ts';
 import {describeFieldChange} from '../../../values/fields.ts';
@@ -28,7 +29,7 @@ const staticChecks = new WeakMap<History, ValuesSubject & {readonly suspects: re
 /** Returns the latest revision with the result of the static check, or null if it is unreadable or uninstalled. */
 export function getValuesSubject(facts: Facts): (ValuesSubject & {readonly suspects: readonly IgnoredValue[]}) | null {
 	const release = getLatestRelease(facts);
-	if (release !== null && !release.status?.startsWith('uninstall') && !staticChecks.has(facts.history)) {
+	if (release !== null && !isUninstallStatus(release.status) && !staticChecks.has(facts.history)) {
 		const subject = createValuesSubject(facts.history, release);
 		staticChecks.set(facts.history, {
 			...subject,

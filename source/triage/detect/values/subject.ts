@@ -1,6 +1,5 @@
-import {findTrial, isFailedTrial} from '../../recommend/upgrade-options.ts';
-import type {Subject} from '../types.ts';
 import {collectRenderedValues} from '../../collect/values.ts';
+import type {Subject} from '../types.ts';
 import {getValuesSubject, traceIgnoredValues} from './ignored-values.ts';
 import {detectRejectedTypes, traceValueMistakes} from './mistakes.ts';
 import {detectStaleDefaults} from './stale-defaults.ts';
@@ -10,10 +9,6 @@ export const values: Subject = {
 	refine: collectRenderedValues,
 	detectors: [detectValuesLost, detectStaleDefaults, detectRejectedTypes],
 	trace: (facts, causes) => [...traceIgnoredValues(facts, causes), ...traceValueMistakes(facts, causes)],
-	advise(facts, _cause, advice) {
-		const request = advice.options.find(({id}) => id === advice.recommended)?.request;
-		return isFailedTrial(findTrial(facts, request?.arguments ?? [])) ? {...advice, recommended: null} : advice;
-	},
 	listUnchecked(facts) {
 		const hasSuspects = (getValuesSubject(facts)?.suspects.length ?? 0) > 0;
 		const items =

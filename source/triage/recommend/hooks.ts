@@ -1,15 +1,16 @@
 /** Adjusts advice for hooks that an upgrade would not run. */
-import type {Hook} from '../../../helm/types.ts';
-import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
-import {buildKubectlCommand, buildUninstallOption} from '../../recommend/options.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import type {Advice, Facts, Option} from '../../types.ts';
-import {buildInspection, formatResource} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import {findOperationFailure} from '../operations/failure.ts';
-import type {Cause, Subject} from '../types.ts';
-import {formatHookNames} from './hook-runs.ts';
+import type {Hook} from '../../helm/types.ts';
+import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import {isUninstallStatus} from '../../release/history/status.ts';
+import {buildInspection, formatResource} from '../detect/cause.ts';
+import {createEvidence} from '../detect/evidence.ts';
+import {formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {findOperationFailure} from '../detect/operations/failure.ts';
+import {getWorkloads} from '../detect/pods/workloads.ts';
+import type {Cause} from '../detect/types.ts';
+import type {Advice, Facts, Option} from '../types.ts';
+import {buildKubectlCommand, buildUninstallOption} from './options.ts';
+import {offerUpgrade} from './upgrade-options.ts';
 
 export const hasWaitTimedOut = (facts: Facts): boolean =>
 	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
@@ -116,8 +117,8 @@ function adviseOnInstallHooks(facts: Facts, cause: Cause, skipped: readonly Hook
 	});
 }
 
-export const adviseOnHooks: NonNullable<Subject['advise']> = (facts, cause, advice) => {
-	const isUninstall = getLastRevision(facts.history)?.status?.startsWith('uninstall') === true;
+export const adviseOnHooks = (facts: Facts, cause: Cause, advice: Advice): Advice => {
+	const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
 	const deleteHook = isUninstall ? listHooks(facts, /-delete$/v).find(hook => isCauseIn(cause, hook)) : undefined;
 	if (deleteHook !== undefined) {
 		return adviseOnDeleteHook(facts, deleteHook, advice);

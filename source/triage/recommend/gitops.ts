@@ -1,19 +1,19 @@
 /** Adapts the options of every finding to the tool that manages the release. */
-import {getDriftDetectionMode} from '../../../drift/flux-ignore.ts';
-import {formatHelmRelease, summarizeFluxProblem} from '../../../gitops/helm-release.ts';
-import {checkSuspensionHolds} from '../../../gitops/kustomization.ts';
-import {wouldRollbackMisplaceResources} from '../../../gitops/target-namespace.ts';
-import type {FluxFacts} from '../../../gitops/types.ts';
-import {lockRuleIds} from '../../link/rank.ts';
-import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../../ownership/owner.ts';
-import {runsRollback} from '../../recommend/assess.ts';
-import {buildTriageCommand} from '../../recommend/options.ts';
-import type {Advice, Facts, Option, OptionId} from '../../types.ts';
-import {usesServerSideApply} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import {failedStates} from '../operations/failure.ts';
-import type {Cause} from '../types.ts';
-import {isLockedByFlux} from './attempt.ts';
+import {getDriftDetectionMode} from '../../drift/flux-ignore.ts';
+import {formatHelmRelease, summarizeFluxProblem} from '../../gitops/helm-release.ts';
+import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
+import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
+import type {FluxFacts} from '../../gitops/types.ts';
+import {lockRuleIds} from '../link/rank.ts';
+import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../ownership/owner.ts';
+import {runsRollback} from './assess.ts';
+import {buildTriageCommand} from './options.ts';
+import type {Advice, Facts, Option, OptionId} from '../types.ts';
+import {usesServerSideApply} from '../detect/cause.ts';
+import {createEvidence} from '../detect/evidence.ts';
+import {failedStates} from '../detect/operations/failure.ts';
+import type {Cause} from '../detect/types.ts';
+import {isLockedByFlux} from '../detect/gitops/attempt.ts';
 import {
 	buildControllerCheck,
 	buildFluxOption,
@@ -21,9 +21,9 @@ import {
 	buildRevertOption,
 	offerManualSuspension,
 	offerRolloutUndo,
-} from './options.ts';
-import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from './remediation.ts';
-import {describeGitChange, listSpecChanges} from './spec-changes.ts';
+} from '../detect/gitops/options.ts';
+import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from '../detect/gitops/remediation.ts';
+import {describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
 
 const addPrerequisite = (option: Option, first: string): Option => ({
 	...option,
