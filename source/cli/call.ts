@@ -5,6 +5,7 @@ import type {Session} from '../session/types.ts';
 import {fail, ok, type ExitCode, type Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
+import {CommandError, unwrap} from './command-error.ts';
 import type {Command, CommandContext} from './command.ts';
 import type {Host, TerminationReason} from './output/host.ts';
 import type {Output} from './output/output.ts';
@@ -15,7 +16,7 @@ import {getCommandFlags} from './usage.ts';
 import {version} from './version.ts';
 
 /** Reports an internal error on one line, with the stack trace if `HELM_TRIAGE_DEBUG` is set. Both are redacted. */
-export const reportBug = (error: unknown, {environment, stderr}: Host, output: Output): ExitCode => {
+const reportBug = (error: unknown, {environment, stderr}: Host, output: Output): ExitCode => {
 	const {message, stack} = error instanceof Error ? error : {message: String(error), stack: undefined};
 	output.remark(output.line(`Internal error in helm-triage ${version}: ${message}`));
 	stderr.write('  Please report this bug. Include the command and its output with HELM_TRIAGE_DEBUG=1.\n');
@@ -26,6 +27,9 @@ export const reportBug = (error: unknown, {environment, stderr}: Host, output: O
 
 	return 1;
 };
+
+export const reportError = (error: unknown, host: Host, output: Output): ExitCode =>
+	error instanceof CommandError ? output.problem(error) : reportBug(error, host, output);
 
 /**
  * Prints what was stripped from, or skipped in, the files of `--from` the first time that they are listed.
@@ -86,23 +90,10 @@ export const invokeCommand = async (
 ): Promise<number> => {
 	const ownTokens = command.acceptsCommand ? takeBeforeSeparator(tokens) : tokens;
 	const trailing = tokens.slice(ownTokens.length + 1);
-	const parsed = parseFlags(
-		ownTokens,
-		getCommandFlags(command),
-		`\`helm-triage help ${command.name}\` lists its flags.`,
+	const {positionals, flags} = unwrap(
+		parseFlags(ownTokens, getCommandFlags(command), `\`helm-triage help ${command.name}\` lists its flags.`),
 	);
-
-	if (!parsed.ok) {
-		return output.problem(parsed.problem);
-	}
-
-	const {positionals, flags} = parsed.value;
-	const options = parseSessionOptions(flags, host.environment);
-
-	if (!options.ok) {
-		return output.problem(options.problem);
-	}
-
+	const options = unwrap(parseSessionOptions(flags, host.environment));
 	const requested = (command.outputs.length > 1 ? flags.text('output') : null) ?? command.outputs[0];
 	const format = requested === 'yaml' && !command.outputs.includes('yaml') ? 'json' : requested;
 	const writer = requested === 'yaml' ? await withYaml(output) : output;
@@ -118,14 +109,16 @@ export const invokeCommand = async (
 	const removeCrashHandler = trailing.length > 0 ? null : host.onCrash(error => reportBug(error, host, output));
 
 	try {
-		const code = await command.run(
-			createCommandContext(
-				command,
-				{positionals, trailing, flags, format, options: options.value},
-				{host, backends: factories, output: writer},
-				controller.signal,
-			),
-		);
+		const code = await command
+			.run(
+				createCommandContext(
+					command,
+					{positionals, trailing, flags, format, options},
+					{host, backends: factories, output: writer},
+					controller.signal,
+				),
+			)
+			.catch((error: unknown) => reportError(error, host, output));
 		// A closed pipe, as with `| head`, is not an error.
 		return stopReason === 'closed' && trailing.length === 0 ? 0 : code;
 	} finally {

@@ -3,6 +3,7 @@ import {fail, type AppError} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
 import {invokeCommand, type CliRuntime} from './call.ts';
+import {unwrap} from './command-error.ts';
 import {resolveReleaseArgument} from './parse/arguments.ts';
 import {parseFlags} from './parse/flags.ts';
 import {globalFlags, parseSessionOptions} from './parse/global-flags.ts';
@@ -45,35 +46,22 @@ export const openTerminalUi = async (
 	run: CliRuntime,
 ): Promise<number> => {
 	const {host, backends, output} = run;
-	const parsed = parseFlags(tokens, globalFlags, flagsHint);
-	if (!parsed.ok) {
-		return output.problem(parsed.problem);
-	}
-
 	const {
 		positionals: [name],
 		flags,
-	} = parsed.value;
+	} = unwrap(parseFlags(tokens, globalFlags, flagsHint));
 	if (name !== undefined) {
 		return openRelease(name, tokens, commands, run);
 	}
 
-	const options = parseSessionOptions(flags, host.environment);
-	if (!options.ok) {
-		return output.problem(options.problem);
-	}
-
+	const options = unwrap(parseSessionOptions(flags, host.environment));
 	if (!hasTerminal(run)) {
 		return output.problem(noTerminalError);
 	}
 
-	const session = await backends.compose(options.value);
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	output.redactWith(session.value.redactor);
-	return backends.startInterface(session.value, withColorSetting(options.value, flags));
+	const session = unwrap(await backends.compose(options));
+	output.redactWith(session.redactor);
+	return backends.startInterface(session, withColorSetting(options, flags));
 };
 
 /**
@@ -102,19 +90,13 @@ export const openRelease = async (
 		return output.problem(createUnknownCommandError(name, commands));
 	}
 
-	const options = parseSessionOptions(flags, host.environment);
-	if (!options.ok) {
-		return output.problem(options.problem);
-	}
-
-	const release = resolveReleaseArgument({positionals, flags, options: options.value, output}, status, {
-		revisions: true,
-	});
+	const options = unwrap(parseSessionOptions(flags, host.environment));
+	const release = resolveReleaseArgument({positionals, flags, options, output}, status, {revisions: true});
 	if (!release.ok && !mayNameResource(parsed.value)) {
 		return output.problem(release.problem);
 	}
 
-	const session = await backends.compose(options.value);
+	const session = await backends.compose(options);
 	if (!session.ok) {
 		return output.problem(createUnknownCommandError(name, commands, session.problem));
 	}
@@ -122,7 +104,7 @@ export const openRelease = async (
 	output.redactWith(session.value.redactor);
 	const found = await findInitialRelease(session.value, release, {
 		positionals,
-		options: options.value,
+		options,
 		output,
 		signal: new AbortController().signal,
 	});
@@ -136,5 +118,5 @@ export const openRelease = async (
 		return invokeCommand(status, argv, {...run, backends: {...backends, compose: async () => session}});
 	}
 
-	return backends.startInterface(session.value, {...withColorSetting(options.value, flags), release: found.value});
+	return backends.startInterface(session.value, {...withColorSetting(options, flags), release: found.value});
 };

@@ -1,6 +1,6 @@
 import {createRedactor} from '../redact/redactor.ts';
 import type {Redactor} from '../redact/types.ts';
-import {invokeCommand, reportBug, type CliRuntime, type SessionFactories} from './call.ts';
+import {invokeCommand, reportError, type CliRuntime, type SessionFactories} from './call.ts';
 import {listCommandNames, loadCommand, loadCommands, type CommandRegistry} from './command.ts';
 import {createUnknownCommandError, openRelease, openTerminalUi} from './open-interface.ts';
 import {shouldUseColor} from './output/color.ts';
@@ -36,7 +36,7 @@ export const runCommandLine = async (
 	try {
 		return await dispatchCommand(argv, commands, {host, backends, output});
 	} catch (error) {
-		return reportBug(error, host, output);
+		return reportError(error, host, output);
 	}
 };
 

@@ -14,11 +14,7 @@ export const versionCommand: Command = {
 	flags: [defineBooleanFlag('short', 'Print only the version number (the default)')],
 	outputs: ['text'],
 	async run(context) {
-		const checked = checkArgumentCount(context.positionals, 0, 0, versionCommand);
-		if (!checked.ok) {
-			return context.output.problem(checked.problem);
-		}
-
+		checkArgumentCount(context.positionals, 0, 0, versionCommand);
 		context.output.print(safeLiteral(version));
 		return 0;
 	},

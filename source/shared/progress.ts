@@ -48,12 +48,14 @@ export const createProgressStep = (label: string): ProgressStep => ({
 	total: null,
 });
 
-/** Returns a generator's final value, discarding everything it yields. */
-export const drainSteps = async <T>(steps: AsyncGenerator<unknown, T, void>): Promise<T> => {
+/** Returns a generator's final value. */
+export const drainSteps = async <S, T>(steps: AsyncGenerator<S, T, void>, onStep?: (step: S) => void): Promise<T> => {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
 			return step.value;
 		}
+
+		onStep?.(step.value);
 	}
 };

@@ -1,7 +1,8 @@
 import type {Action, ActionRequest} from '../../actions/action.ts';
 import {executeAction, planAction} from '../../actions/registry.ts';
 import {unlockStrategies} from '../../actions/unlock/action.ts';
-import {fail, ok, type ExitCode, type Result} from '../../shared/result.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
+import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {checkArgumentCount, resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 import {parseConfirmationOptions, planFlags, type ConfirmationOptions} from './confirm.ts';
@@ -27,34 +28,28 @@ type ActionInvocation = ConfirmationOptions & {
 	readonly request: ActionRequest | null;
 };
 
-const parseTarget = (action: Action, context: CommandContext): Result<ReleaseArgument> => {
+const parseTarget = (action: Action, context: CommandContext): ReleaseArgument => {
 	const {target, maxPositionals = 0} = action;
 	if (target !== 'none') {
-		return resolveReleaseArgument(context, action, {
-			maxPositionals: maxPositionals + 1,
-			revisions: target === 'revision',
-		});
+		return unwrap(
+			resolveReleaseArgument(context, action, {
+				maxPositionals: maxPositionals + 1,
+				revisions: target === 'revision',
+			}),
+		);
 	}
 
 	// Only the plan will name the release. Until then, hints show a placeholder.
-	const checked = checkArgumentCount(context.positionals, 0, maxPositionals, action);
-	return checked.ok ? ok({namespace: null, name: 'NAME', revision: null}) : checked;
+	checkArgumentCount(context.positionals, 0, maxPositionals, action);
+	return {namespace: null, name: 'NAME', revision: null};
 };
 
-const parseInvocation = (action: Action, context: CommandContext): Result<ActionInvocation> => {
+const parseInvocation = (action: Action, context: CommandContext): ActionInvocation => {
 	const release = parseTarget(action, context);
-	if (!release.ok) {
-		return release;
-	}
-
 	const positionals = context.positionals.slice(action.target === 'none' ? 0 : 1);
-	const request = action.parse({positionals, revision: release.value.revision, flags: context.flags});
-	if (!request.ok) {
-		return request;
-	}
-
+	const request = unwrap(action.parse({positionals, revision: release.revision, flags: context.flags}));
 	const options = parseConfirmationOptions(context);
-	return options.ok ? ok({...options.value, release: release.value, request: request.value}) : options;
+	return {...options, release, request};
 };
 
 const showListing = async (
@@ -86,16 +81,12 @@ export const createActionCommand = (action: Action): Command => ({
 	outputs: ['text', 'json'],
 	async run(context) {
 		const parsed = parseInvocation(action, context);
-		if (!parsed.ok) {
-			return context.output.problem(parsed.problem);
-		}
-
-		const {request, release, acknowledge} = parsed.value;
+		const {request, release, acknowledge} = parsed;
 		const target = {namespace: release.namespace, name: release.name, acknowledge};
 		return request === null
-			? showListing(action, parsed.value, context)
+			? showListing(action, parsed, context)
 			: planAndRun(context, {
-					...parsed.value,
+					...parsed,
 					action: request.kind,
 					confirmHint: release.name,
 					plan: session => planAction(session, request, target, context.signal),

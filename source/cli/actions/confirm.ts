@@ -4,6 +4,7 @@ import {canAcknowledge, formatAcknowledgement, type PlanSummary} from '../../act
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {safeText} from '../../shared/safe-text.ts';
+import {CommandError} from '../command-error.ts';
 import type {CommandContext} from '../command.ts';
 
 /** A non-interactive confirmation, given with flags. */
@@ -19,47 +20,51 @@ type Confirmation = {
  * prompted.
  * Errors: `usage` if a required flag is missing or the digest is invalid.
  */
-const parseConfirmation = ({flags}: Pick<CommandContext, 'flags'>): Result<Confirmation | null> => {
+const parseConfirmation = ({flags}: Pick<CommandContext, 'flags'>): Confirmation | null => {
 	const name = flags.text('confirm');
 	const digest = flags.text('digest');
 	const context = flags.text('confirm-context');
 	if (name === null) {
-		return digest === null && context === null
-			? ok(null)
-			: fail(
-					'usage',
-					`--${digest === null ? 'confirm-context' : 'digest'} requires --confirm NAME.`,
-					'Get the digest with --dry-run, then pass --confirm NAME --digest DIGEST.',
-				);
+		if (digest !== null || context !== null) {
+			throw new CommandError(
+				'usage',
+				`--${digest === null ? 'confirm-context' : 'digest'} requires --confirm NAME.`,
+				'Get the digest with --dry-run, then pass --confirm NAME --digest DIGEST.',
+			);
+		}
+
+		return null;
 	}
 
 	if (digest === null) {
-		return fail(
+		throw new CommandError(
 			'usage',
 			'--confirm requires the digest of the plan you reviewed.',
 			'Pass --digest DIGEST; --dry-run prints it.',
 		);
 	}
 
-	return digest.length < minDigestLength || !/^[0-9a-f]+$/iv.test(digest)
-		? fail(
-				'usage',
-				`Invalid digest "${digest}": expected at least ${minDigestLength} hexadecimal characters.`,
-				'Get the digest with --dry-run.',
-			)
-		: ok({name, digest, context});
+	if (digest.length < minDigestLength || !/^[0-9a-f]+$/iv.test(digest)) {
+		throw new CommandError(
+			'usage',
+			`Invalid digest "${digest}": expected at least ${minDigestLength} hexadecimal characters.`,
+			'Get the digest with --dry-run.',
+		);
+	}
+
+	return {name, digest, context};
 };
 
 /** Parses `--acknowledge`. Errors: `usage` if a blocker code is unknown or cannot be acknowledged. */
-const parseAcknowledgedCodes = (given: readonly string[]): Result<readonly string[]> => {
+const parseAcknowledgedCodes = (given: readonly string[]): readonly string[] => {
 	const validCodes: readonly string[] = [...acknowledgeableBlockerCodes];
 	const invalidCode = given.find(code => !validCodes.includes(code));
 	if (invalidCode === undefined) {
-		return ok(given);
+		return given;
 	}
 
 	const knownCodes: readonly string[] = blockerCodes;
-	return fail(
+	throw new CommandError(
 		'usage',
 		knownCodes.includes(invalidCode)
 			? `Blocker ${invalidCode} cannot be acknowledged: fix its cause instead.`
@@ -78,20 +83,10 @@ export type ConfirmationOptions = {
 export const parseConfirmationOptions = (
 	context: Pick<CommandContext, 'flags'>,
 	codes = context.flags.list('acknowledge'),
-): Result<ConfirmationOptions> => {
+): ConfirmationOptions => {
 	const acknowledged = parseAcknowledgedCodes(codes);
-	if (!acknowledged.ok) {
-		return acknowledged;
-	}
-
 	const confirmation = parseConfirmation(context);
-	return confirmation.ok
-		? ok({
-				acknowledge: acknowledged.value,
-				confirmation: confirmation.value,
-				dryRun: context.flags.isSet('dry-run'),
-			})
-		: confirmation;
+	return {acknowledge: acknowledged, confirmation, dryRun: context.flags.isSet('dry-run')};
 };
 
 /** Flags shared by every command that changes the cluster. */

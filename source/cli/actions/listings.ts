@@ -7,6 +7,7 @@ import {formatSafeNumber, safeLiteral, safeText, type SafeText} from '../../shar
 import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
+import {unwrap} from '../command-error.ts';
 import type {CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
@@ -48,17 +49,8 @@ export const showRepairs = async (
 	{output, open, format, signal}: CommandContext,
 	{namespace, name}: ReleaseArgument,
 ): Promise<ExitCode> => {
-	const session = await open();
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(listRepairs(session.value, {namespace, name}, signal));
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const {release, offers: repairs} = result.value;
+	const session = unwrap(await open());
+	const {release, offers: repairs} = await output.finish(listRepairs(session, {namespace, name}, signal));
 	if (format === 'json') {
 		output.json({
 			release: serializeReleaseReference(release, output),
@@ -131,16 +123,12 @@ const serializeBackups = (backups: readonly BackupSummary[], output: Output): Sa
 });
 
 export const showBackups = async ({output, open, format}: CommandContext): Promise<ExitCode> => {
-	const session = await open();
-	const backups = session.ok ? await listBackupSummaries(session.value) : session;
-	if (!backups.ok) {
-		return output.problem(backups.problem);
-	}
-
+	const session = unwrap(await open());
+	const backups = unwrap(await listBackupSummaries(session));
 	if (format === 'json') {
-		output.json(serializeBackups(backups.value, output));
+		output.json(serializeBackups(backups, output));
 	} else {
-		output.print(await formatBackupTable(backups.value, output));
+		output.print(await formatBackupTable(backups, output));
 	}
 
 	return 0;
@@ -171,18 +159,10 @@ export const showUnlockOptions = async (
 	{namespace, name}: ReleaseArgument,
 ): Promise<ExitCode> => {
 	const {output, open, format, signal} = context;
-	const session = await open();
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(triageRelease(session.value, {namespace, name, live: true}, signal));
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const triage = filterLockFindings(result.value.triage);
-	const {runbook} = session.value.config;
+	const session = unwrap(await open());
+	const result = await output.finish(triageRelease(session, {namespace, name, live: true}, signal));
+	const triage = filterLockFindings(result.triage);
+	const {runbook} = session.config;
 	if (format === 'json') {
 		output.json(serializeTriage(triage, output, runbook));
 	} else {

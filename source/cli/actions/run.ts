@@ -5,6 +5,7 @@ import {summarizePlan} from '../../actions/view/summary.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, type ExitCode} from '../../shared/result.ts';
+import {unwrap} from '../command-error.ts';
 import type {CommandContext} from '../command.ts';
 import {confirmPlan, type ConfirmationOptions} from './confirm.ts';
 import {serializeRun} from './json.ts';
@@ -26,33 +27,25 @@ export async function planAndRun<P extends Plan | GroupPlan>(
 ): Promise<ExitCode> {
 	const {output, format, flags, options, canAsk} = context;
 	const {action, dryRun, confirmation} = run;
-	const session =
+	const session = unwrap(
 		dryRun || confirmation !== null || canAsk || options.readOnly || options.from !== null
 			? await context.open()
 			: fail(
 					'no-terminal',
 					'Cannot prompt for confirmation without a terminal.',
 					`Review the plan with --dry-run, then pass --confirm ${run.confirmHint} --digest DIGEST.`,
-				);
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const planned = await output.drain(run.plan(session.value));
-	if (!planned.ok) {
-		return output.problem(planned.problem);
-	}
-
-	const plan = planned.value;
+				),
+	);
+	const plan = await output.finish(run.plan(session));
 	const summary = summarizePlan(plan, action);
-	const renderContext = {output, redactor: session.value.redactor};
+	const renderContext = {output, redactor: session.redactor};
 	if (format !== 'json') {
 		output.print(await formatPlanText(plan, action, renderContext, flags.isSet('full')));
 	}
 
 	const confirmed = dryRun || summary.isEmpty ? null : await confirmPlan(context, summary, confirmation);
 	const {result, last} = confirmed?.ok
-		? await runWithProgress(context, signal => run.execute(session.value, plan, signal))
+		? await runWithProgress(context, signal => run.execute(session, plan, signal))
 		: {result: confirmed, last: null};
 	if (format === 'json') {
 		output.json(serializeRun(plan, last, renderContext));

@@ -2,10 +2,10 @@ import {listFleetChanges, type FleetChanges} from '../../report/changes.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, splitSafeLines, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {formatUtcTime} from '../../shared/time.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {toSafeJson, type Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
@@ -13,39 +13,20 @@ import {checkArgumentCount, parseReleaseArgument} from '../parse/arguments.ts';
 
 const defaultWindowSeconds = 3600;
 
-async function readChanges({
-	positionals,
-	flags,
-	options,
-	open,
-	output,
-	signal,
-}: CommandContext): Promise<Result<FleetChanges>> {
-	const checked = checkArgumentCount(positionals, 0, 0, changesCommand);
-	if (!checked.ok) {
-		return checked;
-	}
-
+async function readChanges({positionals, flags, options, open, output, signal}: CommandContext): Promise<FleetChanges> {
+	checkArgumentCount(positionals, 0, 0, changesCommand);
 	const since = flags.number('since') ?? defaultWindowSeconds;
 	if (since <= 0) {
-		return fail('usage', '--since must be greater than zero.', 'Pass a duration such as 30m or 24h.');
+		throw new CommandError('usage', '--since must be greater than zero.', 'Pass a duration such as 30m or 24h.');
 	}
 
 	const name = flags.text('around');
 	const around =
-		name === null ? ok(null) : parseReleaseArgument(name, {namespace: options.namespace, revisions: false});
-	if (!around.ok) {
-		return around;
-	}
-
-	const session = await open();
-	if (!session.ok) {
-		return session;
-	}
-
-	const {location} = session.value;
+		name === null ? null : unwrap(parseReleaseArgument(name, {namespace: options.namespace, revisions: false}));
+	const session = unwrap(await open());
+	const {location} = session;
 	const namespace = location.allNamespaces || name !== null ? null : location.namespace;
-	return output.drain(listFleetChanges(session.value, {namespace, since, around: around.value}, signal));
+	return output.finish(listFleetChanges(session, {namespace, since, around}, signal));
 }
 
 async function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Output): Promise<SafeText> {
@@ -100,11 +81,7 @@ export const changesCommand: Command = {
 	async run(context) {
 		const {format, output} = context;
 		const result = await readChanges(context);
-		if (!result.ok) {
-			return output.problem(result.problem);
-		}
-
-		const {from, to, anchor, revisions, notChecked} = result.value;
+		const {from, to, anchor, revisions, notChecked} = result;
 		if (format === 'json') {
 			output.json(
 				toSafeJson(
@@ -120,7 +97,7 @@ export const changesCommand: Command = {
 				),
 			);
 		} else {
-			output.print(await formatChanges(result.value, output));
+			output.print(await formatChanges(result, output));
 			for (const message of notChecked) {
 				output.remark(output.line(message));
 			}

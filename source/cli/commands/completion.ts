@@ -3,9 +3,10 @@ import {buildReleaseRows} from '../../release/history/summaries.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {releaseParts} from '../../session/show-part.ts';
 import type {FlagValues} from '../../shared/flags.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import type {SafeText} from '../../shared/safe-text.ts';
 import type {CliRuntime} from '../call.ts';
+import {CommandError} from '../command-error.ts';
 import {listCommandNames, loadCommand, type Command, type CommandRegistry, type Flag} from '../command.ts';
 import {parseReleaseArgument} from '../parse/arguments.ts';
 import {findFlag, findFlagAwaitingValue, getLongFlagNames, parseFlags, splitCommand} from '../parse/flags.ts';
@@ -87,7 +88,7 @@ export const completion: Command = {
 				positionals.length === 0
 					? 'completion requires a shell name.'
 					: `Unsupported shell "${positionals.join(' ')}".`;
-			return output.problem(fail('usage', message, 'Choose bash, zsh or fish.').problem);
+			throw new CommandError('usage', message, 'Choose bash, zsh or fish.');
 		}
 
 		output.print(script as SafeText);

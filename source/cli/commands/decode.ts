@@ -10,8 +10,9 @@ import {readRevisionPart, releaseParts, type ReleasePart} from '../../session/sh
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatSafeCount} from '../../shared/format.ts';
-import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import type {AppError, ExitCode} from '../../shared/result.ts';
 import {safeText} from '../../shared/safe-text.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
 import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
@@ -42,82 +43,68 @@ export const decodeCommand: Command = {
 		),
 	],
 	outputs: ['table', 'json'],
-	async run(context) {
-		const result = await runDecode(context);
-		return result.ok ? result.value : context.output.problem(result.problem);
-	},
+	run: async context => runDecode(context),
 };
 
 type DecodeArguments = {readonly source: string; readonly part: ReleasePart | null; readonly directory: string | null};
 
 type DecodeSource = DecodedFile & {readonly session: Session | LocalSession};
 
-const parseDecodeArguments = (context: CommandContext): Result<DecodeArguments> => {
+const parseDecodeArguments = (context: CommandContext): DecodeArguments => {
 	const {positionals, flags, options, canAsk: isInteractive} = context;
 	const defaultSource = options.from ?? (isInteractive ? null : '-');
 	const isSourceOmitted =
 		positionals.length === 0 || (positionals.length === 1 && releaseParts.some(part => part === positionals[0]));
-	const positional = checkArgumentCount(
+	const [source = '-', partName] = checkArgumentCount(
 		isSourceOmitted && defaultSource !== null ? [defaultSource, ...positionals] : positionals,
 		1,
 		2,
 		decodeCommand,
 	);
-	if (!positional.ok) {
-		return positional;
-	}
-
-	const [source = '-', partName] = positional.value;
 	const directory = flags.text('extract');
 	if (directory !== null && (partName !== undefined || flags.isSet('redacted') || flags.isSet('all'))) {
-		return fail(
+		throw new CommandError(
 			'usage',
 			'--extract writes the whole record as stored, so it cannot be combined with PART, --all or --redacted.',
 		);
 	}
 
 	if (partName === undefined) {
-		return directory === null && (flags.isSet('reveal') || flags.isSet('all'))
-			? fail(
-					'usage',
-					'--reveal and --all need a PART.',
-					'For example: `helm-triage decode SOURCE values --reveal`.',
-				)
-			: ok({source, part: null, directory});
+		if (directory === null && (flags.isSet('reveal') || flags.isSet('all'))) {
+			throw new CommandError(
+				'usage',
+				'--reveal and --all need a PART.',
+				'For example: `helm-triage decode SOURCE values --reveal`.',
+			);
+		}
+
+		return {source, part: null, directory};
 	}
 
 	const part = parseRecordPart(partName, context);
-	return part.ok ? ok({source, part: part.value, directory}) : part;
+	return {source, part, directory};
 };
 
 /** A file that is named like a Secret takes precedence over the cluster, unless `--from` or `--demo` is given. */
 const readSource = async (
 	source: string,
 	{open, openLocal, options, output, signal}: CommandContext,
-): Promise<Result<DecodeSource>> => {
+): Promise<DecodeSource> => {
 	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//v, '');
 	const recordName = parseRecordName(objectName);
 	if (recordName === null || (options.from === null && !options.demo)) {
 		const session = await openLocal();
 		const file = await output.drain(decodeFile(session, {path: source}, signal));
-		if (file.ok) {
-			return ok({...file.value, session});
-		}
-
-		if (recordName === null || file.problem.code !== 'not-found') {
-			return file;
+		if (file.ok || recordName === null || file.problem.code !== 'not-found') {
+			return {...unwrap(file), session};
 		}
 	}
 
-	const session = await open();
-	if (!session.ok) {
-		return session;
-	}
-
-	const stored = await output.drain(
-		decodeRecordByName(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal),
+	const session = unwrap(await open());
+	const stored = await output.finish(
+		decodeRecordByName(session, {namespace: options.namespace, name: recordName.release, objectName}, signal),
 	);
-	return stored.ok ? ok({...stored.value, session: session.value}) : stored;
+	return {...stored, session};
 };
 
 const printDecodeNotes = ({records, others, faults, notes}: DecodeSource, output: Output): void => {
@@ -146,11 +133,11 @@ const createNoRecordsError = (source: string, {kind, others}: DecodeSource): App
 };
 
 /** Returns the input's only record as a history of one revision. */
-const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
+const selectRecord = ({records, stored}: DecodeSource): History => {
 	const decoded = records[0]!;
 	const object = stored[0]?.object;
 	if (records.length > 1) {
-		return fail(
+		throw new CommandError(
 			'usage',
 			`The input contains ${records.length} records, but PART and --extract need exactly one.`,
 			`Select one by name: \`helm-triage decode ${object?.name ?? 'SECRET'} PART --from FILE\`.`,
@@ -158,7 +145,7 @@ const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
 	}
 
 	if (object === undefined || (decoded.release === null && decoded.fault !== null)) {
-		return fail('record-fault', decoded.fault!.message, decoded.fault!.hint);
+		throw new CommandError('record-fault', decoded.fault!.message, decoded.fault!.hint);
 	}
 
 	const release = {
@@ -167,11 +154,9 @@ const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
 		driver: object.driver,
 		revision: null,
 	};
-	return ok(
-		buildHistory(release, [
-			{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded},
-		]),
-	);
+	return buildHistory(release, [
+		{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded},
+	]);
 };
 
 const printRequestedPart = async (
@@ -179,23 +164,20 @@ const printRequestedPart = async (
 	part: ReleasePart,
 	{session}: DecodeSource,
 	{flags, format, options, output, signal}: CommandContext,
-): Promise<Result<null>> => {
+): Promise<void> => {
 	const reveal = flags.isSet('reveal');
-	const content = await readRevisionPart(
-		session,
-		{history, revision: history.revisions[0]!, part, reveal, all: flags.isSet('all')},
-		signal,
+	const content = unwrap(
+		await readRevisionPart(
+			session,
+			{history, revision: history.revisions[0]!, part, reveal, all: flags.isSet('all')},
+			signal,
+		),
 	);
-	if (!content.ok) {
-		return content;
+	if (reveal) {
+		unwrap(await recordRevealInJournal(session, content, options.environment));
 	}
 
-	const journaled = reveal ? await recordRevealInJournal(session, content.value, options.environment) : ok(null);
-	if (journaled.ok) {
-		printRecordPart(content.value, {format: format === 'table' ? 'text' : format, reveal, output});
-	}
-
-	return journaled;
+	printRecordPart(content, {format: format === 'table' ? 'text' : format, reveal, output});
 };
 
 const extractRecord = async (
@@ -203,24 +185,21 @@ const extractRecord = async (
 	directory: string,
 	{session}: DecodeSource,
 	{format, options, output}: CommandContext,
-): Promise<Result<null>> => {
+): Promise<void> => {
 	const revision = history.revisions[0]!;
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {
-		return failUnreadableRevision(history, revision);
+		return unwrap(failUnreadableRevision(history, revision));
 	}
 
-	const journaled = await recordRevealInJournal(
-		session,
-		{release: {...history.release, revision: revision.revision}, part: 'record'},
-		options.environment,
+	unwrap(
+		await recordRevealInJournal(
+			session,
+			{release: {...history.release, revision: revision.revision}, part: 'record'},
+			options.environment,
+		),
 	);
-	const extraction = journaled.ok ? await extractReleaseToDirectory(release, directory) : journaled;
-	if (!extraction.ok) {
-		return extraction;
-	}
-
-	const {written, skipped} = extraction.value;
+	const {written, skipped} = unwrap(await extractReleaseToDirectory(release, directory));
 	if (format === 'json') {
 		output.json({
 			directory: output.line(directory),
@@ -238,46 +217,36 @@ const extractRecord = async (
 			? safeText`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
 			: safeText`The input does not contain the chart.`,
 	);
-	return skipped.length === 0
-		? ok(null)
-		: fail(
-				'record-fault',
-				`Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`,
-				'Inspect them with `helm-triage decode SOURCE record --reveal`.',
-			);
+	if (skipped.length > 0) {
+		throw new CommandError(
+			'record-fault',
+			`Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`,
+			'Inspect them with `helm-triage decode SOURCE record --reveal`.',
+		);
+	}
 };
 
 const outputRecord = async (
 	{part, directory}: DecodeArguments,
 	input: DecodeSource,
 	context: CommandContext,
-): Promise<Result<null>> => {
+): Promise<void> => {
 	const history = selectRecord(input);
-	if (!history.ok) {
-		return history;
-	}
-
-	const result = await (part === null
-		? extractRecord(history.value, directory!, input, context)
-		: printRequestedPart(history.value, part, input, context));
+	await (part === null
+		? extractRecord(history, directory!, input, context)
+		: printRequestedPart(history, part, input, context));
 	const {fault} = input.records[0]!;
-	return result.ok && fault !== null ? fail('record-fault', fault.message, fault.hint) : result;
+	if (fault !== null) {
+		throw new CommandError('record-fault', fault.message, fault.hint);
+	}
 };
 
-const runDecode = async (context: CommandContext): Promise<Result<ExitCode>> => {
+const runDecode = async (context: CommandContext): Promise<ExitCode> => {
 	const {output, format} = context;
 	const parsed = parseDecodeArguments(context);
-	if (!parsed.ok) {
-		return parsed;
-	}
-
-	const {source, part, directory} = parsed.value;
+	const {source, part, directory} = parsed;
 	const input = await readSource(source, context);
-	if (!input.ok) {
-		return input;
-	}
-
-	const {records, others, problems, session} = input.value;
+	const {records, others, problems, session} = input;
 	const isSummary = part === null && directory === null;
 	if (isSummary && format === 'json') {
 		output.json(serializeDecodedRecords(records, others, output));
@@ -285,12 +254,15 @@ const runDecode = async (context: CommandContext): Promise<Result<ExitCode>> => 
 		output.print(await formatDecodedRecords(records, output, session.redactor));
 	}
 
-	printDecodeNotes(input.value, output);
+	printDecodeNotes(input, output);
 	const [inputExitCode] = problems.map(problem => output.problem(problem));
 	if (records.length === 0) {
-		return ok(inputExitCode ?? output.problem(createNoRecordsError(source, input.value)));
+		return inputExitCode ?? output.problem(createNoRecordsError(source, input));
 	}
 
-	const result = isSummary ? ok(null) : await outputRecord(parsed.value, input.value, context);
-	return result.ok ? ok(records.some(({fault}) => fault !== null) ? 8 : (inputExitCode ?? 0)) : result;
+	if (!isSummary) {
+		await outputRecord(parsed, input, context);
+	}
+
+	return records.some(({fault}) => fault !== null) ? 8 : (inputExitCode ?? 0);
 };

@@ -12,9 +12,10 @@ import type {ChartIdentity} from '../../helm/types.ts';
 import type {Redactor} from '../../redact/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag, parseRevision} from '../../shared/flags.ts';
-import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
+import {fail, type AppError, type ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
@@ -125,63 +126,50 @@ export const diffCommand: Command = {
 	outputs: ['text', 'json'],
 	async run(context) {
 		const query = parseDiffArguments(context);
-		return query.ok ? runDiff(query.value, context) : context.output.problem(query.problem);
+		return runDiff(query, context);
 	},
 };
 
 /** After this time, the diff falls back to a summary. The field comparison and the line diff are timed separately. */
 const diffTimeoutMs = 2000;
 
-const parseDiffArguments = (context: CommandContext): Result<CompareQuery> => {
+const parseDiffArguments = (context: CommandContext): CompareQuery => {
 	const {positionals, flags} = context;
-	const release = resolveReleaseArgument(context, diffCommand, {maxPositionals: 3, revisions: true});
-	if (!release.ok) {
-		return release;
-	}
-
-	const {namespace, name, revision} = release.value;
+	const {namespace, name, revision} = unwrap(
+		resolveReleaseArgument(context, diffCommand, {maxPositionals: 3, revisions: true}),
+	);
 	const numbers: number[] = revision === null ? [] : [revision];
 	for (const argument of positionals.slice(1)) {
 		const prefix = [`${name}@`, `${namespace}/${name}@`].find(candidate => argument.startsWith(candidate)) ?? '';
-		const number = parseRevision(argument.slice(prefix.length));
-		if (!number.ok) {
-			return number;
-		}
-
-		numbers.push(number.value);
+		const number = unwrap(parseRevision(argument.slice(prefix.length)));
+		numbers.push(number);
 	}
 
 	const [before = null, after = null] = numbers;
-	return numbers.length > 2
-		? fail('usage', 'diff compares two revisions, but three were given.', 'Remove one of them.')
-		: ok({namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs});
+	if (numbers.length > 2) {
+		throw new CommandError('usage', 'diff compares two revisions, but three were given.', 'Remove one of them.');
+	}
+
+	return {namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs};
 };
 
 const runDiff = async (
 	query: CompareQuery,
 	{output, open, format, signal, flags}: CommandContext,
 ): Promise<ExitCode> => {
-	const session = await open();
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(compareRevisions(session.value, query, signal));
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const interrupted = await printDiff(result.value, session.value.redactor, {output, format, signal, flags});
+	const session = unwrap(await open());
+	const result = await output.finish(compareRevisions(session, query, signal));
+	const interrupted = await printDiff(result, session.redactor, {output, format, signal, flags});
 	if (interrupted !== null) {
 		return output.problem(interrupted);
 	}
 
-	const [fault] = result.value.faults;
+	const [fault] = result.faults;
 	if (fault !== undefined) {
-		return output.problem(fail('record-fault', fault.message, fault.hint).problem);
+		throw new CommandError('record-fault', fault.message, fault.hint);
 	}
 
-	return hasDifferences(result.value) ? 3 : 0;
+	return hasDifferences(result) ? 3 : 0;
 };
 
 /** Returns an error instead of printing if the comparison was interrupted. */

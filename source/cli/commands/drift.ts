@@ -19,6 +19,7 @@ import {defineBooleanFlag} from '../../shared/flags.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
@@ -207,9 +208,8 @@ export const driftCommand: Command = {
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const {output} = context;
-		const release = resolveReleaseArgument(context, driftCommand, {revisions: true});
-		return release.ok ? runDrift(release.value, context) : output.problem(release.problem);
+		const release = unwrap(resolveReleaseArgument(context, driftCommand, {revisions: true}));
+		return runDrift(release, context);
 	},
 };
 
@@ -217,25 +217,15 @@ const runDrift = async (
 	release: ReleaseArgument,
 	{output, open, format, flags, signal}: CommandContext,
 ): Promise<ExitCode> => {
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(inspectDrift(session.value, {...release, server: flags.isSet('server')}, signal));
-
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const {redactor} = session.value;
+	const session = unwrap(await open());
+	const result = await output.finish(inspectDrift(session, {...release, server: flags.isSet('server')}, signal));
+	const {redactor} = session;
 
 	if (format === 'json') {
-		output.json(serializeDriftReport(result.value, {output, redactor}));
+		output.json(serializeDriftReport(result, {output, redactor}));
 	} else {
-		output.print(formatDriftOutput(result.value, {output, redactor, all: flags.isSet('all')}));
+		output.print(formatDriftOutput(result, {output, redactor, all: flags.isSet('all')}));
 	}
 
-	return result.value.objects.some(object => hasDrifted(object)) ? 3 : 0;
+	return result.objects.some(object => hasDrifted(object)) ? 3 : 0;
 };

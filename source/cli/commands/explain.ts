@@ -232,25 +232,18 @@ export const explainCommand: Command = {
 	outputs: ['text', 'json'],
 	async run(context) {
 		const positionals = checkArgumentCount(context.positionals, 1, 1, explainCommand);
-		return positionals.ok
-			? runExplain(positionals.value[0]!, context)
-			: context.output.problem(positionals.problem);
+		return runExplain(positionals[0]!, context);
 	},
 };
 
 const runExplain = async (path: string, {output, openLocal, format, signal}: CommandContext): Promise<ExitCode> => {
-	const result = await output.drain(explainLogFile(await openLocal(), {path}, signal));
-
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const {findings, chartError, isWhole: isComplete} = result.value;
+	const result = await output.finish(explainLogFile(await openLocal(), {path}, signal));
+	const {findings, chartError, isWhole: isComplete} = result;
 
 	if (format === 'json') {
-		output.json(serializeLogFindings(result.value, output));
+		output.json(serializeLogFindings(result, output));
 	} else {
-		output.print(formatLogFindings(result.value, output));
+		output.print(formatLogFindings(result, output));
 	}
 
 	if (!isComplete) {

@@ -5,11 +5,12 @@ import {executeGroup} from '../../actions/group/execute.ts';
 import type {GroupPlan} from '../../actions/group/types.ts';
 import {listGroupActions} from '../../actions/registry.ts';
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
+import {fail} from '../../shared/result.ts';
 import {parseConfirmationOptions, planFlags, type ConfirmationOptions} from '../actions/confirm.ts';
 import {planAndRun} from '../actions/run.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {parseReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
+import {parseReleaseArgument} from '../parse/arguments.ts';
 
 /** A parsed `--acknowledge [NAMESPACE/]NAME:CODE` value. */
 type ReleaseAcknowledgment = {readonly namespace: string | null; readonly name: string; readonly code: string};
@@ -22,59 +23,52 @@ const parseGroupReleases = (
 	positionals: readonly string[],
 	action: Action,
 	namespace: string | null,
-): Result<readonly GroupMemberRequest[]> => {
+): readonly GroupMemberRequest[] => {
 	const requests: GroupMemberRequest[] = [];
 	for (const argument of positionals) {
-		const parsed = parseReleaseArgument(argument, {namespace, revisions: true});
-		if (!parsed.ok) {
-			return parsed;
-		}
-
-		if (action.target !== 'revision' && parsed.value.revision !== null) {
-			return fail(
+		const parsed = unwrap(parseReleaseArgument(argument, {namespace, revisions: true}));
+		if (action.target !== 'revision' && parsed.revision !== null) {
+			throw new CommandError(
 				'usage',
 				`"${argument}" names a revision, but ${action.name} applies to the whole release.`,
 				'Use NAME or NAMESPACE/NAME.',
 			);
 		}
 
-		requests.push({namespace: parsed.value.namespace, name: parsed.value.name, to: parsed.value.revision});
+		requests.push({namespace: parsed.namespace, name: parsed.name, to: parsed.revision});
 	}
 
-	return ok(requests);
+	return requests;
 };
 
 /** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing. */
 const parseGroupAcknowledgments = ({
 	flags,
 	options,
-}: Pick<CommandContext, 'flags' | 'options'>): Result<readonly ReleaseAcknowledgment[]> => {
+}: Pick<CommandContext, 'flags' | 'options'>): readonly ReleaseAcknowledgment[] => {
 	const acknowledgments: ReleaseAcknowledgment[] = [];
 	for (const value of flags.list('acknowledge')) {
 		const colon = value.lastIndexOf(':');
 		const code = value.slice(colon + 1);
-		const release: Result<ReleaseArgument> =
+		const release = unwrap(
 			colon === -1
 				? fail('usage', `--acknowledge "${value}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
-				: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false});
-		if (!release.ok) {
-			return release;
-		}
-
-		acknowledgments.push({namespace: release.value.namespace, name: release.value.name, code});
+				: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false}),
+		);
+		acknowledgments.push({namespace: release.namespace, name: release.name, code});
 	}
 
-	return ok(acknowledgments);
+	return acknowledgments;
 };
 
 /** Validates the arguments of `group` before the cluster is contacted. Errors: `usage`. */
-const parseGroupArguments = (context: CommandContext): Result<GroupArguments> => {
+const parseGroupArguments = (context: CommandContext): GroupArguments => {
 	const {positionals, flags, options} = context;
 	const [name, ...names] = positionals;
 	const actions = listGroupActions();
 	const action = actions.find(candidate => candidate.name === name);
 	if (action === undefined) {
-		return fail(
+		throw new CommandError(
 			'usage',
 			name === undefined
 				? 'group requires an action and at least one release.'
@@ -84,7 +78,11 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 	}
 
 	if (names.length === 0) {
-		return fail('usage', `Specify the releases to be ${action.group.verb.past}.`, `Use \`group ${name} NAME…\`.`);
+		throw new CommandError(
+			'usage',
+			`Specify the releases to be ${action.group.verb.past}.`,
+			`Use \`group ${name} NAME…\`.`,
+		);
 	}
 
 	for (const other of actions) {
@@ -92,39 +90,29 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 			flag => flags.given(flag.name) && action.group.flags.every(supported => supported.name !== flag.name),
 		);
 		if (unsupported !== undefined) {
-			return fail('usage', `--${unsupported.name} applies to ${other.name}, not to ${name}.`, 'Remove the flag.');
+			throw new CommandError(
+				'usage',
+				`--${unsupported.name} applies to ${other.name}, not to ${name}.`,
+				'Remove the flag.',
+			);
 		}
 	}
 
 	const releases = parseGroupReleases(names, action, options.namespace);
-	if (!releases.ok) {
-		return releases;
-	}
-
-	const request = parseGroupRequest(action, flags);
-	if (!request.ok) {
-		return request;
-	}
-
+	const request = unwrap(parseGroupRequest(action, flags));
 	const acknowledgments = parseGroupAcknowledgments(context);
-	if (!acknowledgments.ok) {
-		return acknowledgments;
-	}
-
 	const confirmation = parseConfirmationOptions(
 		context,
-		acknowledgments.value.map(({code}) => code),
+		acknowledgments.map(({code}) => code),
 	);
-	return confirmation.ok
-		? ok({
-				...confirmation.value,
-				request: request.value,
-				releases: releases.value,
-				withDependents: flags.isSet('with-dependents'),
-				chosen: new Map(),
-				acknowledge: acknowledgments.value,
-			})
-		: confirmation;
+	return {
+		...confirmation,
+		request,
+		releases,
+		withDependents: flags.isSet('with-dependents'),
+		chosen: new Map(),
+		acknowledge: acknowledgments,
+	};
 };
 
 /** These extend or override the flags of a single-release action. */
@@ -169,12 +157,7 @@ export const createGroupCommand = (): Command => ({
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const parsed = parseGroupArguments(context);
-		if (!parsed.ok) {
-			return context.output.problem(parsed.problem);
-		}
-
-		const input = parsed.value;
+		const input = parseGroupArguments(context);
 		return planAndRun(context, {
 			...input,
 			action: input.request.kind,

@@ -7,9 +7,10 @@ import type {History, Lock} from '../../release/history/types.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {findExternalOwners} from '../../triage/ownership/gitops.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatHistoryOutput, serializeHistory} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
@@ -82,9 +83,8 @@ export const historyCommand: Command = {
 	],
 	outputs: ['table', 'json'],
 	async run(context) {
-		const {output} = context;
-		const release = resolveReleaseArgument(context, historyCommand, {revisions: true});
-		return release.ok ? runHistory(release.value, context) : output.problem(release.problem);
+		const release = unwrap(resolveReleaseArgument(context, historyCommand, {revisions: true}));
+		return runHistory(release, context);
 	},
 };
 
@@ -94,30 +94,22 @@ const runHistory = async (
 ): Promise<ExitCode> => {
 	const max = flags.text('max') ?? '0';
 	if (!/^\d+$/v.test(max)) {
-		return output.problem(
-			fail('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.').problem,
-		);
+		throw new CommandError('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.');
 	}
 
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const {clock, staleAfter, clientDead, config, location} = session.value;
-	const result = await output.drain(loadHistory(session.value, {namespace, name}, signal));
-
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const {history: releaseHistory, serverTime, serverTimeIsFloor} = result.value;
+	const session = unwrap(await open());
+	const {clock, staleAfter, clientDead, config, location} = session;
+	const {
+		history: releaseHistory,
+		serverTime,
+		serverTimeIsFloor,
+	} = await output.finish(loadHistory(session, {namespace, name}, signal));
 	const start = revision === null ? 0 : releaseHistory.revisions.findIndex(entry => entry.revision === revision);
 	if (revision !== null && start === -1) {
-		return output.problem(
-			fail('not-found', `Release ${name} has no revision ${revision}.`, 'Omit the revision to list all of them.')
-				.problem,
+		throw new CommandError(
+			'not-found',
+			`Release ${name} has no revision ${revision}.`,
+			'Omit the revision to list all of them.',
 		);
 	}
 
@@ -143,7 +135,7 @@ const runHistory = async (
 					releaseHistory,
 				),
 	});
-	const entries = await readReleaseJournal(session.value, releaseHistory.release);
+	const entries = await readReleaseJournal(session, releaseHistory.release);
 	if (!entries.ok) {
 		output.remark(output.text(entries.problem.message));
 	}

@@ -1,7 +1,7 @@
 import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
 import type {HelmRelease} from '../../gitops/helm-release.ts';
-import {collectListFacts} from '../../health/releases/list-status.ts';
 import {buildHealthIndex, formatReadyPods, isUnhealthy} from '../../health/releases/evaluate.ts';
+import {collectListFacts} from '../../health/releases/list-status.ts';
 import {
 	createStatusLookup,
 	describeFluxStatus,
@@ -17,9 +17,10 @@ import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import {listReleases} from '../../session/list-releases.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatShortDuration} from '../../shared/time.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import {toUtcTimestamp} from '../output/json.ts';
@@ -265,8 +266,8 @@ export const listCommand: Command = {
 	],
 	outputs: ['table', 'json', 'wide'],
 	async run(context) {
-		const positionals = checkArgumentCount(context.positionals, 0, 0, listCommand);
-		return positionals.ok ? runList(context) : context.output.problem(positionals.problem);
+		checkArgumentCount(context.positionals, 0, 0, listCommand);
+		return runList(context);
 	},
 };
 
@@ -316,13 +317,8 @@ const printReleases = async (
 
 const runList = async (context: CommandContext): Promise<ExitCode> => {
 	const {output, open, format, flags, signal} = context;
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const {location, clock, staleAfter} = session.value;
+	const session = unwrap(await open());
+	const {location, clock, staleAfter} = session;
 	const skipsHealth = flags.isSet('no-health') || flags.isSet('short');
 	const scope = {
 		namespace: location.allNamespaces ? null : location.namespace,
@@ -333,10 +329,8 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 	const healthRead = new AbortController();
 	const facts = skipsHealth
 		? null
-		: collectListFacts(session.value, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
-	const result = await output.drain(
-		listReleases(scope.check ? session.value : skipSecretSearch(session.value), scope, signal),
-	);
+		: collectListFacts(session, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
+	const result = await output.drain(listReleases(scope.check ? session : skipSecretSearch(session), scope, signal));
 
 	if (!result.ok) {
 		healthRead.abort();
@@ -345,13 +339,11 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 
 	const {listing} = result.value;
 	const {serverTime: time, serverTimeIsFloor: isLowerBound, narrowedTo} = listing;
-	const live = await (facts === null || narrowedTo === null
-		? facts
-		: collectListFacts(session.value, narrowedTo, signal));
+	const live = await (facts === null || narrowedTo === null ? facts : collectListFacts(session, narrowedTo, signal));
 	const health = live && {...live, index: buildHealthIndex(live.facts, time ?? clock.now())};
 	healthRead.abort();
 	if (signal.aborted) {
-		return output.problem(fail('interrupted', 'Listing releases was interrupted.').problem);
+		throw new CommandError('interrupted', 'Listing releases was interrupted.');
 	}
 
 	const getStatus = createStatusLookup(health, time ?? clock.now());
@@ -362,7 +354,7 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		})),
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
-	learnQuotedReleases(session.value, allRows);
+	learnQuotedReleases(session, allRows);
 	await printReleases(allRows, context, {
 		isWide: format === 'wide',
 		hasHealth: health !== null,
@@ -375,7 +367,7 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		const isChecked = scope.check || result.value.rows.length <= maxReleasesToCheck;
 		printHealthWarnings(health, allRows, isChecked, output);
 		if (allRows.length === 0) {
-			await printArgoApplications(session.value, listing, context);
+			await printArgoApplications(session, listing, context);
 		}
 	}
 

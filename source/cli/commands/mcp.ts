@@ -1,4 +1,4 @@
-import {fail} from '../../shared/result.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import {loadCommands, type Command, type CommandRegistry} from '../command.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -14,18 +14,19 @@ export const createMcpCommand = (commands: CommandRegistry): Command => ({
 	],
 	flags: [],
 	outputs: ['text'],
-	async run({positionals, options, open, output, signal}) {
-		const checked =
-			options.from === '-'
-				? fail('usage', 'mcp needs standard input for its client.', 'Pass a file or directory to --from.')
-				: checkArgumentCount(positionals, 0, 0, synopsis);
-		const session = checked.ok ? await open({readOnly: true}) : checked;
-		if (!session.ok) {
-			return output.problem(session.problem);
+	async run({positionals, options, open, signal}) {
+		checkArgumentCount(positionals, 0, 0, synopsis);
+		if (options.from === '-') {
+			throw new CommandError(
+				'usage',
+				'mcp needs standard input for its client.',
+				'Pass a file or directory to --from.',
+			);
 		}
 
+		const session = unwrap(await open({readOnly: true}));
 		const {serveCommands} = await import('../mcp/server.ts');
-		await serveCommands(await loadCommands(commands), session.value, signal);
+		await serveCommands(await loadCommands(commands), session, signal);
 		return signal.aborted ? 130 : 0;
 	},
 });

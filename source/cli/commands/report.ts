@@ -1,10 +1,11 @@
 import type {SavedDiagnosis} from '../../actions/plan/saved-plan.ts';
 import {createReleaseReport} from '../../report/collect.ts';
 import {formatReportMarkdown} from '../../report/markdown.ts';
-import {defineValueFlag} from '../../shared/flags.ts';
 import type {IncidentReport, ReportedAction, ReportedRevision} from '../../report/report.ts';
+import {defineValueFlag} from '../../shared/flags.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
+import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {serializeReleaseReference, toUtcTimestamp} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
@@ -130,9 +131,8 @@ export const reportCommand: Command = {
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const {output} = context;
-		const release = resolveReleaseArgument(context, reportCommand, {revisions: 'ignore'});
-		return release.ok ? runReport(release.value, context) : output.problem(release.problem);
+		const release = unwrap(resolveReleaseArgument(context, reportCommand, {revisions: 'ignore'}));
+		return runReport(release, context);
 	},
 };
 
@@ -141,27 +141,15 @@ const runReport = async (
 	{flags, output, open, format, signal}: CommandContext,
 ): Promise<ExitCode> => {
 	// Open the snapshot first, because output uses the redactor of the session opened last.
-	const earlier = flags.given('compare') ? await open({from: flags.text('compare'), demo: false, trace: null}) : null;
-	if (earlier?.ok === false) {
-		return output.problem(earlier.problem);
-	}
-
-	const session = await open();
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(
-		createReleaseReport(session.value, {namespace, name, earlier: earlier?.value}, signal),
-	);
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
+	const earlier = flags.given('compare')
+		? unwrap(await open({from: flags.text('compare'), demo: false, trace: null}))
+		: undefined;
+	const session = unwrap(await open());
+	const result = await output.finish(createReleaseReport(session, {namespace, name, earlier}, signal));
 	if (format === 'json') {
-		output.json(serializeReport(result.value, output));
+		output.json(serializeReport(result, output));
 	} else {
-		output.print(formatReportMarkdown(result.value, output));
+		output.print(formatReportMarkdown(result, output));
 	}
 
 	return 0;

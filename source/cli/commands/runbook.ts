@@ -1,11 +1,12 @@
 import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../config/types.ts';
 import {listRuleSections, runbookRules} from '../../explain/catalog/runbook.ts';
 import type {Rule} from '../../explain/catalog/types.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {wrapText} from '../../shared/text-layout.ts';
 import {formatRuleIndexMarkdown, formatRuleMarkdown} from '../../triage/render/markdown.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTeamNote, serializeTeamNote} from '../output/findings.ts';
 import type {Output} from '../output/output.ts';
@@ -24,19 +25,9 @@ export const runbookCommand: Command = {
 	outputs: ['text', 'json', 'markdown'],
 	async run(context) {
 		const positionals = checkArgumentCount(context.positionals, 0, 1, runbookCommand);
-
-		if (!positionals.ok) {
-			return context.output.problem(positionals.problem);
-		}
-
-		const config = await context.openConfig();
-
-		if (!config.ok) {
-			return context.output.problem(config.problem);
-		}
-
-		const [id] = positionals.value;
-		const {runbook: notes} = config.value;
+		const config = unwrap(await context.openConfig());
+		const [id] = positionals;
+		const {runbook: notes} = config;
 		return id === undefined ? printRuleList(context, notes) : printRule(id, context, notes);
 	},
 };
@@ -92,12 +83,10 @@ const printRule = (id: string, {output, format}: CommandContext, notes: TeamNote
 			id,
 			runbookRules.map(candidate => candidate.id),
 		);
-		return output.problem(
-			fail(
-				'not-found',
-				`The runbook has no rule "${id}".`,
-				suggestion === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${suggestion}?`,
-			).problem,
+		throw new CommandError(
+			'not-found',
+			`The runbook has no rule "${id}".`,
+			suggestion === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${suggestion}?`,
 		);
 	}
 

@@ -8,11 +8,12 @@ import {defineBooleanFlag, defineChoiceFlag, defineValueFlag} from '../../shared
 import {formatCount} from '../../shared/format.ts';
 import {createGlob, matchesGlob} from '../../shared/glob.ts';
 import {createMarkdownWriter} from '../../shared/markdown.ts';
-import {fail, getErrorExitCode, ok, type Result} from '../../shared/result.ts';
+import {getErrorExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {severitiesDescending} from '../../triage/link/rank.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize} from '../output/color.ts';
 import {toSafeJson, type Output} from '../output/output.ts';
@@ -21,36 +22,38 @@ import {checkArgumentCount} from '../parse/arguments.ts';
 const maxNamedReleases = 3;
 const severityTones = {critical: 'bad', warning: 'attention', info: 'strong'} as const;
 
-function matchContexts(patterns: readonly string[], options: SessionOptions): Result<readonly string[]> {
+function matchContexts(patterns: readonly string[], options: SessionOptions): readonly string[] {
 	const {demo, from, context, kubeconfig, environment} = options;
 	if (demo || from !== null || context !== null) {
-		return fail('usage', '--contexts cannot be used with --context, --from or --demo.', 'Remove one of the flags.');
+		throw new CommandError(
+			'usage',
+			'--contexts cannot be used with --context, --from or --demo.',
+			'Remove one of the flags.',
+		);
 	}
 
 	const override = ['HELM_KUBEAPISERVER', 'HELM_KUBETOKEN'].find(name => (environment[name] ?? '') !== '');
 	if (override !== undefined) {
-		return fail(
+		throw new CommandError(
 			'usage',
 			`${override} is for one cluster, but would apply to every context.`,
 			'Unset it to use --contexts.',
 		);
 	}
 
-	const loaded = loadKubeconfig(resolveKubeconfigSource(kubeconfig, environment));
-	if (!loaded.ok) {
-		return loaded;
-	}
-
-	const names = [...loaded.value.config.contexts.keys()].toSorted();
+	const loaded = unwrap(loadKubeconfig(resolveKubeconfigSource(kubeconfig, environment)));
+	const names = [...loaded.config.contexts.keys()].toSorted();
 	const match = (pattern: string): string[] => names.filter(name => matchesGlob(createGlob(pattern), name));
 	const unmatched = patterns.find(pattern => match(pattern).length === 0);
-	return unmatched === undefined
-		? ok([...new Set(patterns.flatMap(pattern => match(pattern)))])
-		: fail(
-				'usage',
-				`No kubeconfig context matches "${unmatched}".`,
-				`Available contexts: ${names.join(', ') || 'none'}.`,
-			);
+	if (unmatched !== undefined) {
+		throw new CommandError(
+			'usage',
+			`No kubeconfig context matches "${unmatched}".`,
+			`Available contexts: ${names.join(', ') || 'none'}.`,
+		);
+	}
+
+	return [...new Set(patterns.flatMap(pattern => match(pattern)))];
 }
 
 async function runScan({
@@ -60,39 +63,33 @@ async function runScan({
 	open,
 	output,
 	signal,
-}: CommandContext): Promise<Result<readonly ClusterScan[]>> {
-	const checked = checkArgumentCount(positionals, 0, 0, scanCommand);
-	if (!checked.ok) {
-		return checked;
-	}
-
+}: CommandContext): Promise<readonly ClusterScan[]> {
+	checkArgumentCount(positionals, 0, 0, scanCommand);
 	if (options.clientDead !== null) {
-		return fail('usage', '--client-dead applies to one release.', 'Use it with `helm-triage triage NAME`.');
+		throw new CommandError(
+			'usage',
+			'--client-dead applies to one release.',
+			'Use it with `helm-triage triage NAME`.',
+		);
 	}
 
 	const version = flags.text('kube-version');
-	const minor = version === null ? ok(null) : parseKubeVersion(version);
-	if (!minor.ok) {
-		return minor;
-	}
-
-	if ((minor.value ?? 0) > latestKnownMinor) {
+	const minor = version === null ? null : unwrap(parseKubeVersion(version));
+	if ((minor ?? 0) > latestKnownMinor) {
 		output.remark(
 			output.line(`Only API removals that were scheduled as of Kubernetes 1.${latestKnownMinor} are known.`),
 		);
 	}
 
-	const scanOptions = {kubeMinor: minor.value, sampleLogs: flags.isSet('logs')};
+	const scanOptions = {kubeMinor: minor, sampleLogs: flags.isSet('logs')};
 	if (flags.given('contexts')) {
 		const contexts = matchContexts(flags.list('contexts'), options);
-		return contexts.ok
-			? output.drain(scanContexts(contexts.value, async context => open({context}), scanOptions, signal))
-			: contexts;
+		return output.finish(scanContexts(contexts, async context => open({context}), scanOptions, signal));
 	}
 
-	const session = await open();
-	const scan = session.ok ? await output.drain(scanCluster(session.value, scanOptions, signal)) : session;
-	return scan.ok ? ok([scan.value]) : scan;
+	const session = unwrap(await open());
+	const scan = await output.finish(scanCluster(session, scanOptions, signal));
+	return [scan];
 }
 
 function formatTotals(scans: readonly ClusterScan[]): string {
@@ -250,12 +247,7 @@ export const scanCommand: Command = {
 	outputs: ['text', 'json', 'markdown'],
 	async run(context) {
 		const {flags, format, output} = context;
-		const result = await runScan(context);
-		if (!result.ok) {
-			return output.problem(result.problem);
-		}
-
-		const scans = result.value;
+		const scans = await runScan(context);
 		const rules = groupByRule(scans);
 		if (format === 'json') {
 			const clusters = scans.map(({findings: _findings, ...cluster}) => cluster);

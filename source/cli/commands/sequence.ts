@@ -1,5 +1,4 @@
 import {readValuesFiles} from '../../actions/upgrade/inputs.ts';
-import {applyValueChanges} from '../../values/changes.ts';
 import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {parseHelmVersion} from '../../helm/binary.ts';
 import {captureHelm, templateChart} from '../../helm/render.ts';
@@ -13,10 +12,11 @@ import {maxDecodeInputBytes, type LocalSession} from '../../session/decode-file.
 import {loadHistory} from '../../session/load-history.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {wrapText} from '../../shared/text-layout.ts';
+import {applyValueChanges} from '../../values/changes.ts';
 import {maskQuotedSecrets} from '../../values/secrets.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
@@ -34,35 +34,23 @@ const renderChart = async (
 	path: string,
 	session: LocalSession,
 	{flags, options, output, signal}: CommandContext,
-): Promise<Result<LocalManifest>> => {
-	const chart = await readChartTree(path);
-	if (!chart.ok) {
-		return chart;
-	}
-
+): Promise<LocalManifest> => {
+	const chart = unwrap(await readChartTree(path));
 	const version = await captureHelm(options, ['version'], signal);
 	const helmMajor = parseHelmVersion(version.ok ? version.value : '')?.major ?? 4;
-	const files = await readValuesFiles(session, flags.list('values'), helmMajor, signal);
-	if (!files.ok) {
-		return files;
-	}
-
-	for (const warning of files.value.flatMap(({warnings}) => warnings)) {
+	const files = unwrap(await readValuesFiles(session, flags.list('values'), helmMajor, signal));
+	for (const warning of files.flatMap(({warnings}) => warnings)) {
 		output.remark(output.line(warning));
 	}
 
-	const values = applyValueChanges({}, {files: files.value.map(file => file.values), set: flags.list('set')});
-	if (!values.ok) {
-		return values;
-	}
-
+	const values = unwrap(applyValueChanges({}, {files: files.map(file => file.values), set: flags.list('set')}));
 	const rendered = await templateChart(
 		options,
 		{
 			chart: path,
 			release: 'release-name',
 			namespace: options.namespace ?? 'default',
-			values: values.value,
+			values,
 			// Only --set gives Helm integers instead of floats.
 			flags: flags.list('set').map(value => `--set=${value}`),
 		},
@@ -70,39 +58,28 @@ const renderChart = async (
 	);
 	if (!rendered.ok) {
 		const {code, message, hint} = rendered.problem;
-		return fail(code, maskQuotedSecrets(message, session.redactor, values.value), hint);
+		throw new CommandError(code, maskQuotedSecrets(message, session.redactor, values), hint);
 	}
 
-	return ok({text: rendered.value, file: path, chart: chart.value});
+	return {text: rendered.value, file: path, chart};
 };
 
-const readManifest = async (
-	path: string,
-	{files}: LocalSession,
-	signal: AbortSignal,
-): Promise<Result<LocalManifest>> => {
-	const read = await files.readInput(path, maxDecodeInputBytes, signal);
-	return read.ok
-		? ok({text: decodeTextFile(read.value) ?? '', file: path === '-' ? 'stdin' : path, chart: null})
-		: read;
+const readManifest = async (path: string, {files}: LocalSession, signal: AbortSignal): Promise<LocalManifest> => {
+	const read = unwrap(await files.readInput(path, maxDecodeInputBytes, signal));
+	return {text: decodeTextFile(read) ?? '', file: path === '-' ? 'stdin' : path, chart: null};
 };
 
-const inspectLocal = async (context: CommandContext): Promise<Result<Report>> => {
+const inspectLocal = async (context: CommandContext): Promise<Report> => {
 	const {flags, options, signal} = context;
 	const session = await context.openLocal();
-	const manifest = await (flags.given('chart')
+	const {text, file, chart} = await (flags.given('chart')
 		? renderChart(flags.text('chart')!, session, context)
 		: readManifest(flags.text('file')!, session, signal));
-	if (!manifest.ok) {
-		return manifest;
-	}
-
-	const {text, file, chart} = manifest.value;
 	const documents = splitManifest(text);
 	session.redactor.learnJson(documents.map(({value}) => value));
 	if (chart === null && documents.every(({kind}) => kind === null)) {
 		const [error] = documents.flatMap(({faults}) => faults);
-		return fail(
+		throw new CommandError(
 			'input-unreadable',
 			`${file} contains no Kubernetes resources.` +
 				(error === undefined ? '' : ` Line ${error.line}: ${error.message}`),
@@ -120,48 +97,50 @@ const inspectLocal = async (context: CommandContext): Promise<Result<Report>> =>
 		problems.push({code: 'unknown-order', message, source: file});
 	}
 
-	return ok({...evaluateSequence({...sequence, problems}, null), release: null});
+	return {...evaluateSequence({...sequence, problems}, null), release: null};
 };
 
-const inspectRelease = async (context: CommandContext): Promise<Result<Report>> => {
+const inspectRelease = async (context: CommandContext): Promise<Report> => {
 	const {output, flags, signal} = context;
-	const release = resolveReleaseArgument(context, sequenceCommand, {revisions: true});
-	if (!release.ok) {
-		return release;
-	}
-
-	const session = await context.open();
-	if (!session.ok) {
-		return session;
-	}
-
-	const loaded = await output.drain(loadHistory(session.value, release.value, signal));
-	if (!loaded.ok) {
-		return loaded;
-	}
-
-	const request = {history: loaded.value.history, revision: release.value.revision, reverse: flags.isSet('reverse')};
-	return output.drain(inspectSequence(session.value, request, signal));
+	const release = unwrap(resolveReleaseArgument(context, sequenceCommand, {revisions: true}));
+	const session = unwrap(await context.open());
+	const loaded = await output.finish(loadHistory(session, release, signal));
+	const request = {history: loaded.history, revision: release.revision, reverse: flags.isSet('reverse')};
+	return output.finish(inspectSequence(session, request, signal));
 };
 
-const inspect = async (context: CommandContext): Promise<Result<Report>> => {
+const inspect = async (context: CommandContext): Promise<Report> => {
 	const {flags, positionals} = context;
 	if ([positionals.length > 0, flags.given('file'), flags.given('chart')].filter(Boolean).length !== 1) {
-		return fail('usage', 'sequence needs exactly one input.', 'Pass a release name, --file FILE or --chart PATH.');
+		throw new CommandError(
+			'usage',
+			'sequence needs exactly one input.',
+			'Pass a release name, --file FILE or --chart PATH.',
+		);
 	}
 
 	const misplaced = valueFlags.find(name => flags.given(name) && !flags.given('chart'));
 	if (misplaced !== undefined) {
-		return fail('usage', `--${misplaced} applies only to --chart.`, 'Remove it: this input is already rendered.');
+		throw new CommandError(
+			'usage',
+			`--${misplaced} applies only to --chart.`,
+			'Remove it: this input is already rendered.',
+		);
 	}
 
 	if (positionals.length > 0) {
 		return inspectRelease(context);
 	}
 
-	return flags.given('revision')
-		? fail('usage', '--revision applies only to a release.', 'Remove it, or pass a release name instead.')
-		: inspectLocal(context);
+	if (flags.given('revision')) {
+		throw new CommandError(
+			'usage',
+			'--revision applies only to a release.',
+			'Remove it, or pass a release name instead.',
+		);
+	}
+
+	return inspectLocal(context);
 };
 
 const serializeReport = (report: Report, output: Output): SafeJson => {
@@ -229,12 +208,7 @@ export const sequenceCommand: Command = {
 	outputs: ['text', 'json', 'mermaid'],
 	async run(context) {
 		const {output, format} = context;
-		const result = await inspect(context);
-		if (!result.ok) {
-			return output.problem(result.problem);
-		}
-
-		const report = result.value;
+		const report = await inspect(context);
 		if (format === 'json') {
 			output.json(serializeReport(report, output));
 		} else if (format === 'mermaid') {

@@ -1,9 +1,9 @@
 import {readReleasePart, recoverValues, releaseParts, type ReleasePart} from '../../session/show-part.ts';
-import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatSafeCount} from '../../shared/format.ts';
-import {fail, ok, type ExitCode, type Result} from '../../shared/result.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
 import {safeLiteral, safeText} from '../../shared/safe-text.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
 import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
@@ -15,15 +15,15 @@ const runRecoverValues = async (
 	file: string,
 	{open, output, flags, format, options: {environment}, signal}: CommandContext,
 ): Promise<ExitCode> => {
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(
+	const session = unwrap(await open());
+	const {
+		release: recoveredRelease,
+		file: outputFile,
+		keys,
+		fault: decodeError,
+	} = await output.finish(
 		recoverValues(
-			session.value,
+			session,
 			{
 				...release,
 				file,
@@ -33,12 +33,6 @@ const runRecoverValues = async (
 			signal,
 		),
 	);
-
-	if (!result.ok) {
-		return output.problem(result.problem);
-	}
-
-	const {release: recoveredRelease, file: outputFile, keys, fault: decodeError} = result.value;
 
 	if (format === 'json') {
 		output.json({
@@ -113,82 +107,61 @@ type ShowArguments = {
 const isPart = (argument: string | undefined): boolean => (releaseParts as readonly unknown[]).includes(argument);
 
 const runShow = async (command: Command, context: CommandContext): Promise<ExitCode> => {
-	const {positionals, flags, format, output} = context;
+	const {positionals, flags, format} = context;
 	const isSwapped = positionals.length === 2 && isPart(positionals[0]) && !isPart(positionals[1]);
 	const parsedArguments = parseShowArguments(
 		command,
 		isSwapped ? {...context, positionals: positionals.toReversed()} : context,
 	);
-	if (!parsedArguments.ok) {
-		return output.problem(parsedArguments.problem);
-	}
-
 	const file = flags.text('recover');
 	return file === null
-		? showReleasePart(parsedArguments.value, context)
-		: runRecoverValues(parsedArguments.value.release, file, {
-				...context,
-				format: format === 'yaml' ? 'json' : format,
-			});
+		? showReleasePart(parsedArguments, context)
+		: runRecoverValues(parsedArguments.release, file, {...context, format: format === 'yaml' ? 'json' : format});
 };
 
 /** Validates the arguments before anything is read. */
-const parseShowArguments = (command: Command, context: CommandContext): Result<ShowArguments> => {
+const parseShowArguments = (command: Command, context: CommandContext): ShowArguments => {
 	const {positionals, flags} = context;
 	const checkedArguments = checkArgumentCount(positionals, 2, 2, command);
-
-	if (!checkedArguments.ok) {
-		return checkedArguments;
-	}
-
-	const parsed = parseRecordPart(
-		checkedArguments.value[1]!,
-		context,
-		!flags.given('recover') && !flags.isSet('overwrite'),
-	);
-	if (!parsed.ok) {
-		return parsed;
-	}
-
-	const part = parsed.value;
-	const recoverCheck = checkRecoverFlags(part, flags);
-	if (!recoverCheck.ok) {
-		return recoverCheck;
-	}
-
-	const release = resolveReleaseArgument(context, command, {maxPositionals: 2, revisions: true});
-	return release.ok
-		? ok({release: release.value, part, reveal: flags.isSet('reveal'), all: flags.isSet('all')})
-		: release;
+	const part = parseRecordPart(checkedArguments[1]!, context, !flags.given('recover') && !flags.isSet('overwrite'));
+	checkRecoverFlags(part, flags);
+	const release = unwrap(resolveReleaseArgument(context, command, {maxPositionals: 2, revisions: true}));
+	return {release, part, reveal: flags.isSet('reveal'), all: flags.isSet('all')};
 };
 
 /** `--recover` applies only to user-supplied values, and excludes flags that change how they are printed. */
-const checkRecoverFlags = (part: ReleasePart, flags: CommandContext['flags']): Result<null> => {
+const checkRecoverFlags = (part: ReleasePart, flags: CommandContext['flags']): void => {
 	const file = flags.text('recover');
 
 	if (file === null) {
-		return flags.isSet('overwrite') ? fail('usage', '--overwrite requires --recover FILE.', null) : ok(null);
+		if (flags.isSet('overwrite')) {
+			throw new CommandError('usage', '--overwrite requires --recover FILE.');
+		}
+
+		return;
 	}
 
 	const conflictingFlag = ['all', 'reveal', 'redacted'].find(name => flags.isSet(name));
 
-	if (part !== 'values' || conflictingFlag !== undefined) {
-		return part === 'values'
-			? fail(
-					'usage',
-					`--recover writes the user-supplied values as stored, so it cannot be combined with --${conflictingFlag!}.`,
-					'Remove one of the flags.',
-				)
-			: fail('usage', `--recover applies only to values, not to ${part}.`, null);
+	if (part !== 'values') {
+		throw new CommandError('usage', `--recover applies only to values, not to ${part}.`);
 	}
 
-	return file === '-'
-		? fail(
-				'usage',
-				'--recover cannot write to standard output.',
-				'Pass a file name, or use --reveal to print the values.',
-			)
-		: ok(null);
+	if (conflictingFlag !== undefined) {
+		throw new CommandError(
+			'usage',
+			`--recover writes the user-supplied values as stored, so it cannot be combined with --${conflictingFlag}.`,
+			'Remove one of the flags.',
+		);
+	}
+
+	if (file === '-') {
+		throw new CommandError(
+			'usage',
+			'--recover cannot write to standard output.',
+			'Pass a file name, or use --reveal to print the values.',
+		);
+	}
 };
 
 export const showReleasePart = async (
@@ -196,34 +169,16 @@ export const showReleasePart = async (
 	context: CommandContext,
 ): Promise<ExitCode> => {
 	const {output, open, format, signal} = context;
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const result = await output.drain(
-		readReleasePart(session.value, {...release, part, reveal, all, contents: format === 'json'}, signal),
+	const session = unwrap(await open());
+	const result = await output.finish(
+		readReleasePart(session, {...release, part, reveal, all, contents: format === 'json'}, signal),
 	);
-
-	if (!result.ok) {
-		return output.problem(result.problem);
+	// Secrets are never revealed without a journal entry.
+	if (reveal) {
+		unwrap(await recordRevealInJournal(session, result, context.options.environment));
 	}
 
-	const journaled = reveal ? await auditReveal(session.value, result.value, context) : ok(null);
-
-	if (!journaled.ok) {
-		return output.problem(journaled.problem);
-	}
-
-	printRecordPart(result.value, {format, reveal, output});
-	const {fault} = result.value;
+	printRecordPart(result, {format, reveal, output});
+	const {fault} = result;
 	return fault === null ? 0 : output.problem(fail('record-fault', fault.message, fault.hint).problem);
 };
-
-/** Must be called before printing, so that secrets are never revealed without a journal entry. */
-const auditReveal = async (
-	session: Session,
-	{release, part}: Parameters<typeof recordRevealInJournal>[1],
-	{options}: CommandContext,
-): Promise<Result<null>> => recordRevealInJournal(session, {release, part}, options.environment);

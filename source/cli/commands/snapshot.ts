@@ -3,54 +3,33 @@ import {takeSnapshot} from '../../report/snapshot/collect.ts';
 import {saveFile} from '../../shared/files.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatBytes, formatCount} from '../../shared/format.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
 import {safeText} from '../../shared/safe-text.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {resolveReleaseArgument} from '../parse/arguments.ts';
 import {readTriageLog} from './triage.ts';
 
-async function saveSnapshot(context: CommandContext): Promise<Result<null>> {
+async function saveSnapshot(context: CommandContext): Promise<void> {
 	const {positionals, flags, format, open, output, signal} = context;
 	const release =
-		positionals.length === 0 ? ok(null) : resolveReleaseArgument(context, snapshotCommand, {revisions: 'ignore'});
-	if (!release.ok) {
-		return release;
-	}
-
+		positionals.length === 0
+			? null
+			: unwrap(resolveReleaseArgument(context, snapshotCommand, {revisions: 'ignore'}));
 	const file = flags.text('file') ?? '';
 	if (file === '' || file === '-') {
-		return fail('usage', 'snapshot needs a file to write to.', 'Pass --file FILE.tar.gz.');
+		throw new CommandError('usage', 'snapshot needs a file to write to.', 'Pass --file FILE.tar.gz.');
 	}
 
-	if (flags.given('log') && release.value === null) {
-		return fail('usage', '--log applies to one release.', 'Pass its name.');
+	if (flags.given('log') && release === null) {
+		throw new CommandError('usage', '--log applies to one release.', 'Pass its name.');
 	}
 
 	const files = flags.given('log') ? await context.openLocal() : null;
-	const session = await open();
-	if (!session.ok) {
-		return session;
-	}
-
-	const log = await readTriageLog(session.value, files, context);
-	const taken = log.ok
-		? await output.drain(takeSnapshot(session.value, release.value && {...release.value, log: log.value}, signal))
-		: log;
-	if (!taken.ok) {
-		return taken;
-	}
-
-	const snapshot = taken.value;
-	const archive = packSnapshot(snapshot);
-	if (!archive.ok) {
-		return archive;
-	}
-
-	const saved = await saveFile(file, archive.value, flags.isSet('overwrite'));
-	if (!saved.ok) {
-		return saved;
-	}
-
+	const session = unwrap(await open());
+	const log = await readTriageLog(session, files, context);
+	const snapshot = await output.finish(takeSnapshot(session, release && {...release, log}, signal));
+	const archive = unwrap(packSnapshot(snapshot));
+	const saved = unwrap(await saveFile(file, archive, flags.isSet('overwrite')));
 	const counts = {
 		releases: snapshot.releases.length,
 		records: snapshot.records.filter(({result}) => result.ok).length,
@@ -59,20 +38,18 @@ async function saveSnapshot(context: CommandContext): Promise<Result<null>> {
 	};
 	const warnings = snapshot.warnings.map(warning => output.line(warning));
 	if (format === 'json') {
-		output.json({file: output.command(saved.value), bytes: archive.value.length, ...counts, warnings});
-		return ok(null);
+		output.json({file: output.command(saved), bytes: archive.length, ...counts, warnings});
+		return;
 	}
 
 	const contents = Object.entries(counts).map(([name, count]) => formatCount(count, name.slice(0, -1)));
 	output.print(
-		safeText`Saved ${output.command(file)} (${formatBytes(archive.value.length)}): ${output.line(contents.join(', '))}.`,
+		safeText`Saved ${output.command(file)} (${formatBytes(archive.length)}): ${output.line(contents.join(', '))}.`,
 	);
 	output.print(safeText`Open it with --from. Outside Secrets, redaction is heuristic: share it with care.`);
 	for (const warning of warnings) {
 		output.remark(warning);
 	}
-
-	return ok(null);
 }
 
 export const snapshotCommand: Command = {
@@ -92,7 +69,7 @@ export const snapshotCommand: Command = {
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const result = await saveSnapshot(context);
-		return result.ok ? 0 : context.output.problem(result.problem);
+		await saveSnapshot(context);
+		return 0;
 	},
 };

@@ -4,11 +4,12 @@ import {explainLogFile} from '../../explain/collect.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
-import {ok, type ExitCode, type Result} from '../../shared/result.ts';
+import type {ExitCode, Result} from '../../shared/result.ts';
+import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
 import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
 import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
-import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
+import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
@@ -52,16 +53,16 @@ export const readTriageLog = async (
 	session: Session,
 	files: LocalSession | null,
 	{flags, output, signal}: CommandContext,
-): Promise<Result<LogFacts | null>> => {
+): Promise<LogFacts | null> => {
 	const path = flags.text('log');
 	if (path === null || files === null) {
-		return ok(null);
+		return null;
 	}
 
-	const result = await output.drain(
+	const result = await output.finish(
 		explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal),
 	);
-	return result.ok ? ok({name: path === '-' ? 'standard input' : path, faults: result.value.findings}) : result;
+	return {name: path === '-' ? 'standard input' : path, faults: result.findings};
 };
 
 const needsAttention = ({findings}: Triage): boolean => findings.some(({severity}) => severity !== 'info');
@@ -73,38 +74,29 @@ const diagnose = async (
 	release: Result<ReleaseArgument>,
 	log: LogFacts | null,
 	context: CommandContext,
-): Promise<Result<Diagnosis>> => {
+): Promise<Diagnosis> => {
 	const {output, signal} = context;
-	const lookup = await readReleaseOrOwner(session, release, context, async ({namespace, name}) =>
-		output.drain(
-			triageAndWatchLock(
-				session,
-				{namespace, name, live: true, log, watchFor: session.watchFor ?? 0},
-				signal,
-				diagnoseRelease,
+	const {target, found} = unwrap(
+		await readReleaseOrOwner(session, release, context, async ({namespace, name}) =>
+			output.drain(
+				triageAndWatchLock(
+					session,
+					{namespace, name, live: true, log, watchFor: session.watchFor ?? 0},
+					signal,
+					diagnoseRelease,
+				),
 			),
 		),
 	);
-	if (!lookup.ok) {
-		return lookup;
-	}
-
-	const {target, found} = lookup.value;
 	const ofRelease = found && {result: found.triage, target, isRelease: true};
 	const workload = target?.objects.findLast(object => hasPods(object));
 	if (ofRelease !== null && (workload === undefined || needsAttention(ofRelease.result))) {
-		return ok(ofRelease);
+		return ofRelease;
 	}
 
 	// A healthy release says nothing about a workload that is not in its manifest, such as an operator's.
-	const own = await output.drain(triageResource(session, workload ?? target!.objects[0]!, signal));
-	if (!own.ok) {
-		return own;
-	}
-
-	return ok(
-		ofRelease !== null && !needsAttention(own.value) ? ofRelease : {result: own.value, target, isRelease: false},
-	);
+	const own = await output.finish(triageResource(session, workload ?? target!.objects[0]!, signal));
+	return ofRelease !== null && !needsAttention(own) ? ofRelease : {result: own, target, isRelease: false};
 };
 
 const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson =>
@@ -153,23 +145,14 @@ const printDiagnosis = (
 };
 
 const runTriage = async (release: Result<ReleaseArgument>, context: CommandContext): Promise<ExitCode> => {
-	const {flags, output, open, openLocal} = context;
+	const {flags, open, openLocal} = context;
 	// Open the local session first, because output uses the redactor of the session opened last.
 	const files = flags.given('log') ? await openLocal() : null;
-	const session = await open();
-
-	if (!session.ok) {
-		return output.problem(session.problem);
-	}
-
-	const log = await readTriageLog(session.value, files, context);
-	const diagnosis = log.ok ? await diagnose(session.value, release, log.value, context) : log;
-	if (!diagnosis.ok) {
-		return output.problem(diagnosis.problem);
-	}
-
-	printDiagnosis(diagnosis.value, session.value.config.runbook, context);
-	return needsAttention(diagnosis.value.result) ? 3 : 0;
+	const session = unwrap(await open());
+	const log = await readTriageLog(session, files, context);
+	const diagnosis = await diagnose(session, release, log, context);
+	printDiagnosis(diagnosis, session.config.runbook, context);
+	return needsAttention(diagnosis.result) ? 3 : 0;
 };
 
 export const status: Command = {

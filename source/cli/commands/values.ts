@@ -6,7 +6,6 @@ import type {Session} from '../../session/types.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {Mapping} from '../../shared/json.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {wrapText} from '../../shared/text-layout.ts';
 import {checkValues} from '../../values/collect.ts';
@@ -17,6 +16,7 @@ import {describeFieldsSetBy, listFieldsSetBy} from '../../values/inspect.ts';
 import {findValueMistakes} from '../../values/mistakes.ts';
 import {formatValuePath, listLeaves, parseValuePath} from '../../values/paths.ts';
 import {createValuesSubject} from '../../values/revisions.ts';
+import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson} from '../output/output.ts';
@@ -29,7 +29,7 @@ type Report = {readonly lines: readonly string[]; readonly json: Mapping; readon
 const serializeFields = (fields: readonly FieldChange[]): readonly Mapping[] =>
 	fields.map(({kind, name, path}) => ({kind, name, path: formatFieldPath(path)}));
 
-const reportMistakes = async ({session, history, release}: Target, signal: AbortSignal): Promise<Result<Report>> => {
+const reportMistakes = async ({session, history, release}: Target, signal: AbortSignal): Promise<Report> => {
 	const subject = createValuesSubject(history, release);
 	const {ignored, notChecked} = await checkValues(session, subject, limitRenderTime(signal));
 	const mistakes = findValueMistakes(subject).map(({code, path, message, advice}) => ({
@@ -42,7 +42,7 @@ const reportMistakes = async ({session, history, release}: Target, signal: Abort
 		...mistakes.map(({message}) => message),
 	];
 	const supplied = formatCount(listLeaves(release.config, false).length, 'supplied value');
-	return ok({
+	return {
 		hasProblems: messages.length > 0,
 		lines: [
 			`Found ${messages.length === 0 ? 'no mistakes' : formatCount(messages.length, 'mistake')} in the ${supplied} of revision ${release.version}.`,
@@ -60,10 +60,10 @@ const reportMistakes = async ({session, history, release}: Target, signal: Abort
 			mistakes,
 			notChecked,
 		},
-	});
+	};
 };
 
-const reportFields = async ({session, release}: Target, key: string, signal: AbortSignal): Promise<Result<Report>> => {
+const reportFields = async ({session, release}: Target, key: string, signal: AbortSignal): Promise<Report> => {
 	const path = parseValuePath(key);
 	const values = computeReleaseValues(release, 3);
 	if (path === null || lookupField(values, path) === null) {
@@ -71,7 +71,7 @@ const reportFields = async ({session, release}: Target, key: string, signal: Abo
 			key,
 			listLeaves(values, false).map(leaf => formatValuePath(leaf.path)),
 		);
-		return fail(
+		throw new CommandError(
 			'usage',
 			`Revision ${release.version} has no value ${key}.`,
 			suggestion === null
@@ -82,33 +82,25 @@ const reportFields = async ({session, release}: Target, key: string, signal: Abo
 
 	const fields = await listFieldsSetBy(session, release, path, signal);
 	const lines = describeFieldsSetBy(path, fields);
-	return fields.ok
-		? ok({hasProblems: false, lines, json: {key, fields: serializeFields(fields.value)}})
-		: fail(fields.problem.code, lines[0]!, 'Compare two runs of `helm template` on the complete chart instead.');
+	if (!fields.ok) {
+		throw new CommandError(
+			fields.problem.code,
+			lines[0]!,
+			'Compare two runs of `helm template` on the complete chart instead.',
+		);
+	}
+
+	return {hasProblems: false, lines, json: {key, fields: serializeFields(fields.value)}};
 };
 
-const loadTarget = async (context: CommandContext): Promise<Result<Target>> => {
-	const query = resolveReleaseArgument(context, valuesCommand, {maxPositionals: 2, revisions: true});
-	if (!query.ok) {
-		return query;
-	}
-
-	const session = await context.open();
-	if (!session.ok) {
-		return session;
-	}
-
-	const loaded = await context.output.drain(loadHistory(session.value, query.value, context.signal));
-	if (!loaded.ok) {
-		return loaded;
-	}
-
-	const {history} = loaded.value;
-	const selected = selectReadableRevision(
-		history,
-		query.value.revision ?? history.believed.last ?? history.revisions[0]?.revision ?? 1,
+const loadTarget = async (context: CommandContext): Promise<Target> => {
+	const query = unwrap(resolveReleaseArgument(context, valuesCommand, {maxPositionals: 2, revisions: true}));
+	const session = unwrap(await context.open());
+	const {history} = await context.output.finish(loadHistory(session, query, context.signal));
+	const selected = unwrap(
+		selectReadableRevision(history, query.revision ?? history.believed.last ?? history.revisions[0]?.revision ?? 1),
 	);
-	return selected.ok ? ok({session: session.value, history, release: selected.value.release}) : selected;
+	return {session, history, release: selected.release};
 };
 
 export const valuesCommand: Command = {
@@ -130,20 +122,13 @@ export const valuesCommand: Command = {
 			signal,
 		} = context;
 		const target = await loadTarget(context);
-		if (!target.ok) {
-			return output.problem(target.problem);
-		}
-
-		const finished = await (key === undefined
-			? reportMistakes(target.value, signal)
-			: reportFields(target.value, key, signal));
-		const report = signal.aborted ? fail('interrupted', 'Interrupted. Nothing was changed.') : finished;
-		if (!report.ok) {
-			return output.problem(report.problem);
-		}
-
-		const {history, release} = target.value;
-		const {lines, json, hasProblems} = report.value;
+		const report = key === undefined ? reportMistakes(target, signal) : reportFields(target, key, signal);
+		const {lines, json, hasProblems} = await report.finally(() => {
+			if (signal.aborted) {
+				throw new CommandError('interrupted', 'Interrupted. Nothing was changed.');
+			}
+		});
+		const {history, release} = target;
 		if (format === 'json') {
 			output.json({
 				release: serializeReleaseReference({...history.release, revision: release.version}, output),

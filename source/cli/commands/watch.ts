@@ -19,9 +19,10 @@ import {toCiLogLines} from '../../watch/ci-log.ts';
 import {concludeWatch, formatConclusionMarkdown, type Conclusion} from '../../watch/conclusion.ts';
 import {ReleaseFollower} from '../../watch/follow.ts';
 import {readHelmTarget} from '../../watch/helm-flags.ts';
-import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
-import type {Command, CommandContext} from '../command.ts';
 import {formatSection} from '../../watch/hook-logs.ts';
+import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
+import {unwrap} from '../command-error.ts';
+import type {Command, CommandContext} from '../command.ts';
 import {formatTriageSummary} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 
@@ -223,18 +224,10 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 }
 
 async function watchOtherClient(context: CommandContext, release: ReleaseArgument): Promise<number> {
-	const {output, signal} = context;
-	const opened = await openWatch(context, release);
-	if (!opened.ok) {
-		return output.problem(opened.problem);
-	}
-
-	const {session, follower} = opened.value;
-	const baseline = await follower.readBaseline(true, signal);
-	if (!baseline.ok) {
-		return output.problem(baseline.problem);
-	}
-
+	const {signal} = context;
+	const opened = unwrap(await openWatch(context, release));
+	const {session, follower} = opened;
+	unwrap(await follower.readBaseline(true, signal));
 	const {clock, watchFor} = session;
 	const seconds = watchFor ?? defaultStartWaitSeconds;
 	report(
@@ -254,7 +247,7 @@ async function watchOtherClient(context: CommandContext, release: ReleaseArgumen
 		const limit = readError !== null || isFinishing ? waitLimitMs : hasSeenOperation ? settleMs : seconds * 1000;
 		return clock.now() - activeAt >= limit;
 	}, signal);
-	const {hasFailed, readError} = await finish(context, opened.value, null, AbortSignal.timeout(finishLimitMs));
+	const {hasFailed, readError} = await finish(context, opened, null, AbortSignal.timeout(finishLimitMs));
 	return signal.aborted ? 130 : hasFailed ? 3 : readError === null ? 0 : getErrorExitCode(readError);
 }
 
@@ -278,14 +271,11 @@ export const watchCommand: Command = {
 	outputs: ['text'],
 	acceptsCommand: true,
 	async run(context) {
-		const release =
+		const release = unwrap(
 			context.options.from === null
 				? resolveReleaseArgument(context, watchCommand, {revisions: false})
-				: fail('usage', 'watch needs a cluster, because files do not change.', 'Remove --from.');
-		if (!release.ok) {
-			return context.output.problem(release.problem);
-		}
-
-		return (context.trailing.length > 0 ? watchUserCommand : watchOtherClient)(context, release.value);
+				: fail('usage', 'watch needs a cluster, because files do not change.', 'Remove --from.'),
+		);
+		return (context.trailing.length > 0 ? watchUserCommand : watchOtherClient)(context, release);
 	},
 };

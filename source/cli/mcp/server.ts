@@ -6,7 +6,7 @@ import type {CallToolResult} from '@modelcontextprotocol/sdk/types.js';
 import type {Session} from '../../session/types.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
-import {invokeCommand, reportBug, type CommandSessions} from '../call.ts';
+import {invokeCommand, reportError, type CommandSessions} from '../call.ts';
 import type {Command} from '../command.ts';
 import type {Host} from '../output/host.ts';
 import {createOutput} from '../output/output.ts';
@@ -107,7 +107,7 @@ const callTool = async (
 	const output = createOutput(host, session.redactor, false);
 	const runtime = {host, output, backends: createCallSessions(session, input)};
 	const code = await invokeCommand(command, buildToolArguments(command, input), runtime).catch((error: unknown) =>
-		reportBug(error, host, output),
+		reportError(error, host, output),
 	);
 	return formatAnswer(captured, code, input.offset ?? 0);
 };

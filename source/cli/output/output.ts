@@ -1,6 +1,6 @@
 import type {Redactor} from '../../redact/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {AsyncTask} from '../../shared/progress.ts';
+import {drainSteps, type AsyncTask} from '../../shared/progress.ts';
 import {getErrorExitCode, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
 import {
 	escapeControlCharacters,
@@ -10,6 +10,7 @@ import {
 	type SafeText,
 } from '../../shared/safe-text.ts';
 import {takeLeadingColumns} from '../../shared/text-layout.ts';
+import {unwrap} from '../command-error.ts';
 import type {Host} from './host.ts';
 
 /** A JSON value in which every string and key is either redacted or one of our own literals. */
@@ -148,6 +149,8 @@ export type Output = {
 	readonly problem: (error: AppError) => ExitCode;
 	/** Runs an operation to completion while showing its progress. */
 	readonly drain: <T>(steps: AsyncTask<T>) => Promise<Result<T>>;
+	/** Like `drain`, but ends the command if the operation fails. */
+	readonly finish: <T>(steps: AsyncTask<T>) => Promise<T>;
 	/** Whether standard output is a terminal. */
 	readonly isTerminal: boolean;
 	/** The terminal width, or null if standard output is not a terminal. */
@@ -180,6 +183,16 @@ export const createOutput = (host: Host, redactor: Redactor, color: boolean): Ou
 		host.stdout.write(safeText.endsWith('\n') || safeText === '' ? safeText : `${safeText}\n`);
 	};
 
+	const drain: Output['drain'] = async steps => {
+		const result = await drainSteps(steps, step => {
+			if (step.kind === 'progress') {
+				progress.report(line(step.what), step.done, step.total);
+			}
+		});
+		progress.clear();
+		return result;
+	};
+
 	return {
 		text: allowNull(text),
 		line: allowNull(line),
@@ -199,23 +212,8 @@ export const createOutput = (host: Host, redactor: Redactor, color: boolean): Ou
 
 			return getErrorExitCode(error);
 		},
-		async drain(steps) {
-			for (;;) {
-				const step = await steps.next();
-
-				if (step.done) {
-					progress.clear();
-					return step.value;
-				}
-
-				if (step.value.kind !== 'progress') {
-					continue;
-				}
-
-				const {what, done, total} = step.value;
-				progress.report(line(what), done, total);
-			}
-		},
+		drain,
+		finish: async steps => unwrap(await drain(steps)),
 		isTerminal: host.stdout.isTerminal,
 		columns: host.stdout.columns(),
 		color,

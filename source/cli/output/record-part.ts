@@ -10,10 +10,11 @@ import {
 import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
+import type {Result} from '../../shared/result.ts';
 import {safeLiteral, stripControlCharacters, type SafeText} from '../../shared/safe-text.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {formatUtcTime} from '../../shared/time.ts';
+import {CommandError} from '../command-error.ts';
 import type {CommandContext} from '../command.ts';
 import {serializeReleaseReference, toUtcTimestamp} from './json.ts';
 import {toSafeJson, type Output, type SafeJson} from './output.ts';
@@ -56,11 +57,11 @@ export const parseRecordPart = (
 	argument: string,
 	{flags, output, format}: Pick<CommandContext, 'flags' | 'output' | 'format'>,
 	isPrinted = true,
-): Result<ReleasePart> => {
+): ReleasePart => {
 	const part = releaseParts.find(candidate => candidate === argument);
 	if (part === undefined) {
 		const suggestion = suggestClosestMatch(argument, releaseParts);
-		return fail(
+		throw new CommandError(
 			'usage',
 			`Unknown release record part "${argument}".`,
 			suggestion === null ? `Valid parts: ${releaseParts.join(', ')}.` : `Did you mean ${suggestion}?`,
@@ -68,21 +69,23 @@ export const parseRecordPart = (
 	}
 
 	if (flags.isSet('all') && part !== 'values') {
-		return fail('usage', `--all applies only to values, not to ${part}.`);
+		throw new CommandError('usage', `--all applies only to values, not to ${part}.`);
 	}
 
 	if (flags.isSet('reveal') && flags.isSet('redacted')) {
-		return fail('usage', '--reveal and --redacted cannot be used together.', 'Remove one of the flags.');
+		throw new CommandError('usage', '--reveal and --redacted cannot be used together.', 'Remove one of the flags.');
 	}
 
 	const isExplicit = flags.isSet('reveal') || flags.isSet('redacted') || format === 'json';
-	return isPrinted && !output.isTerminal && deployableParts.has(part) && !isExplicit
-		? fail(
-				'usage',
-				`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,
-				'Pass --reveal to include the secrets, or --redacted to replace them with fingerprints.',
-			)
-		: ok(part);
+	if (isPrinted && !output.isTerminal && deployableParts.has(part) && !isExplicit) {
+		throw new CommandError(
+			'usage',
+			`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,
+			'Pass --reveal to include the secrets, or --redacted to replace them with fingerprints.',
+		);
+	}
+
+	return part;
 };
 
 /**

@@ -1,5 +1,6 @@
 import {defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {CommandError} from '../command-error.ts';
 import type {Command, CommandContext, Flag} from '../command.ts';
 
 /** A release given on the command line. Omitted parts are null. */
@@ -48,27 +49,23 @@ export const parseReleaseArgument = (
 	return revision.ok ? ok({namespace: inlineNamespace ?? namespace, name, revision: revision.value}) : revision;
 };
 
-/** Returns a `usage` error if there are too few or too many positional arguments. */
 export const checkArgumentCount = (
 	positionals: readonly string[],
 	minCount: number,
 	maxCount: number,
 	{name, usage}: Pick<Command, 'name' | 'usage'>,
-): Result<readonly string[]> => {
-	if (positionals.length >= minCount && positionals.length <= maxCount) {
-		return ok(positionals);
+): readonly string[] => {
+	const hint = `Usage: ${usage.map(line => `\`helm-triage ${line}\``).join(' or ')}.`;
+	if (positionals.length < minCount) {
+		const lack = positionals.length === 0 ? 'is missing a required argument' : 'requires another argument';
+		throw new CommandError('usage', `${name} ${lack}.`, hint);
 	}
 
-	const hint = `Usage: ${usage.map(line => `\`helm-triage ${line}\``).join(' or ')}.`;
-	return positionals.length < minCount
-		? fail(
-				'usage',
-				minCount === 1 || positionals.length === 0
-					? `${name} is missing a required argument.`
-					: `${name} requires another argument.`,
-				hint,
-			)
-		: fail('usage', `Unexpected argument "${positionals[maxCount]!}" for ${name}.`, hint);
+	if (positionals.length > maxCount) {
+		throw new CommandError('usage', `Unexpected argument "${positionals[maxCount]!}" for ${name}.`, hint);
+	}
+
+	return positionals;
 };
 
 export const revisionFlag: Flag = defineValueFlag('revision N', 'text', 'Revision to use; same as NAME@N');
@@ -91,9 +88,7 @@ export const resolveReleaseArgument = (
 ): Result<ReleaseArgument> => {
 	const {flags, options, output} = context;
 	const positionals = checkArgumentCount(context.positionals, 1, maxPositionals, command);
-	const release = positionals.ok
-		? parseReleaseArgument(positionals.value[0]!, {namespace: options.namespace, revisions: true})
-		: positionals;
+	const release = parseReleaseArgument(positionals[0]!, {namespace: options.namespace, revisions: true});
 	if (!release.ok) {
 		return release;
 	}
