@@ -1,7 +1,7 @@
 /** Triage for the front ends: a rollback is recommended only after the rollback action's own preflight. */
 import {createCachedSession} from '../session/cache.ts';
 import type {CachedSession, Session} from '../session/types.ts';
-import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {drainSteps, forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
 	collectReleaseFacts,
@@ -155,17 +155,14 @@ export async function* diagnoseRelease(
 	}
 
 	const {facts, ...loaded} = read.value;
-	const steps = diagnoseFacts(cachedSession, read.value, signal);
-	for (;;) {
-		const {done, value} = await steps.next();
-		if (done) {
-			if (value.ok) {
-				await rememberDiagnosis(session, facts, value.value);
-			}
-
-			return value.ok ? ok({...loaded, triage: value.value}) : value;
-		}
-
-		yield value.kind === 'partial' ? {kind: 'partial', value: {...loaded, triage: value.value}} : value;
+	const diagnosis = yield* mapPartials(diagnoseFacts(cachedSession, read.value, signal), partial => ({
+		...loaded,
+		triage: partial,
+	}));
+	if (!diagnosis.ok) {
+		return diagnosis;
 	}
+
+	await rememberDiagnosis(session, facts, diagnosis.value);
+	return ok({...loaded, triage: diagnosis.value});
 }

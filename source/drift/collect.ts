@@ -20,7 +20,7 @@ import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts
 import {listKindsInHistory, readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {formatCount} from '../shared/format.ts';
-import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {createProgressStep, forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
 	compareStoredResource,
@@ -251,22 +251,16 @@ export async function* loadHistoryForDrift(
 		}
 	};
 
-	const steps = loadHistory(session, query, signal);
-	let step = await steps.next();
-	for (; step.done !== true; step = await steps.next()) {
+	const loaded = yield* mapPartials(loadHistory(session, query, signal), partial => {
 		// The release exists, so the common kinds can be listed while its records are read.
-		if (step.value.kind === 'partial') {
-			void prefetch(step.value.value);
-		}
-
-		yield step.value;
+		void prefetch(partial);
+		return partial;
+	});
+	if (loaded.ok) {
+		await prefetch(loaded.value);
 	}
 
-	if (step.value.ok) {
-		await prefetch(step.value.value);
-	}
-
-	return step.value;
+	return loaded;
 }
 
 type DriftQuery = ReleaseQuery & {

@@ -15,7 +15,7 @@ import type {CachedSession} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
 import type {JsonValue} from '../shared/json.ts';
 import type {ProgressStep} from '../shared/progress.ts';
-import {fail, ok, type AppError, type MaybeKnown, type Result} from '../shared/result.ts';
+import {fail, ok, type MaybeKnown, type Result} from '../shared/result.ts';
 import {compareObjects, createApplyFailureWarnings, isOwnedByOtherManager, normalizeDifference} from './compare.ts';
 import {buildDesiredObject, readHelmOwnership} from './desired.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
@@ -214,35 +214,16 @@ export async function* runDriftDryRuns(
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, Result<ReadonlyMap<string, DriftDryRunResult>>, void> {
 	const present = objects.filter(({live}) => live !== null);
-	const dryRuns = mapConcurrently(
+	const results = yield* mapConcurrently(
 		present,
-		maxConcurrentDryRuns,
+		{limit: maxConcurrentDryRuns, what: 'running server-side dry runs'},
 		async ({desired}) => dryRunResource(cluster, desired, signal),
 		result => !result.ok,
 	);
-	for (;;) {
-		const step = await dryRuns.next();
-		if (!step.done) {
-			yield {kind: 'progress', what: 'running server-side dry runs', done: step.value, total: present.length};
-			continue;
-		}
-
-		const responses = step.value;
-		const failure = responses.find(
-			(response): response is {readonly ok: false; readonly problem: AppError} => response?.ok === false,
-		);
-		return (
-			failure ??
-			ok(
-				new Map(
-					present.flatMap(({address}, index) => {
-						const response = responses[index];
-						return response?.ok === true ? [[address, response.value] as const] : [];
-					}),
-				),
-			)
-		);
-	}
+	const entries = results.flatMap((result, index) =>
+		result?.ok ? [[present[index]!.address, result.value] as const] : [],
+	);
+	return results.find(result => result?.ok === false) ?? ok(new Map(entries));
 }
 
 /** The context shared by all resources in one drift check. */

@@ -16,11 +16,11 @@ import type {Connection} from './http/connection.ts';
 import {parseJsonResponse} from './http/exchange.ts';
 import type {KubernetesTarget} from './kubeconfig/context.ts';
 import {listObjects} from './list.ts';
+import {kubeletLogErrorPattern} from './log-lines.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
 import {parseLiveObjectMetadata, type LiveObjectMetadata} from './object-metadata.ts';
 import {readObjects} from './read-objects.ts';
-import {buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';
-import {kubeletLogErrorPattern} from './log-lines.ts';
+import {isPathSegment} from './resource-path.ts';
 import type {Cluster, LogQuery, PermissionQuery} from './types.ts';
 
 type AuthorizationReviewResource = 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews';
@@ -332,30 +332,6 @@ export const createKubernetesCluster = (
 				: ok({context, server, namespace, uid: kubeSystem.ok ? (kubeSystem.value?.uid ?? null) : null});
 		},
 		discover: kinds.discover,
-		async getMetadata(target, signal) {
-			const finder = await kinds.finder([target], signal);
-			if (!finder.ok) {
-				return finder;
-			}
-
-			const served = finder.value(target);
-			if (!served.ok || served.value === null) {
-				return served.ok ? ok(null) : served;
-			}
-
-			const resource: ResourceCollection = {
-				served: served.value,
-				namespace: served.value.namespaced ? (target.namespace ?? location.namespace) : null,
-			};
-			return [target.name, resource.namespace ?? target.name].every(isPathSegment)
-				? fetchObjectMetadata(
-						connection,
-						buildObjectPath(resource, target.name),
-						describeApiRequest(resource, 'get', target.name),
-						signal,
-					)
-				: ok(null);
-		},
 		read: async (targets, signal) =>
 			readObjects({connection, kinds, limit, namespace: location.namespace}, targets, signal),
 		async list(query, signal) {

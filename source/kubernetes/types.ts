@@ -1,6 +1,5 @@
 import type {JsonValue} from '../shared/json.ts';
 import type {Result} from '../shared/result.ts';
-import type {LiveObjectMetadata} from './object-metadata.ts';
 import type {PropagationPolicy, ResourcePatchContent} from './object-patch.ts';
 import type {ObjectName} from './resource-name.ts';
 
@@ -153,11 +152,6 @@ export type Cluster = {
 	 * offline input that has no discovery data.
 	 */
 	readonly discover: (signal: AbortSignal) => Promise<Result<Discovery>>;
-	/**
-	 * Reads a live resource's metadata, or null if it does not exist. Errors: `forbidden`, or `not-found` if the
-	 * offline input does not cover it.
-	 */
-	readonly getMetadata: (target: ObjectName, signal: AbortSignal) => Promise<Result<LiveObjectMetadata | null>>;
 	/**
 	 * Reads live resources and returns one result per target, in order, so a `forbidden` error does not affect the
 	 * others. The namespace defaults to the session's.

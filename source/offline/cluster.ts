@@ -1,7 +1,7 @@
 /** Serves dumped, recorded and simulated resources through one read-only `Cluster`. */
 import {setImmediate} from 'node:timers/promises';
 import {selectLogLines} from '../kubernetes/log-lines.ts';
-import {compareResourceVersions, parseLiveObjectMetadata} from '../kubernetes/object-metadata.ts';
+import {compareResourceVersions} from '../kubernetes/object-metadata.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {parseFieldSelector, parseLabelSelector} from '../kubernetes/selectors.ts';
 import type {Cluster, ListQuery, ResourceLookup} from '../kubernetes/types.ts';
@@ -179,16 +179,6 @@ export const createOfflineCluster = (
 					? fail('not-found', `${label} contains no API discovery data.`, useClusterHint)
 					: ok({kinds: facts.kinds, unavailableGroups: []}),
 			),
-		async getMetadata(target, signal) {
-			return withStore(signal, async store => {
-				const [read = failNotSaved(label, target)] = await readResources(store, [target]);
-				if (!read.ok || read.value.found === 'unseen') {
-					return read.ok ? failNotSaved(label, target) : read;
-				}
-
-				return ok(read.value.found === 'here' ? parseLiveObjectMetadata(read.value.value) : null);
-			});
-		},
 		async read(targets, signal) {
 			const results = await withStore(signal, async store => ok(await readResources(store, targets)));
 			return results.ok ? results.value : targets.map(() => results);

@@ -32,16 +32,9 @@ export async function* mapWithProgress<In, Out>(
 	label: string,
 	mapper: (item: In) => Promise<Result<Out>>,
 ): AsyncGenerator<ProgressStep, ReadonlyArray<Result<Out>>, void> {
-	const steps = mapConcurrently(items, maxConcurrentReleases, mapper, isFatal);
-	for (;;) {
-		const step = await steps.next();
-		if (step.done) {
-			const fatal = step.value.find(result => isFatal(result));
-			return step.value.map(result => result ?? fatal!);
-		}
-
-		yield {kind: 'progress', what: label, done: step.value, total: items.length};
-	}
+	const results = yield* mapConcurrently(items, {limit: maxConcurrentReleases, what: label}, mapper, isFatal);
+	const fatal = results.find(result => isFatal(result));
+	return results.map(result => result ?? fatal!);
 }
 
 /** Shares responses by namespace, so that they can be freed together. Cluster-wide responses are under null. */

@@ -2,7 +2,7 @@ import {getRecordCacheKey} from '../kubernetes/object-metadata.ts';
 import {buildReleaseRows} from '../release/history/summaries.ts';
 import type {ReleaseRecord, ReleaseRow} from '../release/history/types.ts';
 import type {ReleaseRecordListing} from '../release/storage/types.ts';
-import type {AsyncTask, TaskUpdate} from '../shared/progress.ts';
+import {forwardProgress, mapPartials, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {ok, type Result} from '../shared/result.ts';
 import {readRecords, withCachedPayload} from './load-history.ts';
 import type {Session} from './types.ts';
@@ -58,37 +58,24 @@ export async function* listReleases(
 			listing.objects.map(object => withCachedPayload(session, object)),
 		);
 	const steps = session.store.list({namespace, name: null}, signal);
-	for (;;) {
-		const step = await steps.next();
-		if (!step.done) {
-			if (step.value.kind === 'progress') {
-				yield step.value;
-			} else if (partial) {
-				yield {kind: 'partial', value: buildFromCache(step.value.value)};
-			}
-
-			continue;
-		}
-
-		const result = step.value;
-		if (!result.ok) {
-			return result;
-		}
-
-		const listed = buildFromCache(result.value);
-		if (!check && listed.rows.length > checkUpTo) {
-			return ok(listed);
-		}
-
-		if (partial) {
-			yield {kind: 'partial', value: listed};
-		}
-
-		const verified = yield* verifyLatestRecords(session, result.value, signal);
-		return verified.ok || check || signal.aborted
-			? verified
-			: ok(buildFromCache({...result.value, readErrors: [...result.value.readErrors, verified.problem]}));
+	const result = yield* partial ? mapPartials(steps, buildFromCache) : forwardProgress(steps);
+	if (!result.ok) {
+		return result;
 	}
+
+	const listed = buildFromCache(result.value);
+	if (!check && listed.rows.length > checkUpTo) {
+		return ok(listed);
+	}
+
+	if (partial) {
+		yield {kind: 'partial', value: listed};
+	}
+
+	const verified = yield* verifyLatestRecords(session, result.value, signal);
+	return verified.ok || check || signal.aborted
+		? verified
+		: ok(buildFromCache({...result.value, readErrors: [...result.value.readErrors, verified.problem]}));
 }
 
 /**

@@ -142,40 +142,30 @@ type RecordBatchResult = {readonly records: readonly ReleaseRecord[]; readonly r
 export async function* readRecords(
 	session: RecordReadSession,
 	objects: readonly StoredObject[],
-	{limit: concurrency, what: progressLabel}: {readonly limit: number; readonly what: string},
+	options: {readonly limit: number; readonly what: string},
 	signal: AbortSignal,
 ): AsyncGenerator<TaskUpdate<never>, Result<RecordBatchResult>, void> {
-	const reads = mapConcurrently(
+	const results = yield* mapConcurrently(
 		objects,
-		concurrency,
+		options,
 		async object => readRecordIfAccessible(session, object, signal),
 		result => !result.ok || signal.aborted,
 	);
-	for (;;) {
-		const step = await reads.next();
-		if (!step.done) {
-			yield {kind: 'progress', what: progressLabel, done: step.value, total: objects.length};
-			continue;
-		}
-
-		if (signal.aborted) {
-			return fail('interrupted', 'Interrupted while reading release records.');
-		}
-
-		const failed = step.value.find(result => result?.ok === false);
-		if (failed?.ok === false) {
-			return failed;
-		}
-
-		const read = step.value.filter(result => result?.ok === true).map(({value}) => value);
-		const readErrors = new Map(
-			read.flatMap(({readError: error}) => (error === null ? [] : [[error.message, error]])),
-		);
-		return ok({
-			records: read.map(({record}) => record).filter(record => record !== null),
-			readErrors: readErrors.values().toArray(),
-		});
+	if (signal.aborted) {
+		return fail('interrupted', 'Interrupted while reading release records.');
 	}
+
+	const failed = results.find(result => result?.ok === false);
+	if (failed?.ok === false) {
+		return failed;
+	}
+
+	const read = results.filter(result => result?.ok === true).map(({value}) => value);
+	const readErrors = new Map(read.flatMap(({readError: error}) => (error === null ? [] : [[error.message, error]])));
+	return ok({
+		records: read.map(({record}) => record).filter(record => record !== null),
+		readErrors: readErrors.values().toArray(),
+	});
 }
 
 export type LoadedHistory = {

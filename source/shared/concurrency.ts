@@ -1,4 +1,5 @@
 import pLimit from 'p-limit';
+import type {ProgressStep} from './progress.ts';
 
 /** An iterator result and the index of the generator that produced it. */
 type MergedGeneratorStep<S, R> = {readonly walk: number; readonly step: IteratorResult<S, R>};
@@ -39,15 +40,14 @@ export async function* mergeGenerators<S, R>(
 /**
  * Maps items with limited concurrency, preserving order. Once `shouldStop` returns true for a result, items that have
  * not started map to null. `mapper` must return expected failures rather than reject.
- * @yields The number of results collected so far.
  */
 export async function* mapConcurrently<In, Out>(
 	items: readonly In[],
-	concurrency: number,
+	{limit, what}: {readonly limit: number; readonly what: string},
 	mapper: (item: In) => Promise<Out>,
 	shouldStop: (result: Out) => boolean,
-): AsyncGenerator<number, ReadonlyArray<Out | null>, void> {
-	const run = pLimit(concurrency);
+): AsyncGenerator<ProgressStep, ReadonlyArray<Out | null>, void> {
+	const run = pLimit(limit);
 	let isStopped = false;
 	const tasks = items.map(async item =>
 		run(async () => {
@@ -67,7 +67,7 @@ export async function* mapConcurrently<In, Out>(
 	try {
 		for (const task of tasks) {
 			results.push(await task);
-			yield results.length;
+			yield {kind: 'progress', what, done: results.length, total: items.length};
 		}
 	} finally {
 		run.clearQueue();

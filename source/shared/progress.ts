@@ -10,41 +10,43 @@ export type AsyncTask<T> = AsyncGenerator<TaskUpdate<T>, Result<T>, void>;
 
 export type ProgressStep = Extract<TaskUpdate<never>, {readonly kind: 'progress'}>;
 
-/** Runs a nested operation, forwarding its progress and discarding its partial values. */
-export async function* forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<ProgressStep, Result<T>, void> {
+/** Yields what `map` makes of each step, unless that is null, and returns the generator's final value. */
+export async function* mapSteps<S, U, R>(
+	steps: AsyncGenerator<S, R, void>,
+	map: (step: S) => U | null,
+): AsyncGenerator<U, R, void> {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
 			return step.value;
 		}
 
-		if (step.value.kind === 'progress') {
-			yield step.value;
+		const mapped = map(step.value);
+		if (mapped !== null) {
+			yield mapped;
 		}
 	}
 }
 
+/** Runs a nested operation, forwarding its progress and discarding its partial values. */
+export const forwardProgress = <T>(task: AsyncTask<T>): AsyncGenerator<ProgressStep, Result<T>, void> =>
+	mapSteps(task, step => (step.kind === 'progress' ? step : null));
+
 /** Runs a nested operation and converts its partial values. `label` is put before its progress messages. */
-export async function* mapPartials<T, U>(
+export const mapPartials = <T, U>(
 	task: AsyncTask<T>,
 	map: (value: T) => U,
 	label = '',
-): AsyncGenerator<TaskUpdate<U>, Result<T>, void> {
-	for (;;) {
-		const {done, value: step} = await task.next();
-		if (done) {
-			return step;
-		}
-
-		yield step.kind === 'partial' ? {kind: 'partial', value: map(step.value)} : {...step, what: label + step.what};
-	}
-}
+): AsyncGenerator<TaskUpdate<U>, Result<T>, void> =>
+	mapSteps(task, step =>
+		step.kind === 'partial' ? {kind: 'partial', value: map(step.value)} : {...step, what: label + step.what},
+	);
 
 /** Creates an indeterminate progress event. */
-export const createProgressStep = (label: string): ProgressStep => ({
+export const createProgressStep = (label: string, done = 0): ProgressStep => ({
 	kind: 'progress',
 	what: label,
-	done: 0,
+	done,
 	total: null,
 });
 

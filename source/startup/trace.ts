@@ -170,12 +170,6 @@ const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 		({kinds, unavailableGroups: unanswered}) =>
 			`${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`,
 	),
-	getMetadata: traced(
-		trace,
-		cluster.getMetadata,
-		([target]) => `get metadata of ${formatResourceAddress(target)}`,
-		object => (object === null ? 'absent' : `resourceVersion ${object.resourceVersion ?? 'unknown'}`),
-	),
 	async read(targets, signal) {
 		const responses = await cluster.read(targets, signal);
 		trace(

@@ -40,7 +40,6 @@ const createFakeCluster = ({objects = [], refuse, log, onList}: ClusterState, ca
 	return {
 		identity: unused,
 		discover: unused,
-		getMetadata: unused,
 		read: unused,
 		dryRunApply: unused,
 		checkAccess: unused,

@@ -218,93 +218,53 @@ describe('API discovery', () => {
 	});
 });
 
-describe('getMetadata', () => {
-	it('requests only the metadata of a resource', async () => {
-		const {server, cluster} = await serveWithGroups();
-		const stored = server.put({
-			kind: 'ConfigMap',
-			metadata: {
-				namespace: 'shop',
-				name: 'settings',
-				labels: {a: 'b'},
-				managedFields: [{manager: 'kubectl', operation: 'Update', time: '2026-11-02T04:00:00Z'}],
-			},
-			data: {secret: 'x'},
-		});
-		expect(
-			await cluster.getMetadata(
-				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'settings'},
-				neverAborted,
-			),
-		).toEqual({
-			ok: true,
-			value: {
-				uid: stored.metadata.uid,
-				resourceVersion: stored.metadata.resourceVersion,
-				labels: {a: 'b'},
-				annotations: {},
-				writers: [{manager: 'kubectl', operation: 'Update', subresource: null, time: '2026-11-02T04:00:00Z'}],
-			},
-		});
-		expect(server.requests.at(-1)!.headers.accept).toBe(
-			'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json',
-		);
-	});
-
-	it('returns null for a missing resource, an unknown kind or an invalid name', async () => {
-		const {server, cluster} = await serveWithGroups();
-		const getMetadata = async (apiVersion: string, kind: string, name: string): Promise<unknown> =>
-			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, neverAborted);
-		expect(await getMetadata('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
-		expect(await getMetadata('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
-		const asked = server.requests.length;
-		expect(await getMetadata('v1', 'ConfigMap', '..')).toEqual({ok: true, value: null});
-		expect(await getMetadata('v1', 'ConfigMap', 'a/b')).toEqual({ok: true, value: null});
-		expect(server.requests).toHaveLength(asked);
-	});
-
+describe('read', () => {
 	it('fails when the API group is unavailable', async () => {
 		const {cluster} = await serveWithGroups();
 		expect(
-			await cluster.getMetadata(
-				{apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', namespace: 'shop', name: 'x'},
+			await cluster.read(
+				[{apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', namespace: 'shop', name: 'x'}],
 				neverAborted,
 			),
-		).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'server-error',
-				message: 'The API metrics.k8s.io/v1beta1 is unavailable, so PodMetrics resources cannot be read.',
+		).toMatchObject([
+			{
+				ok: false,
+				problem: {
+					code: 'server-error',
+					message: 'The API metrics.k8s.io/v1beta1 is unavailable, so PodMetrics resources cannot be read.',
+				},
 			},
-		});
+		]);
 	});
 
 	it('names the missing permission', async () => {
 		const {cluster} = await serveWithGroups({checkAccess: ({resource}) => resource !== 'configmaps'});
 		expect(
-			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, neverAborted),
-		).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'forbidden',
-				message:
-					'Cannot get ConfigMap x in namespace payments: user "admin" lacks permission to get configmaps in that namespace.',
+			await cluster.read([{apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}], neverAborted),
+		).toMatchObject([
+			{
+				ok: false,
+				problem: {
+					code: 'forbidden',
+					message:
+						'Cannot get ConfigMap x in namespace payments: user "admin" lacks permission to get configmaps in that namespace.',
+				},
 			},
-		});
+		]);
 	});
 
 	it('caches discovery and refreshes it for an unknown kind', async () => {
 		const {server, cluster} = await serveWithGroups();
 		const target = {apiVersion: 'v1', kind: 'Namespace', namespace: null, name: 'kube-system'};
-		await cluster.getMetadata(target, neverAborted);
-		await cluster.getMetadata(target, neverAborted);
+		await cluster.read([target], neverAborted);
+		await cluster.read([target], neverAborted);
 		expect(server.requests.map(({path}) => path)).toEqual([
 			'/api',
 			'/apis',
 			'/api/v1/namespaces/kube-system',
 			'/api/v1/namespaces/kube-system',
 		]);
-		await cluster.getMetadata({...target, kind: 'New'}, neverAborted);
+		await cluster.read([{...target, kind: 'New'}], neverAborted);
 		expect(server.requests).toHaveLength(6);
 	});
 });

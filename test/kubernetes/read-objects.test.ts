@@ -283,7 +283,6 @@ describe('requests', () => {
 		await Promise.all([
 			cluster.read([configMap('x')], neverAborted),
 			cluster.read([deployment('x')], neverAborted),
-			cluster.getMetadata(configMap('y'), neverAborted),
 		]);
 		expect(server.requests.filter(({path}) => path === '/apis')).toHaveLength(1);
 	});

@@ -52,7 +52,6 @@ const recordRounds = async (scenario: string, run: Run): Promise<string[][]> => 
 			...cluster,
 			discover: delay('discover', cluster.discover),
 			identity: delay('identity', cluster.identity),
-			getMetadata: delay('metadata', cluster.getMetadata),
 			read: delay('read', cluster.read),
 			list: delay('list', cluster.list),
 			log: delay('log', cluster.log),

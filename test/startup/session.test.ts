@@ -217,7 +217,6 @@ describe('--trace', () => {
 		const api = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
 		await session.cluster!.identity(neverAborted);
 		await session.cluster!.discover(neverAborted);
-		await session.cluster!.getMetadata(api, neverAborted);
 		await session.cluster!.read([api, {...api, name: 'gone'}], neverAborted);
 		await session.cluster!.list(
 			{apiVersion: 'v1', kind: 'Pod', namespace: 'nowhere', labelSelector: 'a=b', fieldSelector: null, limit: 3},
@@ -267,7 +266,6 @@ describe('--trace', () => {
 		for (const [asked, answered] of [
 			['get cluster identity', /^[\d\-a-f]{36}$/v],
 			['discover API resources', /^\d+ kinds$/v],
-			['get metadata of Deployment.apps/payments/api', /^resourceVersion \d+$/v],
 			['read 2 resources', /^1 here, 1 absent$/v],
 			['list Pod (v1) in nowhere, with a=b, at most 3', /^0 resources$/v],
 			['get logs of payments/api-1, container api, previous instance', /^none$/v],

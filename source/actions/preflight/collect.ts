@@ -153,26 +153,13 @@ export async function* dryRunResources(
 	targets: readonly DryRunTarget[],
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, ReadonlyMap<string, DryRunResult>, void> {
-	const dryRuns = mapConcurrently(
+	const entries = yield* mapConcurrently(
 		targets,
-		maxConcurrentDryRuns,
-		async target => dryRunResource(cluster, target, signal),
+		{limit: maxConcurrentDryRuns, what: 'running server-side dry runs'},
+		async target => [target.address, await dryRunResource(cluster, target, signal)] as const,
 		() => signal.aborted,
 	);
-	for (;;) {
-		const step = await dryRuns.next();
-		if (!step.done) {
-			yield {kind: 'progress', what: 'running server-side dry runs', done: step.value, total: targets.length};
-			continue;
-		}
-
-		return new Map(
-			targets.flatMap(({address}, index) => {
-				const result = step.value[index];
-				return result === null || result === undefined ? [] : [[address, result] as const];
-			}),
-		);
-	}
+	return new Map(entries.filter(entry => entry !== null));
 }
 
 type AddressedResource = ObjectName & {readonly address: string};

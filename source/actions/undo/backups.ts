@@ -1,9 +1,8 @@
+import pLimit from 'p-limit';
 import {buildAuditEntries, matchesCluster} from '../../audit/entries.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
 import {isRecordFile, parseBackup, type SavedPlan} from '../../session/backups.ts';
 import type {Session} from '../../session/types.ts';
-import {mapConcurrently} from '../../shared/concurrency.ts';
-import {drainSteps} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {isBackupOfRelease, type LocalBackup} from '../plan/saved-plan.ts';
 
@@ -24,23 +23,16 @@ export const listBackupSummaries = async ({
 		return ids;
 	}
 
-	const summaries = await drainSteps(
-		mapConcurrently(
-			ids.value,
-			maxConcurrentBackupReads,
-			async (id): Promise<BackupSummary> => {
-				const read = await files.readBackup(id);
-				const saved = read.ok ? parseBackup(id, read.value) : read;
-				return {
-					id,
-					plan: saved.ok ? saved.value.plan : null,
-					records: read.ok ? read.value.filter(file => isRecordFile(file)).length : 0,
-				};
-			},
-			() => false,
-		),
-	);
-	return ok(summaries.filter(backup => backup !== null));
+	const summaries = await pLimit(maxConcurrentBackupReads).map(ids.value, async (id): Promise<BackupSummary> => {
+		const read = await files.readBackup(id);
+		const saved = read.ok ? parseBackup(id, read.value) : read;
+		return {
+			id,
+			plan: saved.ok ? saved.value.plan : null,
+			records: read.ok ? read.value.filter(file => isRecordFile(file)).length : 0,
+		};
+	});
+	return ok(summaries);
 };
 
 /**

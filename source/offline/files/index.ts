@@ -2,23 +2,12 @@ import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {NonRecordObject} from '../../release/input/read-objects.ts';
 import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
+import {findMaxOrNull} from '../../shared/time.ts';
 import type {DumpFile, DumpSource, ParsedFile, WalkEntry} from './source.ts';
 
 const parseOptionalTime = (value: unknown): number | null => {
 	const time = typeof value === 'string' ? Date.parse(value) : NaN;
 	return Number.isNaN(time) ? null : time;
-};
-
-/** Ignores nulls, and returns null if no time is known. */
-export const findLatestTime = (times: ReadonlyArray<number | null>): number | null => {
-	let newest: number | null = null;
-	for (const time of times) {
-		if (time !== null && (newest === null || time > newest)) {
-			newest = time;
-		}
-	}
-
-	return newest;
 };
 
 /**
@@ -28,7 +17,7 @@ export const findLatestTime = (times: ReadonlyArray<number | null>): number | nu
  * such as a certificate's expiry, may be in the future. Either could make a lock look older than it is.
  */
 const findLatestServerTime = (records: readonly StoredObject[], others: readonly NonRecordObject[]): number | null =>
-	findLatestTime(
+	findMaxOrNull(
 		[
 			...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
 			...others.flatMap(({value}) => {

@@ -2,16 +2,17 @@ import {stat} from 'node:fs/promises';
 import {
 	compareResourceVersions,
 	getRecordCacheKey,
+	type StorageDriver,
 	type StoredObject,
 	type StoredRecord,
-	type StorageDriver,
 } from '../../kubernetes/object-metadata.ts';
 import {isRecordInScope} from '../../release/history/identity.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../release/input/parse-input.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseStore} from '../../release/storage/types.ts';
-import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
+import {mapPartials, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {findLatestTime, type FolderIndex, type IndexedFile} from './index.ts';
+import {findMaxOrNull} from '../../shared/time.ts';
+import type {FolderIndex, IndexedFile} from './index.ts';
 import {describeFile, type DumpFile} from './source.ts';
 
 /** Wraps a store so that it lists only the records of one storage driver. */
@@ -23,17 +24,8 @@ export const filterDriver = (store: ReleaseStore, driver: StorageDriver): Releas
 	return {
 		...store,
 		async *list(scope, signal) {
-			const steps = store.list(scope, signal);
-			for (;;) {
-				const step = await steps.next();
-				if (step.done === true) {
-					return step.value.ok ? {ok: true, value: filterListing(step.value.value)} : step.value;
-				}
-
-				yield step.value.kind === 'partial'
-					? {kind: 'partial', value: filterListing(step.value.value)}
-					: step.value;
-			}
+			const listing = yield* mapPartials(store.list(scope, signal), filterListing);
+			return listing.ok ? ok(filterListing(listing.value)) : listing;
 		},
 	};
 };
@@ -137,7 +129,7 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 			objects: deduplicateRecords(indexedFiles.flatMap(({objects}) => objects)).filter(object =>
 				isRecordInScope(object, scope),
 			),
-			serverTime: serverTime ?? findLatestTime(indexedFiles.map(({newest}) => newest)),
+			serverTime: serverTime ?? findMaxOrNull(indexedFiles.map(({newest}) => newest)),
 			serverTimeIsFloor: true,
 			narrowedTo: null,
 			readErrors,

@@ -17,8 +17,9 @@ import {
 } from '../../kubernetes/resource-path.ts';
 import {mergeGenerators} from '../../shared/concurrency.ts';
 import {isApiObject} from '../../shared/json.ts';
-import type {AsyncTask} from '../../shared/progress.ts';
+import {createProgressStep, mapPartials, mapSteps, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {findMaxOrNull} from '../../shared/time.ts';
 import {getRecordPayload} from '../record/storage-object.ts';
 import type {ReleaseRecordListing, ReleaseStore} from './types.ts';
 
@@ -145,11 +146,6 @@ const helmOwnerSelector = 'owner=helm';
 
 const emptyMetadataList: MetadataList = {objects: [], others: 0, resourceVersion: null, serverTime: null};
 
-const findLatestTime = (times: ReadonlyArray<number | null>): number | null => {
-	const known = times.filter(time => time !== null);
-	return known.length === 0 ? null : Math.max(...known);
-};
-
 const toRecordListing = (list: MetadataList): ReleaseRecordListing => ({
 	objects: list.objects,
 	serverTime: list.serverTime,
@@ -164,17 +160,8 @@ const mergeRecordListings = (first: MetadataList, second: MetadataList): Release
 	// The first list is the older one, so a watch that starts there misses nothing.
 	resourceVersion: first.resourceVersion,
 	objects: mergeRecordLists(first.objects, second.objects),
-	serverTime: findLatestTime([first.serverTime, second.serverTime]),
+	serverTime: findMaxOrNull([first.serverTime, second.serverTime]),
 	others: first.others + second.others,
-});
-
-const createListProgress = (
-	done: number,
-): {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: null} => ({
-	kind: 'progress',
-	what: 'records',
-	done,
-	total: null,
 });
 
 /**
@@ -196,14 +183,8 @@ async function* listRecordsForRelease(
 		{kind, namespace, labelSelector: `${helmOwnerSelector},name=${name}`, onHeaders: null},
 		signal,
 	);
-	for (;;) {
-		const step = await list.next();
-		if (step.done === true) {
-			return step.value.ok ? ok(toRecordListing(step.value.value)) : step.value;
-		}
-
-		yield createListProgress(step.value);
-	}
+	const result = yield* mapSteps(list, count => createProgressStep('records', count));
+	return result.ok ? ok(toRecordListing(result.value)) : result;
 }
 
 /** Starts the list after `gate` resolves. */
@@ -246,7 +227,7 @@ async function* listAllRecords(
 		for await (const {walk: listIndex, step} of listSteps) {
 			if (step.done !== true) {
 				counts[listIndex] = step.value;
-				yield createListProgress(counts[0]! + counts[1]!);
+				yield createProgressStep('records', counts[0]! + counts[1]!);
 				continue;
 			}
 
@@ -265,26 +246,13 @@ async function* listAllRecords(
 		}
 
 		const first = lists[0]!;
-		let second = lists[1]!;
-		if ((compareResourceVersions(second.resourceVersion, first.resourceVersion) ?? -1) < 0) {
-			const retry = request(supersededSelector, null);
-			for (;;) {
-				const step = await retry.next();
-				if (step.done !== true) {
-					yield createListProgress(counts[0]! + step.value);
-					continue;
-				}
-
-				if (!step.value.ok) {
-					return step.value;
-				}
-
-				second = step.value.value;
-				break;
-			}
-		}
-
-		return ok(mergeRecordListings(first, second));
+		const isOutdated = (compareResourceVersions(lists[1]!.resourceVersion, first.resourceVersion) ?? -1) < 0;
+		const second = isOutdated
+			? yield* mapSteps(request(supersededSelector, null), count =>
+					createProgressStep('records', counts[0]! + count),
+				)
+			: ok(lists[1]!);
+		return second.ok ? ok(mergeRecordListings(first, second.value)) : second;
 	} finally {
 		controller.abort();
 		firstResponse.resolve();
@@ -329,25 +297,15 @@ async function* listRecordsClusterWide(
 		narrowedTo: fallbackNamespace,
 		readErrors: [readError],
 	});
-	for (;;) {
-		const step = await namespaced.next();
-		if (step.done === true) {
-			if (step.value.ok) {
-				return ok(markPartial(step.value.value));
-			}
-
-			const {code, message, hint} = step.value.problem;
-			return code === 'forbidden'
-				? fail(
-						code,
-						message,
-						`${hint ?? ''} If you only have access to one namespace, pass -n NAMESPACE.`.trim(),
-					)
-				: step.value;
-		}
-
-		yield step.value.kind === 'partial' ? {kind: 'partial', value: markPartial(step.value.value)} : step.value;
+	const result = yield* mapPartials(namespaced, markPartial);
+	if (result.ok) {
+		return ok(markPartial(result.value));
 	}
+
+	const {code, message, hint} = result.problem;
+	return code === 'forbidden'
+		? fail(code, message, `${hint ?? ''} If you only have access to one namespace, pass -n NAMESPACE.`.trim())
+		: result;
 }
 
 /**

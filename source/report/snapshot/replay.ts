@@ -1,5 +1,5 @@
 import {selectLogLines} from '../../kubernetes/log-lines.ts';
-import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {parseFieldSelector, parseLabelSelector} from '../../kubernetes/selectors.ts';
 import type {Cluster, ListQuery, PermissionQuery, ResourceLookup} from '../../kubernetes/types.ts';
@@ -7,12 +7,12 @@ import {isRecordInScope} from '../../release/history/identity.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import type {RedactedRecord} from '../../release/record/decode-record.ts';
 import type {ReleaseStore} from '../../release/storage/types.ts';
+import {formatReleaseName} from '../../scan/shared-reads.ts';
 import type {Session} from '../../session/types.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {createProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
-import {formatReleaseName} from '../../scan/shared-reads.ts';
 import type {Snapshot} from './archive.ts';
 import {placeholderPattern} from './redact.ts';
 
@@ -109,14 +109,6 @@ function replayCluster(snapshot: Snapshot): Cluster {
 		discover: async () => snapshot.discovery,
 		list: async query => list(query),
 		read: async targets => targets.map(target => read(target)),
-		async getMetadata(target) {
-			const result = read(target);
-			if (!result.ok || result.value.found === 'unseen') {
-				return result.ok ? failNotSaved(`${target.kind} ${target.name}`) : result;
-			}
-
-			return ok(result.value.found === 'here' ? parseLiveObjectMetadata(result.value.value) : null);
-		},
 		async log(query) {
 			const keys = ['namespace', 'pod', 'container', 'previous', 'fromStart'] as const;
 			const saved =

@@ -349,7 +349,7 @@ export const readOrphanedResources = async (
 	const lists = await drainSteps(
 		mapConcurrently(
 			kinds,
-			orphanSearchConcurrency,
+			{limit: orphanSearchConcurrency, what: 'searching for leftover resources'},
 			async kind =>
 				cluster.list(
 					buildContextListQuery(

@@ -157,17 +157,12 @@ describe('in-memory cluster', () => {
 		];
 		const {cluster} = createMemoryBackend({...emptyScenario, objects}, {...options, clock: stoppedClock(0)});
 		const target = {kind: 'Deployment', namespace: 'payments', name: 'api'};
-		expect(await cluster.getMetadata({...target, apiVersion: 'apps/v1beta2'}, neverAborted)).toEqual({
-			ok: true,
-			value: {
-				uid: 'one',
-				resourceVersion: '17',
-				labels: {a: 'b'},
-				annotations: {},
-				writers: [{manager: 'helm', operation: 'Apply', subresource: null, time: '2026-11-01T00:00:00Z'}],
-			},
-		});
-		expect(await cluster.getMetadata({...target, apiVersion: 'v1'}, neverAborted)).toEqual({ok: true, value: null});
+		expect(await cluster.read([{...target, apiVersion: 'apps/v1beta2'}], neverAborted)).toMatchObject([
+			{value: {found: 'here', value: {metadata: {uid: 'one', resourceVersion: '17'}}}},
+		]);
+		expect(await cluster.read([{...target, apiVersion: 'v1'}], neverAborted)).toEqual([
+			{ok: true, value: {found: 'absent'}},
+		]);
 	});
 });
 

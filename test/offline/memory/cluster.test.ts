@@ -156,17 +156,15 @@ describe('a recorded cluster', () => {
 			ok: false,
 			problem: {code: 'not-found'},
 		});
-		expect(await unlisted.getMetadata({...target, kind: 'Secret'}, neverAborted)).toMatchObject({
-			ok: false,
-			problem: {code: 'not-found'},
-		});
+		expect(await unlisted.read([{...target, kind: 'Secret'}], neverAborted)).toMatchObject([
+			{value: {found: 'unseen'}},
+		]);
 		expect(
 			await unlisted.list({...target, namespace: 'payments', ...query, labelSelector: 'app=other'}, neverAborted),
 		).toEqual({ok: true, value: []});
-		expect(await unlisted.getMetadata({...target, namespace: 'payments', name: 'gone'}, neverAborted)).toEqual({
-			ok: true,
-			value: null,
-		});
+		expect(await unlisted.read([{...target, namespace: 'payments', name: 'gone'}], neverAborted)).toMatchObject([
+			{value: {found: 'absent'}},
+		]);
 		const fullyListed = createRecordedCluster(
 			async () =>
 				ok({...emptyScenario, objects, listed: [{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']}]}),

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {buildHelmRollbackCommand} from '../../../source/helm/command.ts';
+import {objectAt} from '../../../source/kubernetes/fields.ts';
 import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import type {Scenario} from '../../../source/offline/scenario.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -216,11 +217,11 @@ describe('simulated rollback', () => {
 		);
 		await runSimulatedHelm(backend, rollbackArguments(1));
 		const getMetadata = async (name: string) => {
-			const found = await backend.cluster.getMetadata(
-				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', name},
+			const [read] = await backend.cluster.read(
+				[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', name}],
 				neverAborted,
 			);
-			return found.ok ? found.value : null;
+			return read?.ok && read.value.found === 'here' ? objectAt(read.value.value, 'metadata') : null;
 		};
 
 		expect(await getMetadata('both')).toMatchObject({

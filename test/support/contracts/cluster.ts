@@ -360,33 +360,6 @@ export const clusterContract = (
 			});
 		});
 
-		describe('getMetadata', () => {
-			it('returns the uid, resourceVersion, labels and field managers', async () => {
-				expect(await fixture.cluster.getMetadata(configMap('shop', 'settings'), neverAborted)).toEqual({
-					ok: true,
-					value: {
-						uid: objects[2]!.metadata.uid,
-						resourceVersion: objects[2]!.metadata.resourceVersion,
-						labels: objects[2]!.metadata.labels,
-						annotations: {},
-						writers: [
-							{manager: 'helm', operation: 'Apply', subresource: null, time: '2026-11-02T03:04:05Z'},
-						],
-					},
-				});
-			});
-
-			it('returns null for a missing resource, or an error if a file dump does not cover it', async () => {
-				expect(await fixture.cluster.getMetadata(configMap('shop', 'gone'), neverAborted)).toEqual({
-					ok: true,
-					value: null,
-				});
-				expect(await fixture.cluster.getMetadata(configMap('empty', 'gone'), neverAborted)).toMatchObject(
-					fixture.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: null},
-				);
-			});
-		});
-
 		describe('dryRunApply', () => {
 			const desired = (resourceName: string, size: string): JsonValue => ({
 				apiVersion: 'v1',
