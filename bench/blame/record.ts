@@ -52,7 +52,12 @@ async function runAll(trial: Trial, seed: string): Promise<Recording> {
 		}
 	};
 
-	for await (const done of mapConcurrently(pods, maxConcurrentPods, runAndStore, () => false)) {
+	for await (const {done} of mapConcurrently(
+		pods,
+		{limit: maxConcurrentPods, what: 'pods'},
+		runAndStore,
+		() => false,
+	)) {
 		process.stderr.write(`\r${done}/${pods.length} pods`);
 	}
 

@@ -1,4 +1,4 @@
-import {mkdir, open, readdir, readFile, rm} from 'node:fs/promises';
+import {mkdir, readdir, readFile, rm} from 'node:fs/promises';
 import path from 'node:path';
 import {
 	createPrivateDirectory,
@@ -6,7 +6,7 @@ import {
 	failStateUnwritable,
 	syncDirectory,
 } from '../shared/directories.ts';
-import {getFileErrorCode} from '../shared/files.ts';
+import {createPrivateFile, getFileErrorCode} from '../shared/files.ts';
 import {compareText} from '../shared/format.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {backupResourceFolder, type BackupFile} from './types.ts';
@@ -27,16 +27,6 @@ const isSafeFileName = (name: string): boolean =>
 /** A backup file must be directly in the backup directory or in its subdirectory for live resources. */
 const isSafeBackupPath = (name: string): boolean =>
 	isSafeFileName(name.startsWith(backupResourceFolder) ? name.slice(backupResourceFolder.length) : name);
-
-const writeBackupFile = async (file: string, content: string): Promise<void> => {
-	const handle = await open(file, 'wx', 0o600);
-	try {
-		await handle.writeFile(content);
-		await handle.sync();
-	} finally {
-		await handle.close();
-	}
-};
 
 /**
  * Writes the files (0600) to a new directory `backups/ID` (0700), syncs them to disk and returns the directory's path.
@@ -74,7 +64,7 @@ export const writeBackup = async (
 		const file = path.join(folder, name);
 		try {
 			await mkdir(path.dirname(file), {recursive: true, mode: 0o700});
-			await writeBackupFile(file, content);
+			await createPrivateFile(file, content);
 		} catch (error) {
 			await rm(folder, {recursive: true, force: true});
 			return failStateUnwritable(file, error);

@@ -1,18 +1,10 @@
 /** Follows deletions through the garbage collector and the StatefulSet and namespace controllers. */
-import {getName, listAt, textAt} from '../kubernetes/fields.ts';
+import {getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
 import {formatCount} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {
-	claimType,
-	getAddress,
-	getGroupKind,
-	getNamespace,
-	getOwner,
-	listCustomResources,
-	listOwnedPods,
-} from './lookup.ts';
+import {claimType, getAddress, getGroupKind, getOwner, listCustomResources, listOwnedPods} from './lookup.ts';
 import {deletesClaims, hasReplica, isStatefulSet, listTemplateClaims} from './stateful-sets.ts';
 import type {RelatedLookup, ResourceChange} from './types.ts';
 

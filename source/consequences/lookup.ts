@@ -1,4 +1,4 @@
-import {listAt, textAt} from '../kubernetes/fields.ts';
+import {getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {isControlledBy} from '../kubernetes/workloads.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
@@ -11,8 +11,6 @@ export const getAddress = (object: ApiObject): string => formatResourceAddress(g
 
 /** Example: `StatefulSet.apps`, or `Pod` for the core group. */
 export const getGroupKind = (object: ApiObject): string => getAddress(object).split('/')[0]!;
-
-export const getNamespace = (object: ApiObject): string | null => textAt(object, 'metadata.namespace');
 
 /** Answers from resources that were already read. Everything else is unknown, never absent. */
 export const createLookup =

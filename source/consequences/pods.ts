@@ -3,6 +3,7 @@ import {
 	getContainerStatuses,
 	getLabels,
 	getName,
+	getNamespace,
 	getPodTemplate,
 	isPodActive,
 	isPodReady,
@@ -18,7 +19,7 @@ import {findRolloutObstacle, formatWorkload, getDesiredPods, isBelowPartition} f
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {isApiObject, type ApiObject} from '../shared/json.ts';
 import {isCustomResource, type Deletion} from './deletions.ts';
-import {claimType, describeEffect, getAddress, getNamespace, getOrAssume, listOwnedPods, listPods} from './lookup.ts';
+import {claimType, describeEffect, getAddress, getOrAssume, listOwnedPods, listPods} from './lookup.ts';
 import {hasReplica, isStatefulSet, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 

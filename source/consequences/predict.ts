@@ -1,4 +1,4 @@
-import {getName, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
+import {getName, getNamespace, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
 import {getStringList} from '../kubernetes/object-fields.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
@@ -9,7 +9,6 @@ import {
 	describeEffect,
 	getAddress,
 	getGroupKind,
-	getNamespace,
 	getOrAssume,
 	getOwner,
 	listCustomResources,

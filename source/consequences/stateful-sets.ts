@@ -1,8 +1,8 @@
-import {getName, listAt, textAt} from '../kubernetes/fields.ts';
+import {getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
 import {getDesiredPods, getFirstOrdinal, getOrdinal} from '../kubernetes/workloads.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {claimType, getAddress, getGroupKind, getNamespace, getOrAssume} from './lookup.ts';
+import {claimType, getAddress, getGroupKind, getOrAssume} from './lookup.ts';
 import type {RelatedLookup, ResourceChange} from './types.ts';
 
 const maxAssumedReplicas = 100;

@@ -1,4 +1,5 @@
 import {structuredPatch} from 'diff';
+import {countLineBreaks} from '../shared/format.ts';
 
 /** A line of a text diff. `@` marks a hunk header. */
 type TextDiffLine = {readonly mark: '-' | '+' | ' ' | '@'; readonly text: string};
@@ -34,15 +35,6 @@ const measureCommonEnds = (before: string, after: string): {readonly start: numb
 	return {start, end};
 };
 
-const countLines = (text: string, end: number): number => {
-	let count = 0;
-	for (let offset = text.indexOf('\n'); offset !== -1 && offset < end; offset = text.indexOf('\n', offset + 1)) {
-		count++;
-	}
-
-	return count;
-};
-
 /**
  * Trims common leading and trailing lines, apart from context, to speed up the diff of long texts. `skipped` is the
  * number of leading lines removed.
@@ -66,7 +58,7 @@ const trimCommonLines = (
 	return {
 		before: before.slice(from, before.length - rest),
 		after: after.slice(from, after.length - rest),
-		skipped: countLines(before, from),
+		skipped: countLineBreaks(before, from),
 	};
 };
 

@@ -1,3 +1,4 @@
+import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatFieldPath, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
@@ -278,12 +279,6 @@ type ClassifiedDifference =
 	| {readonly as: 'folded'; readonly folded: IgnoredDifference}
 	| {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
 
-/** Returns the string at `key`, or an empty string if there is none. */
-export const getStringField = (object: JsonValue, key: string): string => {
-	const value = isMapping(object) && Object.hasOwn(object, key) ? object[key] : null;
-	return typeof value === 'string' ? value : '';
-};
-
 const getOwnerKey = (classified: ClassifiedDifference): string =>
 	classified.as === 'extra' ? `extra ${classified.extra.blame?.manager ?? ''}` : classified.as;
 
@@ -343,7 +338,7 @@ export function compareObjects({
 	normalizers,
 	clusterContext,
 }: ComparisonInput): ObjectComparison {
-	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
+	const [apiVersion, kind] = [textAt(desired, 'apiVersion') ?? '', textAt(desired, 'kind') ?? ''];
 	const group = getApiGroup(apiVersion);
 	const inferredLists = inferListTypes(managers);
 	const storedPaths = walkLeafFields(desired, {group, kind, proven: inferredLists}).map(({path}) => path);

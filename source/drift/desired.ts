@@ -1,5 +1,5 @@
 import {stripStoredOnlyAnnotation} from '../sequence/annotations.ts';
-import {getObjectField, getStringMapField, isApiObject, isMapping, type JsonValue} from '../shared/json.ts';
+import {getObjectField, getStringMapField, isMapping, type JsonValue} from '../shared/json.ts';
 
 type DesiredObjectOptions = {
 	/** The release's name and namespace. */
@@ -63,7 +63,7 @@ export type HelmOwnershipMetadata = {
 };
 
 export const readHelmOwnership = (object: JsonValue): HelmOwnershipMetadata => {
-	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};
+	const metadata = getObjectField(object, 'metadata');
 	const annotations = getStringMapField(metadata, 'annotations');
 	return {
 		managedBy: getStringMapField(metadata, 'labels')[managedByLabel] ?? null,

@@ -1,5 +1,5 @@
 import type {FieldPathSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {isJsonSuperset, isMapping, type JsonValue} from '../shared/json.ts';
 
 /** The indexes of a list item on both sides. An index is null if the item is missing on that side. */
 export type ListItemMatch = {
@@ -61,25 +61,6 @@ const keyItemsByMergeKeys = (list: readonly JsonValue[], keys: readonly string[]
 const keyItemsByValue = (list: readonly JsonValue[]): readonly KeyedItem[] =>
 	list.map((value, index) => ({name: JSON.stringify(value), segment: {value}, index}));
 
-/** Whether the stored value is a subset of the live one. Extra live fields are allowed, since many are defaults. */
-export const containsStoredValue = (live: JsonValue, stored: JsonValue): boolean => {
-	if (isMapping(stored)) {
-		return (
-			isMapping(live) &&
-			Object.keys(stored).every(
-				key =>
-					stored[key] === null || (Object.hasOwn(live, key) && containsStoredValue(live[key]!, stored[key]!)),
-			)
-		);
-	}
-
-	return isList(stored)
-		? isList(live) &&
-				live.length === stored.length &&
-				stored.every((item, index) => containsStoredValue(live[index]!, item))
-		: isJsonEqual(stored, live);
-};
-
 // Bounds the quadratic search. Real atomic lists have dozens of items, not thousands.
 const maxPairwiseComparisons = 250_000;
 
@@ -103,7 +84,7 @@ const findContainingItems = (
 		const liveSide =
 			index ??
 			(isShort
-				? unmatched.values().find(candidate => containsStoredValue(live[candidate]!, stored[position]!))
+				? unmatched.values().find(candidate => isJsonSuperset(live[candidate]!, stored[position]!))
 				: undefined) ??
 			null;
 		unmatched.delete(liveSide ?? -1);
@@ -223,11 +204,11 @@ export const matchByPosition = (stored: readonly JsonValue[], live: readonly Jso
 	let tail = 0;
 	if (stored.length !== live.length) {
 		let head = 0;
-		while (head < shorter && containsStoredValue(live[head]!, stored[head]!)) {
+		while (head < shorter && isJsonSuperset(live[head]!, stored[head]!)) {
 			head++;
 		}
 
-		while (tail < shorter - head && containsStoredValue(live.at(-1 - tail)!, stored.at(-1 - tail)!)) {
+		while (tail < shorter - head && isJsonSuperset(live.at(-1 - tail)!, stored.at(-1 - tail)!)) {
 			tail++;
 		}
 	}

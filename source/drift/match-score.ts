@@ -1,6 +1,6 @@
 import type {HealthStatus} from '../health/types.ts';
 import {lookupField, lookupSegment} from '../shared/field-path.ts';
-import type {JsonValue} from '../shared/json.ts';
+import {getStringField, type JsonValue} from '../shared/json.ts';
 import {getPodSpecPath, listNamedItemPaths} from './predict/documents.ts';
 import type {ObjectDrift} from './types.ts';
 
@@ -10,11 +10,6 @@ type LiveImageComparison = {
 	readonly container: string;
 	readonly stored: string;
 	readonly live: string | null;
-};
-
-const getContainerImage = (container: JsonValue): string | null => {
-	const image = lookupSegment(container, 'image')?.value ?? null;
-	return typeof image === 'string' ? image : null;
 };
 
 /** Maps container names to images, including init containers. */
@@ -27,7 +22,7 @@ const getImagesByContainer = (object: JsonValue): ReadonlyMap<string, string> =>
 	return new Map(
 		paths.flatMap(path => {
 			const container = lookupField(object, path)?.value ?? null;
-			const [name, image] = [lookupSegment(container, 'name')?.value ?? null, getContainerImage(container)];
+			const [name, image] = [lookupSegment(container, 'name')?.value ?? null, getStringField(container, 'image')];
 			return typeof name === 'string' && image !== null ? [[name, image] as const] : [];
 		}),
 	);

@@ -1,7 +1,7 @@
 import type {ManifestDocument} from '../manifest/types.ts';
 import {createRedactedLookup, type Redactor} from '../redact/types.ts';
 import {lookupField, resolveFieldPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import {getOwnField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
 import type {ObjectDrift} from './types.ts';
 
 /**
@@ -20,7 +20,7 @@ const wrapInSegment = (inner: JsonValue, segment: FieldPathSegment): JsonValue =
 
 const unwrapSegment = (value: JsonValue, segment: FieldPathSegment): JsonValue => {
 	if (typeof segment === 'string') {
-		return isMapping(value) ? (value[segment] ?? null) : null;
+		return getOwnField(value, segment);
 	}
 
 	return Array.isArray(value) ? ((value as readonly JsonValue[])[0] ?? null) : null;

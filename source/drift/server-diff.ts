@@ -1,13 +1,9 @@
+import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import type {ApplyConflict} from '../kubernetes/types.ts';
 import {isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
-import {
-	compareObjects,
-	getStringField,
-	normalizeDifference,
-	type ComparisonInput,
-	type ObjectComparison,
-} from './compare.ts';
+import {compareObjects, normalizeDifference, type ComparisonInput, type ObjectComparison} from './compare.ts';
 import {describeFieldManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {inferListTypes} from './merge-keys.ts';
@@ -15,17 +11,6 @@ import {ownsFieldOrDescendant} from './predict/conflicts.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {Difference, FieldDifference, FieldOwner, IgnoredDifference} from './types.ts';
 import {createDifferenceWalker} from './walk.ts';
-
-/** A server-side apply conflict, as reported by the API server. */
-export type ServerConflict = {
-	/** Empty if the server's message could not be parsed. */
-	readonly manager: string;
-	readonly subresource: string | null;
-	/** Null for an `Apply` manager, because the server reports the version only for `Update` managers. */
-	readonly apiVersion: string | null;
-	/** As the server prints it: `.spec.template.spec.containers[name="api"].image`. */
-	readonly path: string;
-};
 
 const formatServerScalar = (value: JsonValue): string => JSON.stringify(value);
 
@@ -60,7 +45,7 @@ const isWithinServerPath = (path: string, ancestor: string): boolean =>
  * Conflicts have no timestamp, so the time comes from `managedFields`.
  */
 export const findOwnerInConflicts = (
-	conflicts: readonly ServerConflict[],
+	conflicts: readonly ApplyConflict[],
 	managers: readonly ManagedFieldsEntry[],
 	path: FieldPath,
 ): FieldOwner | null => {
@@ -143,7 +128,7 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 	}
 
 	const {releaseManager} = local;
-	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
+	const [apiVersion, kind] = [textAt(desired, 'apiVersion') ?? '', textAt(desired, 'kind') ?? ''];
 	const schemaContext = {group: getApiGroup(apiVersion), kind, proven: inferListTypes(managers)};
 	const stored = schemaContext.group === '' ? encodeStringData(desired) : desired;
 	const isReleaseField = (path: FieldPath): boolean =>

@@ -1,6 +1,6 @@
 import type {JsonLookupPath, Redactor} from '../redact/types.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
 import {matchByKeys} from './match-items.ts';
 import type {ObjectDrift} from './types.ts';
@@ -108,11 +108,6 @@ function* alignLines(
 		yield {stored: stored.at(-index)!, live: live.at(-index)!, mark: 'same'};
 	}
 }
-
-const asMapping = (value: JsonValue | undefined): Readonly<Record<string, JsonValue>> =>
-	isMapping(value) ? value : {};
-const asList = (value: JsonValue | undefined): readonly JsonValue[] =>
-	value !== undefined && isList(value) ? value : [];
 
 /** Adds the YAML list dash to the first line on each side. */
 function* addListDash(rows: Iterable<SideBySideRow>, indent: number): Generator<SideBySideRow> {

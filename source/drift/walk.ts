@@ -1,5 +1,5 @@
 import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {
@@ -104,7 +104,7 @@ export const classifyExtraField = (
 
 /** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */
 const referencesEnvVariable = (item: JsonValue): boolean => {
-	const value = isMapping(item) ? (item['value'] ?? null) : null;
+	const value = getOwnField(item, 'value');
 	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/v.test(value);
 };
 
@@ -148,9 +148,6 @@ const serverManagedFields: ReadonlySet<string> = new Set([
 	'metadata.selfLink',
 	'metadata.uid',
 ]);
-
-/** Treats an explicit null like a missing key, as the API server does. */
-const getOwnValue = (mapping: Mapping, key: string): JsonValue => (Object.hasOwn(mapping, key) ? mapping[key]! : null);
 
 const createDifference = (
 	position: WalkPosition,
@@ -223,7 +220,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 	function* walkMaps(stored: Mapping, live: Mapping, position: WalkPosition): Generator<Difference> {
 		for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
 			const child = descend(position, key);
-			const [storedValue, liveValue] = [getOwnValue(stored, key), getOwnValue(live, key)];
+			const [storedValue, liveValue] = [getOwnField(stored, key), getOwnField(live, key)];
 			const [storedMap, liveMap] = [storedValue ?? {}, liveValue ?? {}];
 			const dottedPath = position.path.length < 2 ? child.shape.join('.') : '';
 			const isNull = storedValue === null && Object.hasOwn(stored, key);

@@ -1,3 +1,4 @@
+import {countLineBreaks} from '../shared/format.ts';
 import {stripControlCharacters} from '../shared/safe-text.ts';
 import {parseJsonLogLine, parseLogfmt, stripLogPrefixes, type StructuredLogEntry} from './log-formats.ts';
 import type {LogEntryMarker, LogSegment, ReleaseHint} from './types.ts';
@@ -172,14 +173,7 @@ function* iterateLogLines(log: string): Generator<string, void> {
 }
 
 /** A trailing newline does not count as another line. */
-export const countLogLines = (log: string): number => {
-	let count = log === '' || log.endsWith('\n') ? 0 : 1;
-	for (let at = log.indexOf('\n'); at !== -1; at = log.indexOf('\n', at + 1)) {
-		count++;
-	}
-
-	return count;
-};
+export const countLogLines = (log: string): number => countLineBreaks(log) + (log === '' || log.endsWith('\n') ? 0 : 1);
 
 /**
  * Splits a log into one segment per line of text. Strips colors, timestamps, levels, box drawing and CI markers,

@@ -61,7 +61,7 @@ type HealthSession = Pick<Session, 'cluster' | 'clock' | 'redactor'>;
 /** The live resource's own namespace takes precedence over the one used to look it up. */
 const withLiveNamespace = (target: HealthTarget): HealthTarget => ({
 	...target,
-	namespace: (isApiObject(target.live) ? textAt(target.live, 'metadata.namespace') : null) ?? target.namespace,
+	namespace: textAt(target.live, 'metadata.namespace') ?? target.namespace,
 });
 
 /**

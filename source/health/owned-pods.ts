@@ -1,4 +1,5 @@
-import {getIntegerField, getObjectList, getTimestampField} from '../kubernetes/object-fields.ts';
+import {getUid, listAt, objectAt, timeAt} from '../kubernetes/fields.ts';
+import {getIntegerField} from '../kubernetes/object-fields.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {matchesWorkloadSelector} from '../kubernetes/selectors.ts';
 import {
@@ -20,11 +21,9 @@ type DependentsFinder = (owner: ApiObject) => WorkloadDependents;
 /** Deep enough for custom resource → CronJob → Job → Pod. */
 const maxOwnerDepth = 4;
 
-const getMetadata = (object: ApiObject): ApiObject => getObjectField(object, 'metadata');
 const buildOwnerKey = (namespace: string | null, kind: string | null, name: string | null): string =>
 	JSON.stringify([namespace ?? '', kind ?? '', name ?? '']);
-const getOwnerReferences = (object: ApiObject): readonly ApiObject[] =>
-	getObjectList(getMetadata(object), 'ownerReferences');
+const getOwnerReferences = (object: ApiObject): readonly ApiObject[] => listAt(object, 'metadata.ownerReferences');
 
 type OwnerIndex = {
 	readonly byUid: ReadonlyMap<string, readonly ApiObject[]>;
@@ -40,7 +39,7 @@ const buildOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
 		byName: toObjectIndex(
 			Map.groupBy(references, ({object, owner}) =>
 				buildOwnerKey(
-					getStringField(getMetadata(object), 'namespace'),
+					getStringField(objectAt(object, 'metadata'), 'namespace'),
 					getStringField(owner, 'kind'),
 					getStringField(owner, 'name'),
 				),
@@ -67,7 +66,7 @@ const getOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
  * Matches owner references by UID, because names can be reused. Falls back to kind and name if either UID is missing.
  */
 const isOwnedBy = (object: ApiObject, owner: ApiObject): boolean => {
-	const metadata = getMetadata(owner);
+	const metadata = objectAt(owner, 'metadata');
 	const uid = getNonEmptyStringField(metadata, 'uid');
 	return getOwnerReferences(object).some(reference => {
 		const named = getNonEmptyStringField(reference, 'uid');
@@ -79,7 +78,7 @@ const isOwnedBy = (object: ApiObject, owner: ApiObject): boolean => {
 };
 
 const findDirectDependents = (owner: ApiObject, {byUid, byName}: OwnerIndex): readonly ApiObject[] => {
-	const metadata = getMetadata(owner);
+	const metadata = objectAt(owner, 'metadata');
 	const named =
 		byName.get(
 			buildOwnerKey(
@@ -98,7 +97,7 @@ const findDirectDependents = (owner: ApiObject, {byUid, byName}: OwnerIndex): re
 
 /** Whether the workload's selector matches a pod that has no owner, or whose ReplicaSet could not be read. */
 const isLikelyOwnedPod = (owner: ApiObject, pod: ApiObject, listedUids: ReadonlySet<string>): boolean => {
-	const [metadata, ownerMetadata] = [getMetadata(pod), getMetadata(owner)];
+	const [metadata, ownerMetadata] = [objectAt(pod, 'metadata'), objectAt(owner, 'metadata')];
 	const owners = getOwnerReferences(pod);
 	const hasUnlistedReplicaSet = owners.some(
 		reference =>
@@ -124,7 +123,7 @@ export const createDependentsFinder = (
 ): DependentsFinder => {
 	const index = getOwnerIndex([...pods, ...intermediateOwners]);
 	const podSet = new Set(pods);
-	const listedUids = new Set(intermediateOwners.map(object => getStringField(getMetadata(object), 'uid') ?? ''));
+	const listedUids = new Set(intermediateOwners.map(object => getUid(object) ?? ''));
 	return owner => {
 		const found = new Set<ApiObject>();
 		const visit = (object: ApiObject, depth: number): void => {
@@ -151,7 +150,7 @@ export const createDependentsFinder = (
 /** Picks the ReplicaSet with the highest `deployment.kubernetes.io/revision` annotation. */
 export const findLatestReplicaSet = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
 	const getRevision = (set: ApiObject): number =>
-		getIntegerField(getObjectField(getMetadata(set), 'annotations'), 'deployment.kubernetes.io/revision') ?? 0;
+		getIntegerField(objectAt(set, 'metadata.annotations'), 'deployment.kubernetes.io/revision') ?? 0;
 	return (
 		intermediateOwners
 			.filter(object => getStringField(object, 'kind') === 'ReplicaSet')
@@ -160,7 +159,7 @@ export const findLatestReplicaSet = (intermediateOwners: readonly ApiObject[]): 
 };
 
 export const findLatestJob = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
-	const getCreationTime = (job: ApiObject): number => getTimestampField(getMetadata(job), 'creationTimestamp') ?? 0;
+	const getCreationTime = (job: ApiObject): number => timeAt(job, 'metadata.creationTimestamp') ?? 0;
 	return (
 		intermediateOwners
 			.filter(object => getStringField(object, 'kind') === 'Job')

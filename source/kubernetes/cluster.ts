@@ -10,6 +10,7 @@ import {getObjectField, getStringField, isApiObject, type ApiObject} from '../sh
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createDiscoveryCache, type DiscoveryCache} from './discovery.ts';
 import {dryRunApply} from './dry-run.ts';
+import {objectAt} from './fields.ts';
 import {getJson, parseSuccessfulResponse} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './http/connection.ts';
@@ -259,10 +260,7 @@ const fetchCurrentUsername = async (connection: Connection, signal: AbortSignal)
 	}
 
 	const parsed = response.value.status < 300 ? parseJsonResponse(response.value, connection.server) : ok(null);
-	const user =
-		parsed.ok && isApiObject(parsed.value)
-			? getObjectField(getObjectField(parsed.value, 'status'), 'userInfo')
-			: null;
+	const user = parsed.ok && isApiObject(parsed.value) ? objectAt(parsed.value, 'status.userInfo') : null;
 	const name = user === null ? null : getStringField(user, 'username');
 	return ok(name === '' ? null : name);
 };

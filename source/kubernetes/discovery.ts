@@ -70,8 +70,7 @@ const fetchGroupVersion = async (
 		return response;
 	}
 
-	const resources =
-		response.ok && isApiObject(response.value.value) ? getObjectList(response.value.value, 'resources') : [];
+	const resources = response.ok ? getObjectList(response.value.value, 'resources') : [];
 	const kinds = resources.map(resource => ({
 		apiVersion,
 		kind: getStringField(resource, 'kind') ?? '',

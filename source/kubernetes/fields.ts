@@ -1,20 +1,28 @@
 import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringMapField,
+	type ApiObject,
+	type JsonValue,
+	type Mapping,
+} from '../shared/json.ts';
+import {
 	findConditionWithStatus,
 	getObjectList,
 	getResourceStatus,
 	getSpec,
+	getStringList,
 	getTimestampField,
 } from './object-fields.ts';
-import {getNonEmptyStringField, getObjectField, getStringMapField, type ApiObject} from '../shared/json.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
 /** Extends a field getter to dotted paths such as `spec.template.spec`. */
 const withPath =
-	<T>(getField: (object: ApiObject, key: string) => T) =>
-	(object: ApiObject | null | undefined, path: string): T => {
+	<T>(getField: (object: unknown, key: string) => T) =>
+	(object: unknown, path: string): T => {
 		const keys = path.split('.');
-		let parent = object ?? {};
+		let parent = object;
 		for (const key of keys.slice(0, -1)) {
 			parent = getObjectField(parent, key);
 		}
@@ -28,10 +36,12 @@ export const textAt = withPath(getNonEmptyStringField);
 export const mapAt = withPath(getStringMapField);
 export const timeAt = withPath(getTimestampField);
 
-export const getName = (object: ApiObject): string => textAt(object, 'metadata.name') ?? '';
-export const getLabels = (object: ApiObject): Labels => mapAt(object, 'metadata.labels');
-export const getAnnotations = (object: ApiObject): Labels => mapAt(object, 'metadata.annotations');
-export const isTerminating = (object: ApiObject): boolean => textAt(object, 'metadata.deletionTimestamp') !== null;
+export const getName = (object: unknown): string => textAt(object, 'metadata.name') ?? '';
+export const getNamespace = (object: unknown): string | null => textAt(object, 'metadata.namespace');
+export const getUid = (object: unknown): string | null => textAt(object, 'metadata.uid');
+export const getLabels = (object: unknown): Labels => mapAt(object, 'metadata.labels');
+export const getAnnotations = (object: unknown): Labels => mapAt(object, 'metadata.annotations');
+export const isTerminating = (object: unknown): boolean => textAt(object, 'metadata.deletionTimestamp') !== null;
 
 export const getPodTemplate = (workload: ApiObject | null): ApiObject =>
 	workload?.['kind'] === 'Pod'
@@ -44,7 +54,7 @@ export const getContainers = (pod: ApiObject): readonly ApiObject[] => [
 	...getObjectList(getSpec(pod), 'initContainers').filter(container => container['restartPolicy'] === 'Always'),
 ];
 
-export const getAllContainers = (pod: ApiObject): readonly ApiObject[] => [
+export const getAllContainers = (pod: unknown): readonly ApiObject[] => [
 	...getObjectList(getSpec(pod), 'containers'),
 	...getObjectList(getSpec(pod), 'initContainers'),
 ];
@@ -66,5 +76,11 @@ export const getContainerStartTime = (pod: ApiObject, container: string): number
 		'state.running.startedAt',
 	);
 
-export const hasLoadBalancerAddress = (object: ApiObject): boolean =>
+export const hasLoadBalancerAddress = (object: unknown): boolean =>
 	listAt(object, 'status.loadBalancer.ingress').length > 0;
+
+export const getFinalizers = (object: unknown): readonly string[] =>
+	getStringList(objectAt(object, 'metadata'), 'finalizers');
+
+export const getRawManagedFields = (object: JsonValue): readonly Mapping[] =>
+	listAt(object, 'metadata.managedFields') as readonly Mapping[];

@@ -1,5 +1,5 @@
 import {normalizeStatusMessage} from '../shared/format.ts';
-import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {getObjectField, getOwnField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
 
 /** An entry of `status.conditions`. Missing fields are empty strings. */
 export type Condition = {
@@ -10,27 +10,27 @@ export type Condition = {
 };
 
 /** Returns null if the field is missing or not an integer. The API server omits zero counts from a status. */
-export const getIntegerField = (value: ApiObject, key: string): number | null => {
+export const getIntegerField = (value: unknown, key: string): number | null => {
 	const text = getStringField(value, key);
 	const count = text === null || text.trim() === '' ? NaN : Number(text);
 	return Number.isSafeInteger(count) ? count : null;
 };
 
 /** Returns the objects in an array field, or an empty array if the field is not an array. */
-export const getObjectList = (value: ApiObject, key: string): readonly ApiObject[] => {
-	const list = Object.hasOwn(value, key) ? value[key] : null;
+export const getObjectList = (value: unknown, key: string): readonly ApiObject[] => {
+	const list = getOwnField(value, key);
 	return Array.isArray(list) ? list.filter(isApiObject) : [];
 };
 
 /** Returns the strings in an array field, or an empty array if the field is not an array. */
-export const getStringList = (value: ApiObject, key: string): readonly string[] => {
-	const list = Object.hasOwn(value, key) ? value[key] : null;
+export const getStringList = (value: unknown, key: string): readonly string[] => {
+	const list = getOwnField(value, key);
 	return Array.isArray(list) ? list.filter(item => typeof item === 'string') : [];
 };
 
-export const getSpec = (object: ApiObject): ApiObject => getObjectField(object, 'spec');
+export const getSpec = (object: unknown): ApiObject => getObjectField(object, 'spec');
 
-export const getResourceStatus = (object: ApiObject): ApiObject => getObjectField(object, 'status');
+export const getResourceStatus = (object: unknown): ApiObject => getObjectField(object, 'status');
 
 export const parseConditions = (list: readonly ApiObject[]): readonly Condition[] =>
 	list.map(condition => ({
@@ -40,14 +40,14 @@ export const parseConditions = (list: readonly ApiObject[]): readonly Condition[
 		message: normalizeStatusMessage(getStringField(condition, 'message')),
 	}));
 
-export const getConditions = (object: ApiObject): readonly Condition[] =>
+export const getConditions = (object: unknown): readonly Condition[] =>
 	parseConditions(getObjectList(getResourceStatus(object), 'conditions'));
 
-export const findCondition = (object: ApiObject, type: string): Condition | null =>
+export const findCondition = (object: unknown, type: string): Condition | null =>
 	getConditions(object).find(condition => condition.type === type) ?? null;
 
 export const findConditionWithStatus = (
-	object: ApiObject,
+	object: unknown,
 	type: string,
 	status: 'True' | 'False' | 'Unknown',
 ): Condition | null => {
@@ -60,7 +60,7 @@ export const hasStatus = (condition: Condition, status: 'True' | 'False' | 'Unkn
 	condition.status.toLowerCase() === status.toLowerCase();
 
 /** Returns milliseconds since the epoch, or null if the field is missing or not a valid time. */
-export const getTimestampField = (value: ApiObject, key: string): number | null => {
+export const getTimestampField = (value: unknown, key: string): number | null => {
 	const time = Date.parse(getStringField(value, key) ?? '');
 	return Number.isNaN(time) ? null : time;
 };

@@ -5,7 +5,8 @@ import {
 	type JsonPatch,
 	type JsonPatchOperation,
 } from '../shared/json-patch.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getOwnField, isJsonEqual, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getRawManagedFields} from './fields.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import type {ObjectName} from './resource-name.ts';
 
@@ -53,11 +54,6 @@ export type ResourcePatchContent = Pick<ObjectPatch, 'changes' | 'disowned' | 'o
 
 const managedFieldsPointer = '/metadata/managedFields';
 
-export const getRawManagedFields = (live: JsonValue): readonly Mapping[] => {
-	const entries = resolveJsonPointer(live, managedFieldsPointer)?.value ?? null;
-	return entries !== null && isList(entries) ? entries.filter(entry => isMapping(entry)) : [];
-};
-
 /** Subresource entries (`status`, `scale`) never match, so their managers keep ownership. */
 export const matchesManagerEntry = (entry: Mapping, {manager, operation}: ManagerReference): boolean =>
 	entry['manager'] === manager && entry['operation'] === operation && (entry['subresource'] ?? '') === '';
@@ -82,7 +78,7 @@ const buildOwnManagerEntry = (live: JsonValue, changes: readonly ObjectChange[])
 				{
 					manager: triageFieldManager,
 					operation: 'Update',
-					apiVersion: isMapping(live) ? (live['apiVersion'] ?? null) : null,
+					apiVersion: getOwnField(live, 'apiVersion'),
 					fieldsType: 'FieldsV1',
 					fieldsV1: fields,
 				},

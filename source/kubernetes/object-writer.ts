@@ -2,6 +2,7 @@ import {getObjectField, getStringField, isApiObject, type JsonValue} from '../sh
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseMissingPermission} from './dry-run.ts';
+import {getUid} from './fields.ts';
 import {absentObjectResult, getObject, parseObjectResponse} from './get.ts';
 import {
 	checkDeleteResponse,
@@ -138,9 +139,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 				? checkWriteResponse(response.value, requestInfo, target.value)
 				: response.problem;
 			const findWritten = (current: JsonValue): Result<JsonValue> | null =>
-				parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written'
-					? ok(current)
-					: null;
+				getUid(current) === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null;
 			if (writeError === null) {
 				const written = response.ok
 					? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server)
@@ -204,7 +203,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 
 			const isRejected = response.ok && requestError !== null && response.value.status < 500;
 			const isDeletedOrTerminating = (current: JsonValue): boolean =>
-				parseLiveObjectMetadata(current)?.uid !== uid ||
+				getUid(current) !== uid ||
 				(isApiObject(current) &&
 					getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
 			return isWriteOutcomeUnknown(writeError)

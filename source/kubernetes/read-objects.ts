@@ -1,7 +1,7 @@
 import type {LimitFunction} from 'p-limit';
-import {getObjectField, getStringField, isApiObject} from '../shared/json.ts';
 import {fail, ok, type AppError, type AppErrorCode, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
+import {getName} from './fields.ts';
 import {absentObjectResult, getObject, normalizeLiveObject, type ObjectReadResult} from './get.ts';
 import type {Connection} from './http/connection.ts';
 import {listPages} from './list.ts';
@@ -40,9 +40,6 @@ const excludeReleaseRecords = ({served: {apiVersion, kind}}: ResourceCollection)
 			? {labelSelector: 'owner!=helm'}
 			: {};
 };
-
-const getListItemName = (item: unknown): string =>
-	isApiObject(item) ? (getStringField(getObjectField(item, 'metadata'), 'name') ?? '') : '';
 
 /**
  * Looks up resources by listing their collection. Names that the list could not resolve have no entry in the result.
@@ -88,7 +85,7 @@ const listObjectsByName = async (
 
 		size += step.value.size;
 		for (const item of step.value.items) {
-			const name = getListItemName(item);
+			const name = getName(item);
 			const value = requestedNames.has(name) ? normalizeLiveObject(item, resource.served) : null;
 			if (value !== null) {
 				found.set(name, ok<ResourceLookup>({found: 'here', value}));

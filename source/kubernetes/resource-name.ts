@@ -1,4 +1,4 @@
-import {getObjectField, getStringField, isApiObject} from '../shared/json.ts';
+import {getObjectField, getStringField} from '../shared/json.ts';
 
 export type ObjectName = {
 	readonly apiVersion: string;
@@ -13,11 +13,10 @@ export const getApiGroup = (apiVersion: string): string =>
 
 /** A missing apiVersion, kind or name becomes an empty string. */
 export const getLiveObjectName = (live: unknown): ObjectName => {
-	const value = isApiObject(live) ? live : {};
-	const metadata = getObjectField(value, 'metadata');
+	const metadata = getObjectField(live, 'metadata');
 	return {
-		apiVersion: getStringField(value, 'apiVersion') ?? '',
-		kind: getStringField(value, 'kind') ?? '',
+		apiVersion: getStringField(live, 'apiVersion') ?? '',
+		kind: getStringField(live, 'kind') ?? '',
 		namespace: getStringField(metadata, 'namespace'),
 		name: getStringField(metadata, 'name') ?? '',
 	};

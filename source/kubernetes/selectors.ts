@@ -1,4 +1,5 @@
 import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {getLabels, objectAt} from './fields.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
 
 type ObjectPredicate = (object: ApiObject) => boolean;
@@ -18,7 +19,7 @@ const matchesRequirement = (
 const createLabelPredicate =
 	(key: string, operator: string, values: readonly string[] = []): ObjectPredicate =>
 	object =>
-		matchesRequirement({key, operator, values}, getStringMapField(getObjectField(object, 'metadata'), 'labels'));
+		matchesRequirement({key, operator, values}, getLabels(object));
 
 const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
 const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
@@ -134,7 +135,7 @@ export const labelSelectorMatches = (selector: ApiObject, labels: Labels): boole
  * plain map. An empty selector matches nothing, so that one workload is not assigned every pod in its namespace.
  */
 export const matchesWorkloadSelector = (workload: ApiObject, labels: Labels): boolean => {
-	const selector = getObjectField(getObjectField(workload, 'spec'), 'selector');
+	const selector = objectAt(workload, 'spec.selector');
 	const isStructured = Object.hasOwn(selector, 'matchLabels') || Object.hasOwn(selector, 'matchExpressions');
 	const matchLabels = isStructured
 		? getStringMapField(selector, 'matchLabels')

@@ -1,7 +1,3 @@
-import {getName} from './fields.ts';
-import {getIntegerField, getObjectList, getResourceStatus, getSpec} from './object-fields.ts';
-import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
-import type {Cluster} from './types.ts';
 import {
 	getObjectField,
 	getStringField,
@@ -11,6 +7,10 @@ import {
 	type Mapping,
 } from '../shared/json.ts';
 import {ok, type Result} from '../shared/result.ts';
+import {getLabels, getName} from './fields.ts';
+import {getIntegerField, getObjectList, getResourceStatus, getSpec} from './object-fields.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
+import type {Cluster} from './types.ts';
 
 /** Whether the kind has a controller that recreates deleted pods and rolls out template changes. */
 export const isRolloutKind = ({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): boolean =>
@@ -23,10 +23,7 @@ export const formatWorkload = (workload: ApiObject): string =>
 /** Whether a StatefulSet's pod was created from another template than the current one. */
 export const isPodOutdated = (pod: ApiObject, statefulSet: ApiObject): boolean => {
 	const revision = getStringField(getResourceStatus(statefulSet), 'updateRevision');
-	return (
-		revision !== null &&
-		getStringMapField(getObjectField(pod, 'metadata'), 'labels')['controller-revision-hash'] !== revision
-	);
+	return revision !== null && getLabels(pod)['controller-revision-hash'] !== revision;
 };
 
 const getUpdateStrategy = (workload: ApiObject): ApiObject =>

@@ -1,5 +1,5 @@
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
-import {isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getChildMapping, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {getManifestString} from './document.ts';
 import type {ManifestDocument} from './types.ts';
 
@@ -62,8 +62,6 @@ export const formatResourceAddress = ({apiVersion, kind, namespace, name}: Objec
 	return [group === '' ? kind : `${kind}.${group}`, ...(namespace === null ? [] : [namespace]), name].join('/');
 };
 
-const getMappingOrEmpty = (value: Mapping, key: string): Mapping => (isMapping(value[key]) ? value[key] : {});
-
 const listCrdVersions = (spec: Mapping): readonly string[] => {
 	const listed: JsonValue = spec['versions'] ?? null;
 	const names = Array.isArray(listed)
@@ -73,8 +71,8 @@ const listCrdVersions = (spec: Mapping): readonly string[] => {
 };
 
 const listCrdKinds = ({value}: ManifestDocument): KindScope[] => {
-	const spec = isMapping(value) ? getMappingOrEmpty(value, 'spec') : {};
-	const kind = getManifestString(getMappingOrEmpty(spec, 'names'), 'kind');
+	const spec = isMapping(value) ? getChildMapping(value, 'spec') : {};
+	const kind = getManifestString(getChildMapping(spec, 'names'), 'kind');
 	const group = getManifestString(spec, 'group');
 	const scope = getManifestString(spec, 'scope');
 	return kind === null || group === null || scope === null

@@ -1,18 +1,15 @@
 import {getApiGroup} from '../kubernetes/resource-name.ts';
-import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {
+	asList,
+	getChildMapping,
+	getOwnField,
+	isEmptyMapping,
+	isList,
+	isMapping,
+	type JsonValue,
+	type Mapping,
+} from '../shared/json.ts';
 import type {KindVersion} from './removed-apis.ts';
-
-/** Returns an empty mapping if the field is missing or has another type. */
-const getChildMapping = (value: Mapping, key: string): Mapping => {
-	const child = value[key];
-	return isMapping(child) ? child : {};
-};
-
-/** Returns an empty list if the field is missing or has another type. */
-const getChildList = (value: Mapping, key: string): readonly JsonValue[] => {
-	const child = value[key];
-	return child !== undefined && isList(child) ? child : [];
-};
 
 /** Returns a copy with one key set, preserving key order. An undefined value removes the key. */
 const withKey = (value: Mapping, key: string, next: JsonValue | undefined): Mapping =>
@@ -29,7 +26,9 @@ const mapListField = (value: Mapping, key: string, transform: (item: Mapping, in
 	isList(value[key] ?? null)
 		? {
 				...value,
-				[key]: getChildList(value, key).map((item, index) => (isMapping(item) ? transform(item, index) : item)),
+				[key]: asList(getOwnField(value, key)).map((item, index) =>
+					isMapping(item) ? transform(item, index) : item,
+				),
 			}
 		: value;
 
@@ -122,7 +121,7 @@ const isLegacyMetric = (metric: Mapping): boolean => {
  */
 const convertAutoscaler: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
-	if (!getChildList(spec, 'metrics').some(metric => isMapping(metric) && isLegacyMetric(metric))) {
+	if (!asList(getOwnField(spec, 'metrics')).some(metric => isMapping(metric) && isLegacyMetric(metric))) {
 		return {value, flags: []};
 	}
 
@@ -203,8 +202,8 @@ const convertIngressPath = (path: Mapping): Mapping => {
 };
 
 const listIngressChanges = (spec: Mapping): readonly ConversionNote[] => {
-	const paths = getChildList(spec, 'rules')
-		.flatMap(rule => (isMapping(rule) ? getChildList(getChildMapping(rule, 'http'), 'paths') : []))
+	const paths = asList(getOwnField(spec, 'rules'))
+		.flatMap(rule => (isMapping(rule) ? asList(getOwnField(getChildMapping(rule, 'http'), 'paths')) : []))
 		.filter(path => isMapping(path));
 	return [
 		...(Object.hasOwn(spec, 'backend')
@@ -262,15 +261,14 @@ const convertDisruptionBudget: ResourceConverter = value => {
 	const {selector} = getChildMapping(value, 'spec');
 	return {
 		value,
-		flags:
-			isMapping(selector) && Object.keys(selector).length === 0
-				? [
-						noteManualChange(
-							'spec.selector',
-							'is empty: it matched no pods, but would now match every pod in the namespace',
-						),
-					]
-				: [],
+		flags: isEmptyMapping(selector)
+			? [
+					noteManualChange(
+						'spec.selector',
+						'is empty: it matched no pods, but would now match every pod in the namespace',
+					),
+				]
+			: [],
 	};
 };
 
@@ -313,7 +311,7 @@ const legacyCrdFields = [
  */
 const convertCrd: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
-	const versions = getChildList(spec, 'versions');
+	const versions = asList(getOwnField(spec, 'versions'));
 	const legacyFields = legacyCrdFields.filter(
 		key => Object.hasOwn(spec, key) && !(key === 'preserveUnknownFields' && spec[key] === false),
 	);
@@ -356,7 +354,7 @@ const zoneLabel = 'topology.kubernetes.io/zone';
 
 /** `discovery.k8s.io/v1` replaces `topology` with `nodeName` and `zone` (Kubernetes deprecation guide, 1.25). */
 const convertEndpointSlice: ResourceConverter = value => {
-	const topologies = getChildList(value, 'endpoints').flatMap(endpoint =>
+	const topologies = asList(getOwnField(value, 'endpoints')).flatMap(endpoint =>
 		isMapping(endpoint) ? Object.keys(getChildMapping(endpoint, 'topology')) : [],
 	);
 	if (topologies.length === 0) {
@@ -418,7 +416,7 @@ const isDryRunSafe = (webhook: Mapping): boolean =>
  * deprecation guide, 1.22).
  */
 const convertWebhookConfiguration: ResourceConverter = value => {
-	const webhookList = getChildList(value, 'webhooks').filter(webhook => isMapping(webhook));
+	const webhookList = asList(getOwnField(value, 'webhooks')).filter(webhook => isMapping(webhook));
 	const missing = legacyWebhookDefaults.filter(([key]) => webhookList.some(webhook => !Object.hasOwn(webhook, key)));
 	return {
 		value: missing.length === 0 ? value : mapListField(value, 'webhooks', applyLegacyWebhookDefaults),

@@ -6,7 +6,15 @@
  * are never coerced to strings.
  */
 import {parseHelmYaml, type HelmYamlResult} from '../shared/go-yaml/read.ts';
-import {isApiObject, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {
+	asMapping,
+	asNonEmptyString,
+	getOwnField,
+	isApiObject,
+	isMapping,
+	type JsonValue,
+	type Mapping,
+} from '../shared/json.ts';
 import type {ManifestDocument, ManifestErrorCode, RawDocument} from './types.ts';
 
 /** The path of a field with the wrong type, and a description of the expected type. */
@@ -100,12 +108,8 @@ const maxMetadataErrors = 10;
 const findMetadataTypeErrors = (value: unknown): readonly TypeMismatch[] =>
 	checkObjectMeta(value, ['metadata']).slice(0, maxMetadataErrors);
 
-const getOwnField = (value: Mapping, key: string): JsonValue => (Object.hasOwn(value, key) ? value[key]! : null);
-
-export const getManifestString = (value: Mapping, key: string): string | null => {
-	const child = getOwnField(value, key);
-	return typeof child === 'string' && child !== '' ? child : null;
-};
+export const getManifestString = (value: Mapping, key: string): string | null =>
+	asNonEmptyString(getOwnField(value, key));
 
 /** Keeps only the entries whose value is a string. */
 const getManifestStringMap = (value: Mapping, key: string): Readonly<Record<string, string>> => {
@@ -196,7 +200,7 @@ export const validateResourceHeader = (value: Mapping): readonly HeaderError[] =
 };
 
 export const readResourceHeader = (value: Mapping): ResourceHeader => {
-	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
+	const metadata = asMapping(value['metadata']);
 	return {
 		apiVersion: getManifestString(value, 'apiVersion'),
 		kind: getManifestString(value, 'kind'),

@@ -1,6 +1,6 @@
 import type {Hook} from '../helm/types.ts';
+import {getAnnotations} from '../kubernetes/fields.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
-import {getObjectField, getStringMapField, isApiObject} from '../shared/json.ts';
 import {formatResourceAddress, isNamespaced, listKnownKinds, type KindScope} from './address.ts';
 import type {KindVersion} from './removed-apis.ts';
 import {splitManifest, splitRawDocuments} from './split.ts';
@@ -184,12 +184,7 @@ export const keepPolicyAnnotation = {key: resourcePolicyAnnotation, value: 'keep
  */
 export const hasKeepPolicy = (annotations: Annotations): boolean => annotations[resourcePolicyAnnotation] === 'keep';
 
-/**
- * Upgrade and rollback read the annotation from the live resource, not the manifest (verified on Helm 3.22.0 and
- * 4.3.1).
- */
-export const hasLiveKeepPolicy = (live: unknown): boolean =>
-	isApiObject(live) && hasKeepPolicy(getStringMapField(getObjectField(live, 'metadata'), 'annotations'));
+export const hasLiveKeepPolicy = (live: unknown): boolean => hasKeepPolicy(getAnnotations(live));
 
 /**
  * Uninstall reads the annotation from the stored manifest, ignoring case and surrounding whitespace (verified on Helm

@@ -1,3 +1,4 @@
+import {countLineBreaks} from '../shared/format.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
 import {isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {
@@ -25,15 +26,6 @@ const findLineEnd = (text: string, from: number): number => {
 	return end === -1 ? text.length : end + 1;
 };
 
-const countNewlines = (text: string, from: number, to: number): number => {
-	let lines = 0;
-	for (let at = text.indexOf('\n', from); at !== -1 && at < to; at = text.indexOf('\n', at + 1)) {
-		lines++;
-	}
-
-	return lines;
-};
-
 type RawDocumentLocation = Omit<RawDocument, 'text' | 'start'>;
 
 const shouldEmitDocument = (text: string, {isFirst}: RawDocumentLocation): boolean => !isFirst || text.trim() !== '';
@@ -54,7 +46,7 @@ export function* splitRawDocuments(manifest: string): Generator<RawDocument> {
 			yield {text, start, ...location};
 		}
 
-		const line = location.line + countNewlines(manifest, start, match.index);
+		const line = location.line + countLineBreaks(manifest, match.index, start);
 		const after = match.index + match[0].length;
 		const end = findLineEnd(manifest, after);
 		const rest = manifest.slice(after, end);

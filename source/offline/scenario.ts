@@ -1,9 +1,10 @@
 import {existsSync} from 'node:fs';
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
+import type {LogSource} from '../health/types.ts';
 import type {StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ServedKind} from '../kubernetes/types.ts';
-import {isApiObject, parseJson, type JsonValue} from '../shared/json.ts';
+import {asNonEmptyString, isApiObject, parseJson, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
 /** Candidate locations relative to the bundle's entry point, its chunks and the source tree. */
@@ -31,14 +32,7 @@ export type ScenarioResource = {
 };
 
 /** The last lines of a container's log, oldest first. */
-export type ScenarioLog = {
-	readonly namespace: string;
-	readonly pod: string;
-	readonly container: string;
-	/** Whether the log is from the previous container instance. */
-	readonly previous: boolean;
-	readonly lines: readonly string[];
-};
+export type ScenarioLog = LogSource & {readonly lines: readonly string[]};
 
 /** A kind whose resources were all recorded in these namespaces. */
 export type FullyRecordedKind = {
@@ -84,14 +78,8 @@ export type Scenario = ScenarioMetadata & {
 	readonly objects: readonly ScenarioResource[];
 };
 
-const asNonEmptyString = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
-
 const parseServedKind = (value: unknown): ServedKind | null => {
-	if (!isApiObject(value)) {
-		return null;
-	}
-
-	const {apiVersion, kind, plural, namespaced} = value;
+	const {apiVersion, kind, plural, namespaced} = isApiObject(value) ? value : {};
 	return typeof apiVersion === 'string' &&
 		typeof kind === 'string' &&
 		typeof plural === 'string' &&
@@ -101,22 +89,14 @@ const parseServedKind = (value: unknown): ServedKind | null => {
 };
 
 const parseListedKind = (value: unknown): FullyRecordedKind | null => {
-	if (!isApiObject(value)) {
-		return null;
-	}
-
-	const {apiVersion, kind, namespaces} = value;
+	const {apiVersion, kind, namespaces} = isApiObject(value) ? value : {};
 	return typeof apiVersion === 'string' && typeof kind === 'string' && Array.isArray(namespaces)
 		? {apiVersion, kind, namespaces: namespaces.map(String)}
 		: null;
 };
 
 const parseRecordedLog = (value: unknown): ScenarioLog | null => {
-	if (!isApiObject(value)) {
-		return null;
-	}
-
-	const {namespace, pod, container, previous, lines} = value;
+	const {namespace, pod, container, previous, lines} = isApiObject(value) ? value : {};
 	return typeof namespace === 'string' &&
 		typeof pod === 'string' &&
 		typeof container === 'string' &&

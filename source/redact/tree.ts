@@ -1,4 +1,4 @@
-import {isList, setOwnProperty, type JsonValue} from '../shared/json.ts';
+import {isList, mapChildren, type JsonValue} from '../shared/json.ts';
 import {parseWordSet} from './secret-names.ts';
 
 export type ScalarNode = {
@@ -86,21 +86,7 @@ export function replaceJsonScalars(value: JsonValue, replacements: ReadonlyMap<n
 			return replacements.get(id++) ?? node;
 		}
 
-		if (isList(node)) {
-			const items: JsonValue[] = [];
-			for (const item of node) {
-				items.push(convert(item, depth + 1));
-			}
-
-			return items;
-		}
-
-		const object: Record<string, JsonValue> = {};
-		for (const [key, child] of Object.entries(node)) {
-			setOwnProperty(object, key, convert(child, depth + 1));
-		}
-
-		return object;
+		return mapChildren(node, child => convert(child, depth + 1));
 	}
 
 	return replacements.size === 0 ? value : convert(value, 0);

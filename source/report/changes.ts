@@ -1,4 +1,4 @@
-import {getObjectList} from '../kubernetes/object-fields.ts';
+import {listAt} from '../kubernetes/fields.ts';
 import {buildHistory} from '../release/history/build.ts';
 import {isPending, isUninstallStatus} from '../release/history/status.ts';
 import {groupRecordsByRelease} from '../release/history/summaries.ts';
@@ -8,7 +8,7 @@ import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {readRecords} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
-import {getObjectField, getStringField} from '../shared/json.ts';
+import {getStringField} from '../shared/json.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
@@ -66,7 +66,7 @@ function findBreakage(facts: Facts): Breakage | null {
 	const unreadyTimes = getWorkloads(facts)
 		.filter(({health, isHook}) => !isHook && health.status !== 'ready')
 		.flatMap(({pods}) => pods ?? [])
-		.flatMap(pod => getObjectList(getObjectField(pod, 'status'), 'conditions'))
+		.flatMap(pod => listAt(pod, 'status.conditions'))
 		.filter(({type, status}) => (type === 'Ready' || type === 'PodScheduled') && status === 'False')
 		.flatMap(condition => parseTimestamp(getStringField(condition, 'lastTransitionTime')) ?? []);
 	if (unreadyTimes.length > 0) {

@@ -1,5 +1,6 @@
+import {objectAt} from '../kubernetes/fields.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
-import {getObjectField, isApiObject, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
+import {isApiObject, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
 
 /** The names that HIP-0025 proposes. No released Helm implements it, so they may still change. */
 export const sequencingKeys = {
@@ -17,9 +18,7 @@ export const sequencingKeys = {
 
 /** Returns null for a missing or blank annotation. A value that is not a string is returned as it is. */
 export const readAnnotation = ({value}: Pick<ManifestDocument, 'value'>, key: string): unknown => {
-	const annotation = isApiObject(value)
-		? getObjectField(getObjectField(value, 'metadata'), 'annotations')[key]
-		: null;
+	const annotation = isApiObject(value) ? objectAt(value, 'metadata.annotations')[key] : null;
 	return typeof annotation === 'string' ? annotation.trim() || null : (annotation ?? null);
 };
 

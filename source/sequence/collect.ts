@@ -4,7 +4,7 @@ import {listKnownKinds} from '../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {CachedSession} from '../session/types.ts';
-import {getObjectField, isApiObject, parseJson} from '../shared/json.ts';
+import {getObjectField, parseJson} from '../shared/json.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {buildSequence} from './build.ts';
 import {evaluateSequence, getOperation, type LiveRelease, type Observation} from './evaluate.ts';
@@ -12,7 +12,7 @@ import type {ChartTree, SequenceReport} from './types.ts';
 
 const readStoredChart = ({json}: Release): ChartTree => {
 	const record = parseJson(json);
-	const chart = isApiObject(record) ? getObjectField(record, 'chart') : {};
+	const chart = getObjectField(record, 'chart');
 	return {metadata: getObjectField(chart, 'metadata'), subcharts: null};
 };
 

@@ -1,6 +1,6 @@
 import {query} from 'jsonpath-rfc9535';
 import type {ManifestDocument} from '../manifest/types.ts';
-import {isMapping, type JsonValue} from '../shared/json.ts';
+import {getOwnField, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {describeMalformedList, parseListAnnotation, readAnnotation, sequencingKeys} from './annotations.ts';
 import type {Condition, LintProblem, ResourceStatus} from './types.ts';
@@ -113,7 +113,7 @@ export const parseReadiness = (document: Pick<ManifestDocument, 'value'>): Readi
 
 /** Joins several matches with spaces, as kubectl does. */
 const readStatusValue = (live: JsonValue, path: string): string | null => {
-	const status = isMapping(live) ? (live['status'] ?? null) : null;
+	const status = getOwnField(live, 'status');
 	const matches = query(status as Parameters<typeof query>[0], path).filter(match => match !== null);
 	return matches.length === 0
 		? null

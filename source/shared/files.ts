@@ -42,7 +42,7 @@ const failSave = (file: string, error: unknown): ReturnType<typeof fail> =>
 		? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
 		: fail('usage', `Cannot write ${file}: ${describeFileError(error)}.`, 'Choose another path.');
 
-const createPrivateFile = async (file: string, content: string | Uint8Array): Promise<void> => {
+export const createPrivateFile = async (file: string, content: string | Uint8Array): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
 	try {
 		await handle.writeFile(content);

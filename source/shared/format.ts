@@ -58,8 +58,6 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const getRevisionNumbers = (records: ReadonlyArray<{readonly revision: number | null}>): readonly number[] =>
 	records.map(({revision}) => revision).filter(revision => revision !== null);
 
-export const capitalizeSentence = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
-
 const utf8Encoder = new TextEncoder();
 const utf8Decoder = new TextDecoder();
 
@@ -136,3 +134,12 @@ export const formatSafeCount = <const T extends string, const U extends string =
 	pluralForm?: StringLiteral<U>,
 ): SafeText =>
 	safeText`${count === 0 ? safeLiteral('no') : formatInteger(count)} ${pluralize(count, singular, pluralForm)}`;
+
+export const countLineBreaks = (text: string, end = text.length, start = 0): number => {
+	let count = 0;
+	for (let at = text.indexOf('\n', start); at !== -1 && at < end; at = text.indexOf('\n', at + 1)) {
+		count++;
+	}
+
+	return count;
+};

@@ -6,17 +6,24 @@ export type ApiObject = Readonly<Record<string, unknown>>;
 export const isApiObject = (value: unknown): value is ApiObject =>
 	typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** Returns null if the value is not an object or does not have the key itself. */
+export function getOwnField(value: JsonValue | undefined, key: string): JsonValue;
+export function getOwnField(value: unknown, key: string): unknown;
+export function getOwnField(value: unknown, key: string): unknown {
+	return isApiObject(value) && Object.hasOwn(value, key) ? value[key] : null;
+}
+
 /** Returns an empty object if the key is missing or its value is not an object. */
-export const getObjectField = (value: ApiObject, key: string): ApiObject => {
-	const field = Object.hasOwn(value, key) ? value[key] : null;
+export const getObjectField = (value: unknown, key: string): ApiObject => {
+	const field = getOwnField(value, key);
 	return isApiObject(field) ? field : {};
 };
 
 /**
  * Converts numbers and booleans to strings, because handwritten YAML often omits quotes. Returns null for other types.
  */
-export const getStringField = (value: ApiObject, key: string): string | null => {
-	const field = Object.hasOwn(value, key) ? value[key] : null;
+export const getStringField = (value: unknown, key: string): string | null => {
+	const field = getOwnField(value, key);
 	return typeof field === 'string'
 		? field
 		: typeof field === 'number' || typeof field === 'boolean'
@@ -24,10 +31,8 @@ export const getStringField = (value: ApiObject, key: string): string | null => 
 			: null;
 };
 
-export const getNonEmptyStringField = (value: ApiObject, key: string): string | null => {
-	const text = getStringField(value, key);
-	return text === '' ? null : text;
-};
+export const getNonEmptyStringField = (value: unknown, key: string): string | null =>
+	asNonEmptyString(getStringField(value, key));
 
 const isStringMap = (value: ApiObject): value is Readonly<Record<string, string>> =>
 	Object.values(value).every(field => typeof field === 'string');
@@ -35,7 +40,7 @@ const isStringMap = (value: ApiObject): value is Readonly<Record<string, string>
 /**
  * Reads a string map such as labels, preserving keys like `__proto__`. Avoids a copy if all values are already strings.
  */
-export const getStringMapField = (value: ApiObject, key: string): Readonly<Record<string, string>> => {
+export const getStringMapField = (value: unknown, key: string): Readonly<Record<string, string>> => {
 	const field = getObjectField(value, key);
 	return isStringMap(field)
 		? field
@@ -65,38 +70,36 @@ export const isMapping = (value: JsonValue | undefined): value is Mapping =>
 
 export const isList = (value: JsonValue): value is readonly JsonValue[] => Array.isArray(value);
 
+export const asMapping = (value: JsonValue | undefined): Mapping => (isMapping(value) ? value : {});
+
+export const asList = (value: JsonValue = null): readonly JsonValue[] => (isList(value) ? value : []);
+
+export const asNonEmptyString = (value: unknown): string | null =>
+	typeof value === 'string' && value !== '' ? value : null;
+
+export const getChildMapping = (value: JsonValue, key: string): Mapping => asMapping(getOwnField(value, key));
+
+export const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
+
+export const mapChildren = (value: Mapping | readonly JsonValue[], map: (child: JsonValue) => JsonValue): JsonValue =>
+	isList(value)
+		? value.map(item => map(item))
+		: Object.fromEntries(Object.entries(value).map(([key, child]) => [key, map(child)]));
+
 /** Helm accepts 10,000 levels, but printing that many would overflow the stack. Real charts use about a dozen. */
 export const maxDisplayDepth = 500;
 
 /** Replaces objects and arrays nested deeper than `levels` with null. */
 export function truncateToDepth(value: JsonValue, levels: number): JsonValue {
-	function truncate(part: JsonValue, remainingLevels: number): JsonValue {
-		if (typeof part !== 'object' || part === null) {
-			return part;
-		}
-
-		if (remainingLevels === 0) {
-			return null;
-		}
-
-		if (isList(part)) {
-			const items: JsonValue[] = [];
-			for (const item of part) {
-				items.push(truncate(item, remainingLevels - 1));
-			}
-
-			return items;
-		}
-
-		const object: Record<string, JsonValue> = {};
-		for (const [key, child] of Object.entries(part)) {
-			setOwnProperty(object, key, truncate(child, remainingLevels - 1));
-		}
-
-		return object;
+	if (typeof value !== 'object' || value === null) {
+		return value;
 	}
 
-	return truncate(value, levels);
+	if (levels === 0) {
+		return null;
+	}
+
+	return mapChildren(value, child => truncateToDepth(child, levels - 1));
 }
 
 const exceedsDepth = (value: JsonValue, levels: number): boolean => {

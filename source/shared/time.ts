@@ -143,11 +143,3 @@ export const formatLocalTime = (milliseconds: number, offsetMinutes: number): Sa
 	return (`${date.toISOString().slice(11, 16)} ${offsetMinutes < 0 ? '-' : '+'}${padTwoDigits(offsetMinutes / 60)}` +
 		padTwoDigits(offsetMinutes % 60)) as SafeText;
 };
-
-/** Formats a local date and time as `2026-11-02 03:12 +0100`. */
-export const formatLocalDateTime = (milliseconds: number, offsetMinutes: number): SafeText => {
-	const time = formatLocalTime(milliseconds, offsetMinutes);
-	return time === unknownTimePlaceholder
-		? unknownTimePlaceholder
-		: (`${new Date(milliseconds + offsetMinutes * 60_000).toISOString().slice(0, 10)} ${time}` as SafeText);
-};

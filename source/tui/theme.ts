@@ -1,6 +1,7 @@
 import type {ForegroundColorName} from 'chalk';
 import {createContext, useContext} from 'react';
 import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
+import type {Tone} from './state/model.ts';
 
 /** A status icon, always displayed next to a text label. */
 type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
@@ -132,9 +133,6 @@ const GlyphContext = createContext<Glyphs>(getGlyphs(true));
 export const GlyphProvider = GlyphContext.Provider;
 
 export const useGlyphs = (): Glyphs => useContext(GlyphContext);
-
-/** Semantic text styles. Components use these names instead of colors. */
-export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
 
 export type TextStyle = {readonly color?: ForegroundColorName; readonly bold?: true; readonly dimColor?: true};
 

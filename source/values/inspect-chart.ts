@@ -3,10 +3,10 @@ import {Buffer} from 'node:buffer';
 import type {ChartFiles, Release} from '../helm/types.ts';
 import {getObjectList} from '../kubernetes/object-fields.ts';
 import {readChartFiles} from '../release/record/chart-files.ts';
-import {parseHelmYaml} from '../shared/go-yaml/read.ts';
-import {getStringField, isMapping, type ApiObject, type JsonValue, type Mapping} from '../shared/json.ts';
-import {listLeaves} from './paths.ts';
 import {getSubchartKey} from '../sequence/subcharts.ts';
+import {parseHelmYaml} from '../shared/go-yaml/read.ts';
+import {getOwnField, getStringField, type ApiObject, type JsonValue, type Mapping} from '../shared/json.ts';
+import {listLeaves} from './paths.ts';
 import {listConditions, readStoredChart, summaryTemplateName} from './subcharts.ts';
 import {addReference, createUsageNode, followTemplates, type TemplateSource, type UsageNode} from './usage.ts';
 
@@ -23,7 +23,7 @@ const readDependencies = (files: Files): readonly ApiObject[] =>
 		.filter(({name}) => name === 'Chart.yaml' || name === 'requirements.yaml')
 		.flatMap(({text}) => {
 			const parsed = parseHelmYaml(text);
-			return parsed.ok && isMapping(parsed.value) ? getObjectList(parsed.value, 'dependencies') : [];
+			return parsed.ok ? getObjectList(parsed.value, 'dependencies') : [];
 		});
 
 /** Lists the templates of a chart and its subcharts. Whatever a missing subchart could read becomes opaque. */
@@ -57,7 +57,7 @@ function listSources(
 			own,
 			readDependencies(own),
 			subchartValues,
-			contents.map(content => (isMapping(content) ? (content[key] ?? null) : null)),
+			contents.map(content => getOwnField(content, key)),
 		);
 	});
 	return [

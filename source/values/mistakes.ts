@@ -3,7 +3,7 @@ import type {Release} from '../helm/types.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import {lookupField} from '../shared/field-path.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {asMapping, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {joinManifests} from './fields.ts';
 import type {ValuesSubject} from './ignored.ts';
 import {inspectChart} from './inspect-chart.ts';
@@ -210,7 +210,7 @@ const decodeErrorPatterns = [
 ];
 
 function listNodes(value: JsonValue, path: ValuePath = []): readonly Assignment[] {
-	const children = isList(value) ? [...value.entries()] : Object.entries(isMapping(value) ? value : {});
+	const children = isList(value) ? [...value.entries()] : Object.entries(asMapping(value));
 	return [{path, value}, ...children.flatMap(([key, child]) => listNodes(child, [...path, key]))];
 }
 

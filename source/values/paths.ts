@@ -1,7 +1,7 @@
 /** Reads and edits values by path. */
 import type {Release} from '../helm/types.ts';
 import {lookupField, lookupSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
+import {asMapping, isJsonEqual, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
 
 export type ValuePath = ReadonlyArray<string | number>;
 
@@ -38,7 +38,7 @@ export const replaceValue = (root: JsonValue, [key, ...rest]: ValuePath, value?:
 		return child === undefined ? list.toSpliced(key, 1) : padded.with(key, child);
 	}
 
-	const mapping = isMapping(root) ? root : {};
+	const mapping = asMapping(root);
 	// An emptied parent goes too, because templates treat an empty map differently from a missing one.
 	return child === undefined || (value === undefined && isJsonEqual(child, {}))
 		? Object.fromEntries(Object.entries(mapping).filter(([name]) => name !== key))

@@ -1,17 +1,17 @@
 /** What a release record says about its subcharts. Helm stores their names, but not their files. */
 import {Buffer} from 'node:buffer';
 import type {Release} from '../helm/types.ts';
+import {listAt} from '../kubernetes/fields.ts';
 import {getObjectList} from '../kubernetes/object-fields.ts';
+import {getSubchartKey} from '../sequence/subcharts.ts';
 import {
 	getNonEmptyStringField,
 	getObjectField,
 	getStringField,
-	isApiObject,
 	parseJson,
 	type ApiObject,
 	type Mapping,
 } from '../shared/json.ts';
-import {getSubchartKey} from '../sequence/subcharts.ts';
 import {overlaps, type ValuePath} from './paths.ts';
 
 export type Subchart = {
@@ -76,10 +76,10 @@ const isFingerprint = (file: ApiObject): boolean =>
 
 function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 	const record = parseJson(json);
-	const chart = isApiObject(record) ? getObjectField(record, 'chart') : {};
+	const chart = getObjectField(record, 'chart');
 	const metadata = getObjectField(chart, 'metadata') as Mapping;
 	const dependencies = getObjectList(metadata, 'dependencies');
-	const lock = getObjectList(getObjectField(chart, 'lock'), 'dependencies');
+	const lock = listAt(chart, 'lock.dependencies');
 	const earliest = matchInOrder(dependencies, lock);
 	const latest = matchInOrder(dependencies.toReversed(), lock.toReversed()).toReversed();
 	const matches = dependencies.map((dependency, index) =>

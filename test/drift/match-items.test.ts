@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {
-	containsStoredValue,
 	matchByKeys,
 	matchByPosition,
 	matchByValue,
 	matchInAnyOrder,
 	type ListMatchResult,
 } from '../../source/drift/match-items.ts';
+import {isJsonSuperset} from '../../source/shared/json.ts';
 
 const pairs = (matches: ListMatchResult | null): ReadonlyArray<readonly [number | null, number | null]> | null =>
 	matches?.matches.map(({stored, live}) => [stored, live] as const) ?? null;
@@ -204,14 +204,14 @@ describe('all list matchers', () => {
 	});
 });
 
-describe('containsStoredValue', () => {
+describe('isJsonSuperset', () => {
 	it('allows extra live keys but not changed values or extra list items', () => {
-		expect(containsStoredValue({a: 1, b: {c: 2, d: 3}}, {b: {c: 2}})).toBe(true);
-		expect(containsStoredValue({a: 1}, {a: 1, b: null})).toBe(true);
-		expect(containsStoredValue({a: 1}, {a: '1'})).toBe(false);
-		expect(containsStoredValue({a: [1, 2]}, {a: [1]})).toBe(false);
-		expect(containsStoredValue([{a: 1, b: 2}], [{a: 1}])).toBe(true);
-		expect(containsStoredValue('a', {})).toBe(false);
-		expect(containsStoredValue({}, [])).toBe(false);
+		expect(isJsonSuperset({a: 1, b: {c: 2, d: 3}}, {b: {c: 2}})).toBe(true);
+		expect(isJsonSuperset({a: 1}, {a: 1, b: null})).toBe(true);
+		expect(isJsonSuperset({a: 1}, {a: '1'})).toBe(false);
+		expect(isJsonSuperset({a: [1, 2]}, {a: [1]})).toBe(false);
+		expect(isJsonSuperset([{a: 1, b: 2}], [{a: 1}])).toBe(true);
+		expect(isJsonSuperset('a', {})).toBe(false);
+		expect(isJsonSuperset({}, [])).toBe(false);
 	});
 });

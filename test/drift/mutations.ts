@@ -1,9 +1,10 @@
 /** Mutates single fields of live resources to check that drift detection reports each change. */
-import {getStringField, type ObjectComparison} from '../../source/drift/compare.ts';
+import type {ObjectComparison} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {inferListTypes} from '../../source/drift/merge-keys.ts';
 import type {DriftClusterContext} from '../../source/drift/normalize/types.ts';
 import {walkLeafFields} from '../../source/drift/walk.ts';
+import {textAt} from '../../source/kubernetes/fields.ts';
 import {parseQuantity} from '../../source/kubernetes/quantity.ts';
 import {getApiGroup} from '../../source/kubernetes/resource-name.ts';
 import {
@@ -54,7 +55,7 @@ const toLivePath = (path: FieldPath): FieldPath => (path[0] === 'stringData' ? [
 
 /** Returns a mutation for every manifest field in the live resource, except those that identify the resource. */
 export const listMutations = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
-	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => getStringField(desired, key));
+	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => textAt(desired, key) ?? '');
 	const leaves = [
 		...walkLeafFields(desired, {
 			group: getApiGroup(apiVersion!),
@@ -120,7 +121,7 @@ export const buildRecordedClusterContext = (
 			.filter(({desired}) => lookupField(desired, ['kind'])?.value === 'HorizontalPodAutoscaler')
 			.map(({desired}) =>
 				['kind', 'name']
-					.map(key => getStringField(lookupField(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key))
+					.map(key => textAt(lookupField(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key) ?? '')
 					.join('/'),
 			),
 	);

@@ -2,15 +2,11 @@ import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../source/drift/normalize/types.ts';
-import {
-	compareWithDryRun,
-	findOwnerInConflicts,
-	formatServerPath,
-	type ServerConflict,
-} from '../../source/drift/server-diff.ts';
+import {compareWithDryRun, findOwnerInConflicts, formatServerPath} from '../../source/drift/server-diff.ts';
+import type {ApplyConflict} from '../../source/kubernetes/types.ts';
 import {summarizeComparison, yaml} from './comparison.ts';
 
-const conflict = (manager: string, path: string, more: Partial<ServerConflict> = {}): ServerConflict => ({
+const conflict = (manager: string, path: string, more: Partial<ApplyConflict> = {}): ApplyConflict => ({
 	manager,
 	subresource: null,
 	apiVersion: 'apps/v1',

@@ -6,13 +6,9 @@ import {
 } from '../../drift/desired.ts';
 import {describeFieldManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
+import {getRawManagedFields} from '../../kubernetes/fields.ts';
 import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
-import {
-	getRawManagedFields,
-	type ManagerReference,
-	type ObjectChange,
-	type ObjectPatch,
-} from '../../kubernetes/object-patch.ts';
+import type {ManagerReference, ObjectChange, ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {buildFieldChange, buildResourcePatch, pinResource} from '../writes/plan.ts';

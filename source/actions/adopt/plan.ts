@@ -1,7 +1,7 @@
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {findFieldOwner} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
@@ -218,7 +218,7 @@ const buildAdoptedResource = (
 		fields: patch === null || blocker !== null ? [] : listPatchedFields(object, patch),
 		refusal: blocker === null ? null : {code: 'refused', message: blocker.message},
 		owner: release === null ? null : `${namespace ?? ''}/${release}`,
-		uid: parseLiveObjectMetadata(live)?.uid ?? null,
+		uid: getUid(live),
 		live,
 		wanted: null,
 	};

@@ -1,5 +1,6 @@
 import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {buildAdoptCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
+import {getLabels} from '../../kubernetes/fields.ts';
 import {dataLossKinds, hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -114,14 +115,13 @@ const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget, displa
 };
 
 const getLiveMetadata = (object: AdoptTarget): Readonly<Record<string, unknown>> =>
-	isApiObject(object.live) ? getObjectField(object.live, 'metadata') : {};
+	getObjectField(object.live, 'metadata');
 
 /** Release records must not be adopted, because an uninstall would delete the storage it reads from. */
 const isReleaseRecordResource = ({live, name}: AdoptTarget): boolean =>
 	isApiObject(live) &&
 	(getStringField(live, 'type') === 'helm.sh/release.v1' ||
-		(parseRecordName(name?.name ?? '') !== null &&
-			getStringMapField(getObjectField(live, 'metadata'), 'labels')['owner'] === 'helm'));
+		(parseRecordName(name?.name ?? '') !== null && getLabels(live)['owner'] === 'helm'));
 
 const checkAdoptable = (object: AdoptTarget, displayName: string): AdoptBlockers => {
 	const deletion = getPendingDeletion(object.live);

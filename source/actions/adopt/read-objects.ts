@@ -1,5 +1,6 @@
 import {commonChartKinds} from '../../drift/related-objects.ts';
-import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
+import {getUid} from '../../kubernetes/fields.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ResourceLookup} from '../../kubernetes/types.ts';
 import {
@@ -253,9 +254,7 @@ const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLook
 	const matches = results.flatMap((result, index) =>
 		result.ok && result.value.found === 'here' ? [{name: names[index]!, live: result.value.value}] : [],
 	);
-	const distinct = new Map(
-		matches.map(item => [parseLiveObjectMetadata(item.live)?.uid ?? formatResourceAddress(item.name), item]),
-	)
+	const distinct = new Map(matches.map(item => [getUid(item.live) ?? formatResourceAddress(item.name), item]))
 		.values()
 		.toArray();
 	const [first] = distinct;

@@ -4,7 +4,7 @@ import {isProtectedTarget} from '../../config/protected.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import type {CommandTarget} from '../../helm/command.ts';
 import type {PolicyValues} from '../../helm/options.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
@@ -276,11 +276,7 @@ export const getOwningRelease = (
 export const summarizeLiveResource = (
 	live: JsonValue,
 	cluster: Pick<ClusterIdentity, 'namespace'>,
-): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({
-	owner: getOwningRelease(live, cluster),
-	uid: parseLiveObjectMetadata(live)?.uid ?? null,
-	live,
-});
+): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({owner: getOwningRelease(live, cluster), uid: getUid(live), live});
 
 export const buildClientDeadNotes = ({clientDead, lock}: Pick<HelmContext, 'clientDead' | 'lock'>): readonly string[] =>
 	clientDead === null || lock === null || lock.verdict === 'held'

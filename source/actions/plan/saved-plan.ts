@@ -1,10 +1,10 @@
-import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
+import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
-import {isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
+import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
 import type {Triage} from '../../triage/types.ts';
 import {formatRecordAddress} from '../writes/plan.ts';
 import type {Plan} from './types.ts';
@@ -129,7 +129,7 @@ const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean 
 	isMapping(value) && keys.every(key => typeof value[key] === 'string');
 
 const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | null => {
-	const list = isMapping(value) ? (value[key] ?? null) : null;
+	const list = getOwnField(value, key);
 	return isList(list) ? list : null;
 };
 

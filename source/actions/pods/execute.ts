@@ -1,6 +1,4 @@
-import {isPodReady, isTerminating} from '../../kubernetes/fields.ts';
-import {getObjectList} from '../../kubernetes/object-fields.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import {getUid, isPodReady, isTerminating, listAt} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {
@@ -12,7 +10,7 @@ import {
 } from '../../kubernetes/workloads.ts';
 import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
-import {getObjectField, isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
+import {isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {writeWithJournal} from '../execute/audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
@@ -99,14 +97,12 @@ const attemptStep = async (
 	}
 
 	const live = read.value;
-	if (live === null || parseLiveObjectMetadata(live)?.uid !== patch.target.uid || isTerminating(live)) {
+	if (live === null || getUid(live) !== patch.target.uid || isTerminating(live)) {
 		return ok(`${label} was already deleted or replaced.`);
 	}
 
 	const isDeletion = isPodDeletion(patch);
-	const uids = isDeletion
-		? getObjectList(getObjectField(live, 'metadata'), 'ownerReferences').map(({uid}) => uid)
-		: [patch.target.uid];
+	const uids = isDeletion ? listAt(live, 'metadata.ownerReferences').map(({uid}) => uid) : [patch.target.uid];
 	const planned = plan.objects.find(({uid}) => uids.includes(uid));
 	const workload = planned === undefined ? null : await readRestoredWorkload(session, plan, planned, signal);
 	if (workload === null) {

@@ -1,4 +1,5 @@
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
+import type {DryRunApplyResult} from '../../kubernetes/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {ResourceRejection} from '../plan/types.ts';
@@ -13,12 +14,7 @@ export type DryRunConflict = {readonly manager: string; readonly subresource: st
  */
 export type DryRunResult =
 	| {readonly kind: 'applied'; readonly value: JsonValue; readonly conflicts: readonly DryRunConflict[]}
-	| {
-			readonly kind: 'refused';
-			readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other';
-			readonly message: string;
-			readonly verb: string | null;
-	  }
+	| Extract<DryRunApplyResult, {kind: 'refused'}>
 	| {readonly kind: 'not-tried'; readonly why: string};
 
 /** A live hook resource and the result of a dry-run apply over it, which is null if no dry run was made. */

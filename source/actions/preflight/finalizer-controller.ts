@@ -102,7 +102,7 @@ const findFinalizerManager = (metadata: Readonly<Record<string, unknown>>, name:
 };
 
 export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] => {
-	const metadata = isApiObject(live) ? getObjectField(live, 'metadata') : {};
+	const metadata = getObjectField(live, 'metadata');
 	return getStringList(metadata, 'finalizers')
 		.filter(name => !controlPlaneFinalizers.has(name))
 		.map(name => ({name, writer: findFinalizerManager(metadata, name)}));

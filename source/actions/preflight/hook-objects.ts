@@ -1,7 +1,7 @@
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {isMapping, type JsonValue} from '../../shared/json.ts';
+import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/detect/hooks/hook-runs.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
 import {getRollbackApplyMethod, isSequencedRollback, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
@@ -33,7 +33,7 @@ export const listRetainedRollbackHooks = (
  * 4.3.1).
  */
 export const buildDesiredHook = ({document: {value}, namespace}: ManifestObject): JsonValue => {
-	const metadata = isMapping(value) ? (value['metadata'] ?? null) : null;
+	const metadata = getOwnField(value, 'metadata');
 	return isMapping(value) && isMapping(metadata) && namespace !== null
 		? {...value, metadata: {...metadata, namespace}}
 		: value;

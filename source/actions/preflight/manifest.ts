@@ -1,6 +1,6 @@
 import {blocksHelmBuild} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
-import {capitalizeSentence} from '../../shared/format.ts';
+import {capitalize} from '../../shared/format.ts';
 import type {RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker} from './blocker.ts';
 
@@ -92,7 +92,7 @@ export const checkManifestSyntax = (groups: readonly ManifestGroup[]): readonly 
 				: [
 						{
 							code: 'manifest-unreadable',
-							message: `${capitalizeSentence(where)}, line ${parseError.line}: ${parseError.message} ${effect}.`,
+							message: `${capitalize(where)}, line ${parseError.line}: ${parseError.message} ${effect}.`,
 							object: source,
 						},
 					];

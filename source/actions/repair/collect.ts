@@ -1,5 +1,5 @@
 import {commonChartKinds} from '../../drift/related-objects.ts';
-import {getObjectList} from '../../kubernetes/object-fields.ts';
+import {getName, listAt, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, resolveResourceArgument} from '../../manifest/address.ts';
@@ -9,7 +9,7 @@ import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
-import {getObjectField, getStringField, isApiObject, type JsonValue} from '../../shared/json.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect/facts.ts';
@@ -44,12 +44,10 @@ type JobLog = {readonly pod: string; readonly container: string; readonly text: 
 /** The logs of a Job's pods, with a flag that is set if the pods or any log could not be read. */
 type JobLogs = {readonly logs: readonly JobLog[]; readonly isUnreadable: boolean};
 
-const listPodContainerNames = (pod: JsonValue): readonly string[] => {
-	const spec = isApiObject(pod) ? getObjectField(pod, 'spec') : {};
-	return [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')].flatMap(
-		container => getStringField(container, 'name') ?? [],
+const listPodContainerNames = (pod: JsonValue): readonly string[] =>
+	[...listAt(pod, 'spec.initContainers'), ...listAt(pod, 'spec.containers')].flatMap(
+		container => textAt(container, 'name') ?? [],
 	);
-};
 
 /**
  * Reads the log tail of every container in a Job's pods. Containers that never ran, or whose logs the node discarded,
@@ -74,7 +72,7 @@ export const readJobLogs = async (
 	const logs: JobLog[] = [];
 	let hasReadError = false;
 	for (const pod of pods.value) {
-		const podName = isApiObject(pod) ? (getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') : '';
+		const podName = getName(pod);
 		for (const container of listPodContainerNames(pod)) {
 			const read = await cluster.log(
 				{namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes},

@@ -1,6 +1,6 @@
 import {readHelmOwnership} from '../../drift/desired.ts';
+import {getAnnotations} from '../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {splitManifest} from '../../manifest/split.ts';
@@ -8,7 +8,7 @@ import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {isApiObject, type JsonValue} from '../../shared/json.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createRepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
@@ -19,20 +19,15 @@ import {createBlockedRepair, createBlocker, type Fix, type RepairFacts, type Rep
 
 /** Returns null if the Job has not finished. */
 const getJobResult = (live: JsonValue): 'succeeded' | 'failed' | null => {
-	if (!isApiObject(live)) {
-		return null;
+	if (findConditionWithStatus(live, 'Complete', 'True') !== null) {
+		return 'succeeded';
 	}
 
-	return findConditionWithStatus(live, 'Complete', 'True') === null
-		? findConditionWithStatus(live, 'Failed', 'True') === null
-			? null
-			: 'failed'
-		: 'succeeded';
+	return findConditionWithStatus(live, 'Failed', 'True') === null ? null : 'failed';
 };
 
 /** Hook Jobs have the hook annotation but no release name, so ownership has to be inferred from the stored hooks. */
-const hasHookAnnotation = (live: JsonValue): boolean =>
-	Object.hasOwn(parseLiveObjectMetadata(live)?.annotations ?? {}, 'helm.sh/hook');
+const hasHookAnnotation = (live: JsonValue): boolean => Object.hasOwn(getAnnotations(live), 'helm.sh/hook');
 
 const checkJobDeletable = (job: RepairTarget, {history}: RepairFacts): readonly Blocker[] => {
 	const {address, live, logs} = job;

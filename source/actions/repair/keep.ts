@@ -13,7 +13,7 @@ import {getTargetNamespace, isMisplacedRecord} from '../../release/history/ident
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {asMapping, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
 import {
 	createRepairSuggestion,
@@ -52,8 +52,8 @@ const isSameResource = (value: Mapping, {apiVersion, kind, name, document}: Mani
 };
 
 const withKeepPolicy = (value: Mapping): Mapping => {
-	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
-	const annotations = isMapping(metadata['annotations']) ? metadata['annotations'] : {};
+	const metadata = asMapping(value['metadata']);
+	const annotations = asMapping(metadata['annotations']);
 	return {
 		...value,
 		metadata: {...metadata, annotations: {...annotations, [keepPolicyAnnotation.key]: keepPolicyAnnotation.value}},

@@ -9,7 +9,7 @@ import type {History, ReleaseRecord, Revision} from '../../release/history/types
 import {rewriteRecord} from '../../release/record/encode.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
-import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {getOwnField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {
 	createRepairSuggestion,
 	findMatchingRecords,
@@ -61,7 +61,7 @@ type MigratedRecord = {
 /** Keeps malformed entries so that indexes match the stored JSON. */
 const parseStoredHooks = (json: string): readonly JsonValue[] => {
 	const release = JSON.parse(json) as JsonValue;
-	const hooks = isMapping(release) ? (release['hooks'] ?? null) : null;
+	const hooks = getOwnField(release, 'hooks');
 	return isList(hooks) ? hooks : [];
 };
 

@@ -1,4 +1,5 @@
 import {limitItems} from '../../diff/condense.ts';
+import {objectAt} from '../../kubernetes/fields.ts';
 import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -86,7 +87,7 @@ type NarrowedSchema = {
 };
 
 const getRootSchema = (version: ApiObject): ApiObject => ({
-	...getObjectField(getObjectField(version, 'schema'), 'openAPIV3Schema'),
+	...objectAt(version, 'schema.openAPIV3Schema'),
 	[embeddedResource]: true,
 });
 

@@ -1,8 +1,8 @@
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
 import {evaluatePod} from '../../health/pods.ts';
-import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
-import {getObjectList, getResourceStatus, getSpec, getTimestampField} from '../../kubernetes/object-fields.ts';
+import {getName, isPodReady, isTerminating, listAt, timeAt} from '../../kubernetes/fields.ts';
+import {getObjectList, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {
 	findRolloutObstacle,
@@ -71,7 +71,7 @@ const listConfigReferences = (workload: ApiObject): readonly ConfigReference[] =
 		...list('env').flatMap(variable => read(getObjectField(variable, 'valueFrom'), 'KeyRef')),
 		...list('envFrom').flatMap(source => read(source, 'Ref')),
 		...getObjectList(spec, 'volumes').flatMap(volume => {
-			const sources = [volume, ...getObjectList(getObjectField(volume, 'projected'), 'sources')];
+			const sources = [volume, ...listAt(volume, 'projected.sources')];
 			return list('volumeMounts')
 				.filter(({name}) => name === volume['name'])
 				.flatMap(mount =>
@@ -103,11 +103,7 @@ const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boo
 	return (
 		isPodReady(pod) &&
 		getObjectList(getResourceStatus(pod), 'containerStatuses').every(
-			status =>
-				(getTimestampField(getObjectField(getObjectField(status, 'state'), 'running'), 'startedAt') ??
-					Infinity) +
-					1000 <=
-				deployedAt,
+			status => (timeAt(status, 'state.running.startedAt') ?? Infinity) + 1000 <= deployedAt,
 		)
 	);
 };

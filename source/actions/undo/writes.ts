@@ -1,7 +1,7 @@
-import {parseLiveObjectMetadata, triageFieldManager, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {getRawManagedFields, getUid} from '../../kubernetes/fields.ts';
+import {triageFieldManager, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {
 	getPatchState,
-	getRawManagedFields,
 	matchesManagerEntry,
 	type ManagerReference,
 	type ObjectPatch,
@@ -90,7 +90,7 @@ export const planResourceUndo = (
 		};
 	}
 
-	const uid = parseLiveObjectMetadata(current.value)?.uid ?? null;
+	const uid = getUid(current.value);
 	if (operation === 'delete') {
 		return {relation: uid === patch.target.uid ? 'as-before' : 'gone', step: null, stop: null};
 	}

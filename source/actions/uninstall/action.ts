@@ -1,5 +1,5 @@
 import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import type {Session} from '../../session/types.ts';
@@ -50,7 +50,7 @@ const findRemainingResources = async (
 		}
 
 		const live = response.value.found === 'here' ? response.value.value : null;
-		if (live === null || (object.uid !== null && parseLiveObjectMetadata(live)?.uid !== object.uid)) {
+		if (live === null || (object.uid !== null && getUid(live) !== object.uid)) {
 			return [];
 		}
 

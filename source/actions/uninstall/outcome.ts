@@ -1,6 +1,6 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
-import {capitalizeSentence, formatCount, joinWithAnd} from '../../shared/format.ts';
+import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatOptionalRevision, listNewRevisions} from '../execute/concurrent-writes.ts';
 import {describeHelmFailure, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
@@ -90,7 +90,7 @@ const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSucc
 	const deletedCount = plannedCount - leftovers.length;
 	return [
 		plan.keepHistory
-			? `${capitalizeSentence(formatOptionalRevision(plan.from))} is uninstalled, and the release history was kept.`
+			? `${capitalize(formatOptionalRevision(plan.from))} is uninstalled, and the release history was kept.`
 			: after === null || getLastRevision(after) === null
 				? `Helm no longer finds any record of ${plan.release.name}.`
 				: `${plan.release.name} was uninstalled.`,

@@ -1,4 +1,4 @@
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import {getUid} from '../../kubernetes/fields.ts';
 import {getPatchState, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
@@ -46,7 +46,7 @@ const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => 
  */
 const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean =>
 	patch.operation === 'delete'
-		? parseLiveObjectMetadata(current)?.uid !== patch.target.uid || getPendingDeletion(current) !== null
+		? getUid(current) !== patch.target.uid || getPendingDeletion(current) !== null
 		: current === null
 			? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers')
 			: getPatchState(current, patch) === 'as-written';

@@ -14,7 +14,7 @@ import {rewriteRecord, type RecordChanges} from '../../release/record/encode.ts'
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanAction, PlannedObject, PlanStep} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
@@ -71,12 +71,7 @@ export const stripVolatileFields = (live: JsonValue): JsonValue => {
 	}
 
 	const {status: _, metadata = null, ...rest} = live;
-	const {
-		resourceVersion: _version,
-		managedFields: _entries,
-		generation: _generation,
-		...kept
-	} = isMapping(metadata) ? metadata : {};
+	const {resourceVersion: _version, managedFields: _entries, generation: _generation, ...kept} = asMapping(metadata);
 	return {...rest, metadata: kept};
 };
 

@@ -1,3 +1,4 @@
+import {getRawManagedFields} from '../../kubernetes/fields.ts';
 import {
 	isSameSegment,
 	lookupField,
@@ -9,7 +10,14 @@ import {
 	type FieldPathSegment,
 	type MergeKeys,
 } from '../../shared/field-path.ts';
-import {getNonEmptyStringField, getStringField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getStringField,
+	isEmptyMapping,
+	isList,
+	isMapping,
+	type JsonValue,
+} from '../../shared/json.ts';
 
 /** A node in a parsed `fieldsV1` tree. */
 type FieldNode = {
@@ -175,13 +183,6 @@ export type ManagedFieldsEntry = {
 	/** Lists every field that the manager owns. */
 	readonly paths: () => readonly FieldPath[];
 };
-
-const getRawManagedFields = (live: JsonValue): ReadonlyArray<Readonly<Record<string, JsonValue>>> => {
-	const entries = lookupField(live, ['metadata', 'managedFields'])?.value ?? null;
-	return isList(entries) ? entries.filter(isMapping) : [];
-};
-
-export const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
 /**
  * Parses the `managedFields` of a live resource in server order. Unparseable entries are kept but own nothing.

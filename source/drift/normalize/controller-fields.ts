@@ -1,14 +1,12 @@
+import {listAt, objectAt} from '../../kubernetes/fields.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {FieldDifference} from '../types.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from './types.ts';
 
-const hasAggregationRule = (role: JsonValue): boolean => {
-	const rule = isMapping(role) ? role['aggregationRule'] : undefined;
-	const selectors = rule !== undefined && isMapping(rule) ? rule['clusterRoleSelectors'] : undefined;
-	return selectors !== undefined && isList(selectors) && selectors.length > 0;
-};
+const hasAggregationRule = (role: JsonValue): boolean =>
+	listAt(role, 'aggregationRule.clusterRoleSelectors').length > 0;
 
 const isClusterRole = ({group, kind}: NormalizerContext): boolean =>
 	group === 'rbac.authorization.k8s.io' && kind === 'ClusterRole';
@@ -85,10 +83,8 @@ const caInjectionAnnotations: readonly string[] = [
 	'service.alpha.openshift.io/inject-cabundle',
 ];
 
-const hasCaInjectionAnnotation = (object: JsonValue): boolean => {
-	const annotations = lookupField(object, ['metadata', 'annotations'])?.value ?? null;
-	return isMapping(annotations) && caInjectionAnnotations.some(name => Object.hasOwn(annotations, name));
-};
+const hasCaInjectionAnnotation = (object: JsonValue): boolean =>
+	caInjectionAnnotations.some(name => Object.hasOwn(objectAt(object, 'metadata.annotations'), name));
 
 /** Charts use an empty value or a base64-encoded newline as the placeholder for an injected bundle. */
 const caBundlePlaceholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);

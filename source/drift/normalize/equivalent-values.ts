@@ -2,7 +2,7 @@ import {Buffer} from 'node:buffer';
 import {isSameQuantity, parseQuantity, roundUpToMilli} from '../../kubernetes/quantity.ts';
 import {decodeBase64} from '../../release/record/base64.ts';
 import type {FieldPathSegment} from '../../shared/field-path.ts';
-import {isList, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {getChildMapping, isEmptyMapping, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {findSchemaNode, isEquivalentToOmitted} from '../schema/lookup.ts';
 import type {Normalizer, NormalizerContext} from './types.ts';
 
@@ -29,10 +29,7 @@ export const base64Normalizer: Normalizer = {
 };
 
 const isEmptyValue = (value: JsonValue): boolean =>
-	value === null ||
-	value === '' ||
-	(isList(value) && value.length === 0) ||
-	(isMapping(value) && Object.keys(value).length === 0);
+	value === null || value === '' || (isList(value) && value.length === 0) || isEmptyMapping(value);
 
 /** In a string map, an explicit null is not the same as a missing key. */
 const isExplicitNull = (parent: JsonValue, key: FieldPathSegment | undefined): boolean =>
@@ -152,14 +149,9 @@ export const quantityNormalizer: Normalizer = {
 	},
 };
 
-const getMappingField = (object: JsonValue, name: string): Mapping => {
-	const value = isMapping(object) && Object.hasOwn(object, name) ? object[name]! : null;
-	return isMapping(value) ? value : {};
-};
-
 /** Whether a `stringDataNormalizer` value equals the decoded live `data` value with the same key. */
 const matchesLiveSecretData = (key: string, {desired, live}: NormalizerContext): boolean => {
-	const [plainValues, data] = [getMappingField(desired, 'stringData'), getMappingField(live, 'data')];
+	const [plainValues, data] = [getChildMapping(desired, 'stringData'), getChildMapping(live, 'data')];
 	const text = Object.hasOwn(plainValues, key) ? (plainValues[key] ?? '') : null;
 	const encoded = Object.hasOwn(data, key) ? data[key]! : null;
 	const decoded = typeof encoded === 'string' ? decodeBase64(encoded) : null;

@@ -1,5 +1,5 @@
 import {lookupField} from '../../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {isApiDefault} from '../schema/defaults.ts';
 import {findGoType, findSchemaNode, hasSchemaField, isEquivalentToOmitted, isSchemaVersion} from '../schema/lookup.ts';
 import type {FieldDifference} from '../types.ts';
@@ -164,8 +164,8 @@ export const apiDefaultNormalizer: Normalizer = {
 
 		const {storedParent, liveParent} = context;
 		const defaultContext = {
-			stored: isMapping(storedParent) ? storedParent : {},
-			live: isMapping(liveParent) ? liveParent : {},
+			stored: asMapping(storedParent),
+			live: asMapping(liveParent),
 			path: change.path,
 			context,
 		};

@@ -1,7 +1,7 @@
 import {formatFieldPath, isSameSegment, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isEmptyMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {describeFieldManager} from '../managed-fields/managers.ts';
-import {isEmptyMapping, type ManagedFieldsEntry} from '../managed-fields/parse.ts';
+import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {ApplyContext, PlannedApply} from './apply-method.ts';
 
 /**

@@ -1,4 +1,5 @@
-import {getImmutableFields, type ImmutableFields} from '../../kubernetes/immutable-fields.ts';
+import {textAt} from '../../kubernetes/fields.ts';
+import {getImmutableFields} from '../../kubernetes/immutable-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {
 	formatFieldPath,
@@ -7,7 +8,7 @@ import {
 	type FieldLookup,
 	type FieldPath,
 } from '../../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asList, asMapping, getOwnField, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getPodSpecPath, listNamedItemPaths} from './documents.ts';
 
 type KeyPath = readonly string[];
@@ -17,11 +18,6 @@ const startsWithKeyPath = (path: FieldPath, ancestor: FieldPath): boolean =>
 
 const splitKeyPath = (text: string): KeyPath => text.split('.');
 
-const getDocumentImmutableFields = (desired: JsonValue): ImmutableFields => {
-	const kind = isMapping(desired) ? desired['kind'] : null;
-	return getImmutableFields(typeof kind === 'string' ? kind : '');
-};
-
 const formatImmutableError = (path: FieldPath): string =>
 	`${formatFieldPath(path)} is immutable and the live value differs. Delete and recreate the resource to change it.`;
 
@@ -30,7 +26,7 @@ const formatImmutableError = (path: FieldPath): string =>
  * can drift only if the resource was deleted and recreated.
  */
 export const validateImmutableFields = (desired: JsonValue, live: JsonValue): string | null => {
-	const found = getDocumentImmutableFields(desired)
+	const found = getImmutableFields(textAt(desired, 'kind') ?? '')
 		.plain.map(text => splitKeyPath(text))
 		.find(path => {
 			const [desiredField, liveField] = [lookupField(desired, path), lookupField(live, path)];
@@ -59,7 +55,7 @@ export const validateImmutableChange = (
 	path: FieldPath,
 	after: FieldLookup,
 ): string | null => {
-	const {plain, deep} = getDocumentImmutableFields(desired);
+	const {plain, deep} = getImmutableFields(textAt(desired, 'kind') ?? '');
 	const ancestor = [...plain, ...deep]
 		.map(text => splitKeyPath(text))
 		.find(immutablePath => startsWithKeyPath(path, immutablePath));
@@ -104,12 +100,8 @@ export const validateResourceRequests = (
 
 type ValueAfterApply = (path: FieldPath) => FieldLookup;
 
-const getDocumentKind = (document: JsonValue): JsonValue => (isMapping(document) ? (document['kind'] ?? null) : null);
-
-const getListAtPath = (document: JsonValue, path: FieldPath): readonly JsonValue[] => {
-	const found = lookupField(document, path)?.value ?? null;
-	return isList(found) ? found : [];
-};
+const getListAtPath = (document: JsonValue, path: FieldPath): readonly JsonValue[] =>
+	asList(lookupField(document, path)?.value);
 
 const toPortSegment = (port: JsonValue) => ({
 	keys: [
@@ -167,7 +159,7 @@ const validateUpdateStrategy = (
 	valueAfterApply: ValueAfterApply,
 ): string | null => {
 	const [field, type] =
-		getDocumentKind(desired) === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
+		getOwnField(desired, 'kind') === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
 	const rolling = valueAfterApply(['spec', field, 'rollingUpdate']);
 	return valueAfterApply(['spec', field, 'type'])?.value === type && rolling !== null && rolling.value !== null
 		? `Helm would set ${field} to ${type} and keep the live rollingUpdate. The API server rejects this combination.`
@@ -248,7 +240,7 @@ export const validateKindConstraints = (
 	live: JsonValue,
 	valueAfterApply: ValueAfterApply,
 ): string | null => {
-	const kind = getDocumentKind(desired);
+	const kind = getOwnField(desired, 'kind');
 	for (const validate of typeof kind === 'string' && Object.hasOwn(validatorsByKind, kind)
 		? validatorsByKind[kind]!
 		: []) {
@@ -267,10 +259,8 @@ type ExclusiveFieldGroup = {readonly around: FieldPath; readonly members: readon
 const handlerFields = ['exec', 'grpc', 'httpGet', 'sleep', 'tcpSocket'];
 const envSourceFields = ['configMapKeyRef', 'fieldRef', 'fileKeyRef', 'resourceFieldRef', 'secretKeyRef'];
 
-const listKeysAtPath = (document: JsonValue, path: FieldPath): readonly string[] => {
-	const value = lookupField(document, path)?.value ?? null;
-	return isMapping(value) ? Object.keys(value) : [];
-};
+const listKeysAtPath = (document: JsonValue, path: FieldPath): readonly string[] =>
+	Object.keys(asMapping(lookupField(document, path)?.value));
 
 const listPodExclusiveGroups = (
 	desired: JsonValue,

@@ -1,5 +1,5 @@
 import {lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {asMapping, asNonEmptyString, getOwnField, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {NormalizerContext} from '../normalize/types.ts';
 
 /** The inputs for computing the default of a live-only field. */
@@ -19,23 +19,15 @@ export type FieldDefault = JsonValue | ((defaultContext: DefaultingContext) => J
 export type FieldDefaults = Readonly<Record<string, FieldDefault>>;
 
 /** Treats an empty string as unset, as the API server does when it applies defaults. */
-export const getStringOr = (parent: Mapping, key: string, fallback: string): string => {
-	const value = Object.hasOwn(parent, key) ? parent[key] : null;
-	return typeof value === 'string' && value !== '' ? value : fallback;
-};
+export const getStringOr = (parent: Mapping, key: string, fallback: string): string =>
+	asNonEmptyString(getOwnField(parent, key)) ?? fallback;
 
 export const hasFieldValue = (parent: Mapping, key: string): boolean =>
 	Object.hasOwn(parent, key) && parent[key] !== null;
 
-export const getFieldOrNull = (parent: Mapping, key: string): JsonValue =>
-	Object.hasOwn(parent, key) ? parent[key]! : null;
-
-export const toMappingOrEmpty = (value: JsonValue | undefined): Mapping =>
-	value !== undefined && isMapping(value) ? value : {};
-
 /** Returns the field's ancestor at the given depth in the stored resource, or an empty object if there is none. */
 const getStoredAncestor = ({context, path}: DefaultingContext, depth: number): Mapping =>
-	toMappingOrEmpty(lookupField(context.desired, path.slice(0, depth))?.value);
+	asMapping(lookupField(context.desired, path.slice(0, depth))?.value);
 
 const containerListNames: ReadonlySet<string> = new Set(['containers', 'initContainers', 'ephemeralContainers']);
 

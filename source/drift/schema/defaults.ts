@@ -1,11 +1,9 @@
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {lookupField} from '../../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, getOwnField, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {
-	getFieldOrNull,
 	getStringOr,
 	hasFieldValue,
-	toMappingOrEmpty,
 	type DefaultingContext,
 	type FieldDefault,
 	type FieldDefaults,
@@ -50,10 +48,8 @@ const workloadDefaults: FieldDefaults = {
 	'ReplicaSetSpec.replicas': 1,
 	'ReplicationControllerSpec.replicas': 1,
 	'ReplicationControllerSpec.selector': ({stored}) =>
-		getFieldOrNull(
-			toMappingOrEmpty(getFieldOrNull(toMappingOrEmpty(getFieldOrNull(stored, 'template')), 'metadata')),
-			'labels',
-		) ?? undefined,
+		getOwnField(asMapping(getOwnField(asMapping(getOwnField(stored, 'template')), 'metadata')), 'labels') ??
+		undefined,
 	'JobSpec.completions': getDefaultCompletions,
 	'JobSpec.parallelism': 1,
 	'JobSpec.backoffLimit': ({stored}) => (hasFieldValue(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6),
@@ -76,10 +72,10 @@ const defaultForServiceTypes =
 		types.includes(getStringOr(live, 'type', 'ClusterIP')) ? value : undefined;
 
 const getDefaultClusterIps: FieldDefault = ({live}) =>
-	hasFieldValue(live, 'clusterIP') ? [getFieldOrNull(live, 'clusterIP')] : undefined;
+	hasFieldValue(live, 'clusterIP') ? [getOwnField(live, 'clusterIP')] : undefined;
 
 const getDefaultPolicyTypes: FieldDefault = ({stored}) => {
-	const egress = getFieldOrNull(stored, 'egress');
+	const egress = getOwnField(stored, 'egress');
 	return isList(egress) && egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress'];
 };
 
@@ -93,14 +89,13 @@ const networkingDefaults: FieldDefaults = {
 	'ClientIPConfig.timeoutSeconds': 10_800,
 	'ServiceSpec.internalTrafficPolicy': defaultForServiceTypes(['ClusterIP', 'NodePort', 'LoadBalancer'], 'Cluster'),
 	'ServiceSpec.externalTrafficPolicy': defaultContext =>
-		isList(getFieldOrNull(defaultContext.live, 'externalIPs'))
+		isList(getOwnField(defaultContext.live, 'externalIPs'))
 			? 'Cluster'
 			: defaultForServiceTypes(['NodePort', 'LoadBalancer'], 'Cluster')(defaultContext),
 	'ServiceSpec.allocateLoadBalancerNodePorts': defaultForServiceTypes(['LoadBalancer'], true),
 	'ServiceSpec.clusterIPs': getDefaultClusterIps,
 	'ServicePort.protocol': 'TCP',
-	'ServicePort.targetPort': ({stored, live}) =>
-		getFieldOrNull(stored, 'port') ?? getFieldOrNull(live, 'port') ?? undefined,
+	'ServicePort.targetPort': ({stored, live}) => getOwnField(stored, 'port') ?? getOwnField(live, 'port') ?? undefined,
 	'EndpointPort.protocol': 'TCP',
 	'EndpointPort@discovery.name': '',
 	'EndpointPort@discovery.protocol': 'TCP',
@@ -127,7 +122,7 @@ const getDefaultScalingRules = ({path}: DefaultingContext): JsonValue | undefine
 const defaultFromScalingRules =
 	(name: string) =>
 	(defaultContext: DefaultingContext): JsonValue | undefined =>
-		toMappingOrEmpty(getDefaultScalingRules(defaultContext))[name];
+		asMapping(getDefaultScalingRules(defaultContext))[name];
 
 const defaultHpaMetrics: JsonValue = [
 	{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}},
@@ -142,7 +137,7 @@ const mergePreferringFirst = (...mappings: readonly JsonValue[]): JsonValue =>
 const scalingDefaults: FieldDefaults = {
 	'HorizontalPodAutoscalerSpec.minReplicas': 1,
 	'HorizontalPodAutoscalerSpec.metrics'({stored}) {
-		const metrics = getFieldOrNull(stored, 'metrics');
+		const metrics = getOwnField(stored, 'metrics');
 		return isList(metrics) && metrics.length > 0 ? undefined : defaultHpaMetrics;
 	},
 	'HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage': 80,
@@ -154,15 +149,15 @@ const scalingDefaults: FieldDefaults = {
 	'LimitRangeItem.default': defaultContext =>
 		isContainerLimit(defaultContext)
 			? mergePreferringFirst(
-					getFieldOrNull(defaultContext.stored, 'default'),
-					getFieldOrNull(defaultContext.stored, 'max'),
+					getOwnField(defaultContext.stored, 'default'),
+					getOwnField(defaultContext.stored, 'max'),
 				)
 			: undefined,
 	'LimitRangeItem.defaultRequest': defaultContext =>
 		isContainerLimit(defaultContext)
 			? mergePreferringFirst(
 					...['defaultRequest', 'default', 'max', 'min'].map(name =>
-						getFieldOrNull(defaultContext.stored, name),
+						getOwnField(defaultContext.stored, name),
 					),
 				)
 			: undefined,
@@ -265,8 +260,8 @@ const getLastPathKey = ({path}: DefaultingContext): string => {
 const getParentMapContext = ({path, context}: DefaultingContext): DefaultingContext => {
 	const parentPath = path.slice(0, -2);
 	return {
-		stored: toMappingOrEmpty(lookupField(context.desired, parentPath)?.value),
-		live: toMappingOrEmpty(lookupField(context.live, parentPath)?.value),
+		stored: asMapping(lookupField(context.desired, parentPath)?.value),
+		live: asMapping(lookupField(context.live, parentPath)?.value),
 		path: path.slice(0, -1),
 		context,
 	};
@@ -294,8 +289,8 @@ const isQuantityField = ({value}: FieldSchema): boolean =>
 export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultContext: DefaultingContext): boolean => {
 	const defaultValue =
 		schemaNode.part === 'entry'
-			? getFieldOrNull(
-					toMappingOrEmpty(resolveDefault(schemaNode, getParentMapContext(defaultContext))),
+			? getOwnField(
+					asMapping(resolveDefault(schemaNode, getParentMapContext(defaultContext))),
 					getLastPathKey(defaultContext),
 				)
 			: schemaNode.part === 'field'
@@ -320,7 +315,7 @@ export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultCo
 			childNode !== null &&
 			(isEquivalentToOmitted(childNode.shape, inner) ||
 				isApiDefault(childNode, inner, {
-					stored: toMappingOrEmpty(getFieldOrNull(defaultContext.stored, getLastPathKey(defaultContext))),
+					stored: asMapping(getOwnField(defaultContext.stored, getLastPathKey(defaultContext))),
 					live: value,
 					path,
 					context: defaultContext.context,

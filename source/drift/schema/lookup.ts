@@ -1,5 +1,5 @@
 import {parseQuantity} from '../../kubernetes/quantity.ts';
-import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isEmptyMapping, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {podFields} from './pod-fields.ts';
 import {otherFields} from './resource-fields.ts';
 
@@ -225,7 +225,7 @@ const isGoZeroValue = (shape: ValueSchema, value: JsonValue): boolean => {
 		}
 
 		case 'map': {
-			return isMapping(value) && Object.keys(value).length === 0;
+			return isEmptyMapping(value);
 		}
 
 		case 'struct': {

@@ -1,8 +1,7 @@
-import type {JsonValue} from '../../shared/json.ts';
+import {getOwnField, type JsonValue} from '../../shared/json.ts';
 import {findOwningManagers} from '../normalize/types.ts';
 import {
 	getEnclosingPodSpec,
-	getFieldOrNull,
 	getStringOr,
 	hasFieldValue,
 	type DefaultingContext,
@@ -26,7 +25,7 @@ export const usesLatestTag = (image: string): boolean => {
  */
 const getDefaultPullPolicy = (defaultContext: DefaultingContext): JsonValue => {
 	const policyForImage = usesLatestTag(getStringOr(defaultContext.stored, 'image', '')) ? 'Always' : 'IfNotPresent';
-	const live = getFieldOrNull(defaultContext.live, 'imagePullPolicy');
+	const live = getOwnField(defaultContext.live, 'imagePullPolicy');
 	const {managers, releaseManager} = defaultContext.context;
 	const hasNoOtherOwner =
 		managers.length > 0 &&
@@ -68,14 +67,14 @@ export const podDefaults: FieldDefaults = {
 	'PodSpec.securityContext': {},
 	'PodSpec.terminationGracePeriodSeconds': 30,
 	'PodSpec.serviceAccount': ({stored}) =>
-		hasFieldValue(stored, 'serviceAccountName') ? getFieldOrNull(stored, 'serviceAccountName') : undefined,
+		hasFieldValue(stored, 'serviceAccountName') ? getOwnField(stored, 'serviceAccountName') : undefined,
 	'PodSpec.serviceAccountName': ({stored}) =>
-		hasFieldValue(stored, 'serviceAccount') ? getFieldOrNull(stored, 'serviceAccount') : undefined,
+		hasFieldValue(stored, 'serviceAccount') ? getOwnField(stored, 'serviceAccount') : undefined,
 	'PodSpec.enableServiceLinks': defaultForPodsOnly(true),
 	'ContainerPort.protocol': 'TCP',
 	'ContainerPort.hostPort': defaultContext =>
-		getFieldOrNull(getEnclosingPodSpec(defaultContext), 'hostNetwork') === true
-			? getFieldOrNull(defaultContext.stored, 'containerPort')
+		getOwnField(getEnclosingPodSpec(defaultContext), 'hostNetwork') === true
+			? getOwnField(defaultContext.stored, 'containerPort')
 			: undefined,
 	'Probe.failureThreshold': 3,
 	'Probe.periodSeconds': 10,
@@ -91,7 +90,7 @@ export const podDefaults: FieldDefaults = {
 	// Requests default to the limits in Pods, but not in Pod templates.
 	'ResourceRequirements.requests': ({stored, context}) =>
 		context.group === '' && context.kind === 'Pod' && hasFieldValue(stored, 'limits')
-			? getFieldOrNull(stored, 'limits')
+			? getOwnField(stored, 'limits')
 			: undefined,
 };
 
@@ -100,7 +99,7 @@ const defaultFileMode = 0o644;
 /** A volume without a source defaults to `emptyDir`. */
 const getDefaultEmptyDir = ({stored, live}: DefaultingContext): JsonValue | undefined => {
 	const listSources = (volume: DefaultingContext['stored']): readonly string[] =>
-		Object.keys(volume).filter(key => getFieldOrNull(volume, key) !== null && key !== 'name');
+		Object.keys(volume).filter(key => getOwnField(volume, key) !== null && key !== 'name');
 	return listSources(stored).length === 0 && listSources(live).every(key => key === 'emptyDir') ? {} : undefined;
 };
 
@@ -136,8 +135,8 @@ export const volumeDefaults: FieldDefaults = {
 	'ImageVolumeSource.pullPolicy': ({stored}) =>
 		usesLatestTag(getStringOr(stored, 'reference', '')) ? 'Always' : 'IfNotPresent',
 	'PersistentVolumeClaimSpec.volumeMode': 'Filesystem',
-	'PersistentVolumeClaimSpec.dataSourceRef': ({stored}) => getFieldOrNull(stored, 'dataSource') ?? undefined,
-	'PersistentVolumeClaimSpec.dataSource': ({stored}) => getFieldOrNull(stored, 'dataSourceRef') ?? undefined,
+	'PersistentVolumeClaimSpec.dataSourceRef': ({stored}) => getOwnField(stored, 'dataSource') ?? undefined,
+	'PersistentVolumeClaimSpec.dataSource': ({stored}) => getOwnField(stored, 'dataSourceRef') ?? undefined,
 	'PersistentVolumeSpec.persistentVolumeReclaimPolicy': 'Retain',
 	'PersistentVolumeSpec.volumeMode': 'Filesystem',
 	'StorageClass.reclaimPolicy': 'Delete',

@@ -1,4 +1,5 @@
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
+import {asNonEmptyString} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 
 /** A bearer token, a client certificate, or both. */
@@ -11,8 +12,6 @@ export type Credential = {
 };
 
 type Fields = Readonly<Record<string, unknown>>;
-
-const toNonEmptyString = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 
 /**
  * Parses the `ExecCredential` that a credential plugin printed.
@@ -50,9 +49,9 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 	}
 
 	const status = (execCredential['status'] ?? {}) as Fields;
-	const token = toNonEmptyString(status['token']);
-	const cert = toNonEmptyString(status['clientCertificateData']);
-	const key = toNonEmptyString(status['clientKeyData']);
+	const token = asNonEmptyString(status['token']);
+	const cert = asNonEmptyString(status['clientCertificateData']);
+	const key = asNonEmptyString(status['clientKeyData']);
 	if ((cert === null) !== (key === null)) {
 		return fail('unauthorized', 'it printed a certificate or a key, not both');
 	}
@@ -61,7 +60,7 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 		return fail('unauthorized', 'it printed neither a token nor a certificate');
 	}
 
-	const expires = Date.parse(toNonEmptyString(status['expirationTimestamp']) ?? '');
+	const expires = Date.parse(asNonEmptyString(status['expirationTimestamp']) ?? '');
 	return ok({
 		token,
 		certificate: cert === null || key === null ? null : {cert, key},

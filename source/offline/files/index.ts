@@ -21,7 +21,7 @@ const findLatestServerTime = (records: readonly StoredObject[], others: readonly
 		[
 			...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
 			...others.flatMap(({value}) => {
-				const metadata = isApiObject(value) ? getObjectField(value, 'metadata') : {};
+				const metadata = getObjectField(value, 'metadata');
 				const fields: readonly unknown[] = Array.isArray(metadata['managedFields'])
 					? metadata['managedFields']
 					: [];

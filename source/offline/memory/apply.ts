@@ -15,10 +15,11 @@ import {
 } from '../../drift/predict/rejections.ts';
 import {formatServerPath} from '../../drift/server-diff.ts';
 import {walkLeafFields} from '../../drift/walk.ts';
+import {getRawManagedFields} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApplyConflict} from '../../kubernetes/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, getChildMapping, getOwnField, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {
 	encodeFieldsV1,
 	getAppliedFieldPaths,
@@ -29,9 +30,7 @@ import {
 } from './field-ownership.ts';
 import {
 	findMissingPathPrefix,
-	getChildMapping,
 	getMergeSchema,
-	getValueOrNull,
 	mergeIntoLive,
 	removeFieldAtPath,
 	stripReadOnlyFields,
@@ -56,11 +55,6 @@ type ServerSideApplyResult =
 	| {readonly ok: false; readonly conflicts: readonly PredictedConflict[]};
 
 const simulatedHelmManager = 'helm';
-
-export const listRawManagedFields = (object: JsonValue): readonly RawManagedFieldsEntry[] => {
-	const entries = getChildMapping(object, 'metadata')['managedFields'] ?? null;
-	return isList(entries) ? entries.filter(isMapping) : [];
-};
 
 /** Replaces `managedFields`, omitting the key if there are no entries. */
 export const withManagedFields = (object: JsonValue, entries: readonly RawManagedFieldsEntry[]): JsonValue => {
@@ -154,7 +148,7 @@ export const applyServerSideInMemory = ({
 	);
 	const value = mergeIntoLive({have: pruned, want: normalized, environment: schema, managers: entries});
 	const fields = encodeFieldsV1(getAppliedFieldPaths(desired, schema, entries));
-	const before = listRawManagedFields(live);
+	const before = getRawManagedFields(live);
 	const helmApplyEntry = before.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Apply'));
 	const otherEntries = removeOwnedFields(
 		before.filter(entry => !isEntryForManager(entry, simulatedHelmManager, migrates ? null : 'Apply')),
@@ -254,17 +248,17 @@ const applyTwoWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValu
 		return target;
 	}
 
-	const [current, before] = [isMapping(live) ? live : {}, isMapping(previous) ? previous : {}];
+	const [current, before] = [asMapping(live), asMapping(previous)];
 	const kept = Object.entries(current).filter(([key]) => !Object.hasOwn(before, key) || Object.hasOwn(target, key));
 	const changed = Object.entries(target).filter(
-		([key, inner]) => inner !== null && !isJsonEqual(getValueOrNull(before, key), inner),
+		([key, inner]) => inner !== null && !isJsonEqual(getOwnField(before, key), inner),
 	);
 	return {
 		...Object.fromEntries(kept),
 		...Object.fromEntries(
 			changed.map(([key, inner]) => [
 				key,
-				applyTwoWayMerge(getValueOrNull(current, key), getValueOrNull(before, key), inner),
+				applyTwoWayMerge(getOwnField(current, key), getOwnField(before, key), inner),
 			]),
 		),
 	};
@@ -291,7 +285,7 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 	const changed = getAppliedFieldPaths(target, schema, readManagedFields(live)).filter(
 		path => live === null || hasFieldChanged(live, value, path),
 	);
-	const entries = listRawManagedFields(live);
+	const entries = getRawManagedFields(live);
 	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Update'));
 	const ownedPaths = listOwnedPaths(parseFieldsV1(helmUpdateEntry?.['fieldsV1'] ?? null)).filter(
 		path => !isFieldAbsent(value, path),

@@ -6,16 +6,15 @@ import {parseLiveObjectMetadata, type StorageDriver} from '../../kubernetes/obje
 import type {Cluster, ResourceWriter} from '../../kubernetes/types.ts';
 import type {ReleaseRecordWriter, ReleaseStore} from '../../release/storage/types.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {isMapping} from '../../shared/json.ts';
+import {getChildMapping, isMapping} from '../../shared/json.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {Scenario, ScenarioResource} from '../scenario.ts';
 import {createMemoryCluster, createMemoryObjectWriter} from './cluster.ts';
 import {createControllers} from './controllers.ts';
 import {createMemoryHelmRunner, describeSimulatedHelm} from './helm-runner.ts';
 import {finishRunningUpgrade} from './helm-upgrade.ts';
-import {isSimulationResource, readSimulation} from './simulation.ts';
-import {getChildMapping} from './merge.ts';
 import {createIdentifierGenerator, createLiveObjects, highestResourceVersion, type LiveObjects} from './objects.ts';
+import {isSimulationResource, readSimulation} from './simulation.ts';
 import {
 	createMemoryRecordStorage,
 	createMemoryReleaseStore,

@@ -1,4 +1,5 @@
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
+import {getFinalizers, getRawManagedFields} from '../../kubernetes/fields.ts';
 import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import {buildJsonPatch, type ResourcePatchContent} from '../../kubernetes/object-patch.ts';
@@ -7,21 +8,19 @@ import type {Cluster, DryRunApplyResult, DryRunQuery, ResourceWriter, ServedKind
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
 import {applyJsonPatch, splitJsonPointer} from '../../shared/json-patch.ts';
-import {getStringField, isList, type JsonValue} from '../../shared/json.ts';
+import {getChildMapping, getStringField, type JsonValue} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createOfflineCluster} from '../cluster.ts';
 import type {Scenario, ScenarioMetadata} from '../scenario.ts';
 import {
 	applyServerSideInMemory,
 	formatApplyConflictMessage,
-	listRawManagedFields,
 	toApplyConflicts,
 	validateSimulatedUpdate,
 	withManagedFields,
 } from './apply.ts';
 import type {Controllers} from './controllers.ts';
 import {encodeFieldsV1, isEntryForManager, removeOwnedFields} from './field-ownership.ts';
-import {getChildMapping} from './merge.ts';
 import {deleteObject, formatServerTimestamp, type LiveObjects} from './objects.ts';
 
 /** A dry run is never stored, so any timestamp will do. */
@@ -95,11 +94,6 @@ const failResourceChanged = (target: ObjectName, change: string): ReturnType<typ
 		'helm-triage did not change it. Review the new plan.',
 	);
 
-const getFinalizerList = (live: JsonValue): readonly JsonValue[] => {
-	const {finalizers = null} = getChildMapping(live, 'metadata');
-	return isList(finalizers) ? finalizers : [];
-};
-
 /** Transfers ownership of the changed fields to helm-triage's field manager, as the API server does on an update. */
 const takeFieldOwnership = (
 	written: JsonValue,
@@ -109,7 +103,7 @@ const takeFieldOwnership = (
 ): JsonValue => {
 	const paths = changes.map(({pointer}) => splitJsonPointer(pointer));
 	const writtenPaths = new Set(paths.map(path => JSON.stringify(path)));
-	const entries = listRawManagedFields(written).filter(entry => Object.keys(entry).length > 0);
+	const entries = getRawManagedFields(written).filter(entry => Object.keys(entry).length > 0);
 	const otherEntries = removeOwnedFields(
 		entries.filter(entry => !isEntryForManager(entry, triageFieldManager, 'Update')),
 		path => writtenPaths.has(JSON.stringify(path)),
@@ -174,7 +168,7 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
 			live.write(target, written);
 			const isFinalized =
 				getStringField(getChildMapping(written, 'metadata'), 'deletionTimestamp') !== null &&
-				getFinalizerList(written).length === 0;
+				getFinalizers(written).length === 0;
 			if (isFinalized) {
 				deleteObject(live, target, {time: now()});
 			}

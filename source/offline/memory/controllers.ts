@@ -6,10 +6,10 @@ import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name
 import type {LogQuery} from '../../kubernetes/types.ts';
 import {countRolledOutPods, getDesiredPods, isObserved} from '../../kubernetes/workloads.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {isJsonEqual, isJsonSuperset, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {getChildMapping, isJsonEqual, isJsonSuperset, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {getPodTemplate} from './deployment.ts';
 import {buildPodEvents, buildPodLog, buildPodStatus, findBehavior, type KubernetesObject, type Pod} from './kubelet.ts';
-import {getChildMapping, removeFieldAtPath} from './merge.ts';
+import {removeFieldAtPath} from './merge.ts';
 import {formatServerTimestamp, type LiveObjects} from './objects.ts';
 import type {ContainerBehavior} from './simulation.ts';
 

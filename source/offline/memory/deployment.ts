@@ -1,6 +1,6 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
-import {getChildMapping, removeFieldAtPath} from './merge.ts';
+import {getChildMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {removeFieldAtPath} from './merge.ts';
 import {deleteObject, listDependents, type LiveObjects} from './objects.ts';
 
 export const getPodTemplate = (workload: JsonValue): JsonValue =>

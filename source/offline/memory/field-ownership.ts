@@ -3,8 +3,7 @@ import {getListType, isAtomicMap} from '../../drift/merge-keys.ts';
 import {ownsFieldOrDescendant} from '../../drift/predict/conflicts.ts';
 import {walkLeafFields, type SchemaContext} from '../../drift/walk.ts';
 import type {FieldPath, FieldPathSegment} from '../../shared/field-path.ts';
-import {getStringField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import type {Mapping} from './merge.ts';
+import {getStringField, isList, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 
 export type RawManagedFieldsEntry = Mapping;
 

@@ -7,17 +7,17 @@ import type {FieldDifference} from '../../drift/types.ts';
 import type {SchemaContext} from '../../drift/walk.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {lookupField, lookupSegment, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
-import {getStringField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
-
-export type Mapping = Readonly<Record<string, JsonValue>>;
-
-export const getChildMapping = (value: JsonValue, key: string): Mapping => {
-	const child = isMapping(value) && Object.hasOwn(value, key) ? value[key]! : null;
-	return isMapping(child) ? child : {};
-};
-
-export const getValueOrNull = (value: Mapping, key: string): JsonValue =>
-	Object.hasOwn(value, key) ? value[key]! : null;
+import {
+	asMapping,
+	getChildMapping,
+	getOwnField,
+	getStringField,
+	isEmptyMapping,
+	isList,
+	isMapping,
+	type JsonValue,
+	type Mapping,
+} from '../../shared/json.ts';
 
 const readOnlyMetadataKeys = new Set([
 	'uid',
@@ -48,7 +48,7 @@ export type MergeSchema = SchemaContext & {readonly apiVersion: string};
 
 /** Identifies the resource's kind for schema lookups, with the list types inferred from its `managedFields`. */
 export const getMergeSchema = (object: JsonValue, entries: readonly ManagedFieldsEntry[]): MergeSchema => {
-	const value = isMapping(object) ? object : {};
+	const value = asMapping(object);
 	const apiVersion = getStringField(value, 'apiVersion') ?? '';
 	return {
 		apiVersion,
@@ -124,7 +124,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 	const findDefaultedKeys = (have: Mapping, want: Mapping, position: MergePosition): readonly string[] =>
 		Object.keys(have).filter(
 			key =>
-				getValueOrNull(want, key) === null &&
+				getOwnField(want, key) === null &&
 				((Object.hasOwn(want, key) && have[key] === '') ||
 					isEquivalent({change: 'extra', stored: null, live: have[key]!}, descend(position, key), [
 						want,
@@ -155,7 +155,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 					[
 						key,
 						mergeIntoLive(
-							getValueOrNull(have, key),
+							getOwnField(have, key),
 							want[key]!,
 							{...descend(position, key), isPart: isAtomic},
 							[want, have],
@@ -230,8 +230,6 @@ export const mergeIntoLive = (input: MergeInput): JsonValue =>
 	input.have === null
 		? withoutNulls(input.want)
 		: createMerger(input)(input.have, input.want, {path: [], shape: [], isPart: false}, [null, null]);
-
-const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
 /** Removes the field at a path. Mappings left empty are removed too, because the API server omits them. */
 export const removeFieldAtPath = (value: JsonValue, path: FieldPath): JsonValue => {

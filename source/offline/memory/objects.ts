@@ -1,13 +1,13 @@
 import {createHash} from 'node:crypto';
 import {listThirdPartyFinalizers} from '../../actions/preflight/finalizer-controller.ts';
+import {getUid, listAt} from '../../kubernetes/fields.ts';
 import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, isNamespaced} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {getChildMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {ScenarioResource} from '../scenario.ts';
-import {getChildMapping} from './merge.ts';
 
 /**
  * Generates deterministic uids and resourceVersions, so that screenshots and tests are reproducible.
@@ -147,19 +147,14 @@ export const createLiveObjects = (
 	};
 };
 
-const getOwnerReferences = (value: JsonValue): readonly JsonValue[] => {
-	const {ownerReferences = null} = getChildMapping(value, 'metadata');
-	return isList(ownerReferences) ? ownerReferences : [];
-};
-
 export const listDependents = (live: LiveObjects, owner: JsonValue): readonly ScenarioResource[] => {
-	const uid = parseLiveObjectMetadata(owner)?.uid ?? null;
+	const uid = getUid(owner);
 	return uid === null
 		? []
 		: live
 				.all()
 				.filter(({value}) =>
-					getOwnerReferences(value).some(reference => isMapping(reference) && reference['uid'] === uid),
+					listAt(value, 'metadata.ownerReferences').some(reference => reference['uid'] === uid),
 				);
 };
 

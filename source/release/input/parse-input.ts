@@ -1,6 +1,6 @@
 /** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {formatBytes} from '../../shared/format.ts';
+import {countLineBreaks, formatBytes} from '../../shared/format.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {fail, type AppError} from '../../shared/result.ts';
 import {diagnoseInvalidJson} from '../record/decode-errors.ts';
@@ -9,7 +9,7 @@ import {gunzip, hasGzipMagic} from '../record/gzip.ts';
 import {readArchive, type Archive} from './archive.ts';
 import {decodeBarePayload, isReleaseJson, readBareRecords, type BareRecord} from './bare-payload.ts';
 import {findSections, type InputSection} from './pasted-text.ts';
-import {countLineBreaks, parseDumpSections, type DumpParseError, type NonRecordObject} from './read-objects.ts';
+import {parseDumpSections, type DumpParseError, type NonRecordObject} from './read-objects.ts';
 
 /** Half of the longest string that Node can hold. */
 export const maxInputBytes = 256 * 1024 * 1024;

@@ -6,6 +6,7 @@ import {
 	type StoredObject,
 	type StoredRecord,
 } from '../../kubernetes/object-metadata.ts';
+import {countLineBreaks} from '../../shared/format.ts';
 import {createJsonCursor, skipJsonValue, skipJsonWhitespace} from '../../shared/go-json/reader.ts';
 import {nestingTooDeepMessage, parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../../shared/json.ts';
@@ -178,15 +179,6 @@ const documentSeparatorPattern = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$)
 
 /** Matches a line that is neither blank nor a comment. */
 const contentLinePattern = /^[\t ]*[^\s#]/mv;
-
-export const countLineBreaks = (text: string): number => {
-	let count = 0;
-	for (let index = text.indexOf('\n'); index !== -1; index = text.indexOf('\n', index + 1)) {
-		count++;
-	}
-
-	return count;
-};
 
 /**
  * Splits text at document markers so that each document can be parsed independently. Text after `---` on the same line

@@ -2,15 +2,12 @@ import {Buffer} from 'node:buffer';
 import type {Release} from '../../helm/types.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
 import {
+	asMapping,
 	getObjectField,
 	getStringField,
-	isApiObject,
 	isList,
-	isMapping,
 	parseJson,
 	truncateToDisplayDepth,
-	type JsonValue,
-	type Mapping,
 } from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 
@@ -19,7 +16,7 @@ type ChartFile = {readonly name: string; readonly text: string};
 /** Decodes the stored chart's files whose path passes the filter. Helm does not store subcharts. */
 export function readChartFiles({json}: Release, isWanted: (path: string) => boolean): readonly ChartFile[] {
 	const record = parseJson(json);
-	const chart = isApiObject(record) ? getObjectField(record, 'chart') : {};
+	const chart = getObjectField(record, 'chart');
 	return [...getObjectList(chart, 'templates'), ...getObjectList(chart, 'files')].flatMap(file => {
 		const name = getStringField(file, 'name') ?? '';
 		return isWanted(name)
@@ -40,8 +37,6 @@ export const readChartCrds = (release: Release): string =>
 		: '';
 
 export type ExtractedFile = readonly [name: string, content: string | Uint8Array];
-
-const asMapping = (value: JsonValue = null): Mapping => (isMapping(value) ? value : {});
 
 /** Rebuilds the chart directory. Helm does not store subcharts. */
 export const listChartFiles = (release: Release): readonly ExtractedFile[] => {

@@ -2,6 +2,7 @@ import {Buffer} from 'node:buffer';
 import type {Hook, Release} from '../../helm/types.ts';
 import {parseJsonSpan, type ByteSpan, type JsonSyntaxError} from '../../shared/go-json/reader.ts';
 import {
+	asMapping,
 	isMapping,
 	maxDisplayDepth,
 	parseJson,
@@ -37,7 +38,7 @@ const toHook = (value: JsonValue): Hook | null => {
 	}
 
 	const lastRun = getFieldIgnoringCase(value, 'last_run');
-	const run = isMapping(lastRun) ? lastRun : {};
+	const run = asMapping(lastRun);
 	const weight = getFieldIgnoringCase(value, 'weight');
 	return {
 		name: toStringOrFallback(getFieldIgnoringCase(value, 'name'), ''),

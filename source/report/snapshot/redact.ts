@@ -15,6 +15,7 @@ import type {Redactor} from '../../redact/types.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import {foldKeyCase} from '../../release/record/schema.ts';
 import {
+	asMapping,
 	getStringField,
 	isJsonEqual,
 	isList,
@@ -271,7 +272,7 @@ class SnapshotRedactor {
 
 	/** Templates and files can hold keys in any syntax or encoding, so only CRDs keep their content. */
 	#chartFile(file: JsonValue): JsonValue {
-		const {name, data} = isMapping(file) ? file : {};
+		const {name, data} = asMapping(file);
 		if (typeof name !== 'string' || typeof data !== 'string') {
 			return null;
 		}

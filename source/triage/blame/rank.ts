@@ -184,7 +184,7 @@ function findUnwritablePath({path, after, documents}: FieldChange, {text}: Parse
 	}
 
 	const container = lookupField(documents.after?.value ?? null, path.slice(0, -2))?.value;
-	const mounts = listAt(isApiObject(container) ? container : null, 'volumeMounts');
+	const mounts = listAt(container, 'volumeMounts');
 	return listPaths(text.split('\n')[0]!).find(
 		file => !mounts.some(mount => mentionsPath(file, textAt(mount, 'mountPath') ?? '')),
 	);

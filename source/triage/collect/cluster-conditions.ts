@@ -185,5 +185,4 @@ export const findMatchingWebhooks = (
 
 /** As the EndpointSlice API specifies, an endpoint without a `ready` condition counts as ready. */
 export const hasReadyEndpoint = (slice: JsonValue): boolean =>
-	isApiObject(slice) &&
 	listAt(slice, 'endpoints').some(endpoint => objectAt(endpoint, 'conditions')['ready'] !== false);

@@ -2,6 +2,7 @@ import {inspectDriftFromHistory} from '../../drift/collect.ts';
 import {computeMatchScore} from '../../drift/match-score.ts';
 import type {DriftReport} from '../../drift/types.ts';
 import type {HealthTarget} from '../../health/collect.ts';
+import {timeAt} from '../../kubernetes/fields.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {
@@ -18,9 +19,9 @@ import {readStoredManifest} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown} from '../../shared/result.ts';
-import {getCreationTimeMs, getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
-import {collectWorkloads} from './workloads.ts';
+import {getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
 import type {Facts, LiveHook} from '../types.ts';
+import {collectWorkloads} from './workloads.ts';
 
 type LiveFacts = Pick<Facts, 'drift' | 'health'>;
 
@@ -88,7 +89,7 @@ const readLiveHooks = async (
 			name,
 			events: release.hooks.find(hook => hook.kind === kind && hook.name === name)?.events ?? [],
 			outcome: live === null ? (found?.found === 'absent' ? 'absent' : 'unknown') : getLiveHookOutcome(live),
-			created: getCreationTimeMs(live),
+			created: timeAt(live, 'metadata.creationTimestamp'),
 		});
 	}
 

@@ -1,5 +1,6 @@
 import {readHelmOwnership, releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
 import type {ExpectedOwner} from '../../drift/object-state.ts';
+import {objectAt} from '../../kubernetes/fields.ts';
 import {getObjectList, getStringList} from '../../kubernetes/object-fields.ts';
 import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
@@ -10,7 +11,6 @@ import {
 	getObjectField,
 	getStringField,
 	getStringMapField,
-	isApiObject,
 	isMapping,
 	type ApiObject,
 	type JsonValue,
@@ -59,7 +59,7 @@ const isManagedByFleet = (annotations: Readonly<Record<string, string>>): boolea
  * Detects tools from the labels, annotations and field managers of a live resource. Writes to subresources such as
  * status are ignored.
  */
-export const findToolMarkers = (object: ApiObject): readonly ToolMarker[] => {
+export const findToolMarkers = (object: unknown): readonly ToolMarker[] => {
 	const metadata = getObjectField(object, 'metadata');
 	const annotations = getStringMapField(metadata, 'annotations');
 	const keys = new Set([...Object.keys(getStringMapField(metadata, 'labels')), ...Object.keys(annotations)]);
@@ -195,8 +195,6 @@ export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>>
 	k3s: 'make the same change in the HelmChart, then remove the helmcharts.helm.cattle.io/unmanaged annotation',
 };
 
-const getMetadata = (value: JsonValue): ApiObject => (isApiObject(value) ? getObjectField(value, 'metadata') : {});
-
 /** Returns the controlling owner reference, or else the first one, as `KIND/NAME`. */
 const findOwnerReference = (metadata: ApiObject): string | null => {
 	const references = getObjectList(metadata, 'ownerReferences');
@@ -221,13 +219,13 @@ export const determineResourceOwner = (live: JsonValue, currentRelease: Expected
 			: {kind: 'other-release', namespace: ownerNamespace, name: release, lists: 'unknown'};
 	}
 
-	const metadata = getMetadata(live);
+	const metadata = objectAt(live, 'metadata');
 	const reference = findOwnerReference(metadata);
 	if (reference !== null) {
 		return {kind: 'controller', by: reference, reference: true};
 	}
 
-	const [marker] = isApiObject(live) ? findToolMarkers(live) : [];
+	const [marker] = findToolMarkers(live);
 	return marker === undefined
 		? {kind: 'nobody'}
 		: {kind: 'controller', by: toolDisplayNames[marker.tool], reference: false};
@@ -235,7 +233,7 @@ export const determineResourceOwner = (live: JsonValue, currentRelease: Expected
 
 /** Returns null unless the resource is being deleted. */
 export const getPendingDeletion = (live: JsonValue): PendingDeletion | null => {
-	const metadata = getMetadata(live);
+	const metadata = objectAt(live, 'metadata');
 	const since = getNonEmptyStringField(metadata, 'deletionTimestamp');
 	return since === null ? null : {since, finalizers: getStringList(metadata, 'finalizers')};
 };

@@ -1,6 +1,7 @@
 import {joinSafeText, repeatSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth, takeTrailingColumns} from '../../shared/text-layout.ts';
-import type {Glyphs, Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
+import type {Glyphs} from '../theme.ts';
 import {gap, justifyLine, measurePieces, piece, type LineSpec, type TextPiece} from './span.ts';
 
 export type HeaderModel = {

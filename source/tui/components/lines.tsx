@@ -3,7 +3,8 @@ import {Box, Text, Transform} from 'ink';
 import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
-import {useGlyphs, usePalette, type Glyphs, type TextStyle, type Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
+import {useGlyphs, usePalette, type Glyphs, type TextStyle} from '../theme.ts';
 import {
 	blankLine,
 	gap,

@@ -1,6 +1,6 @@
 import {repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeLeadingColumns, truncateEnd} from '../../shared/text-layout.ts';
-import type {Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
 
 /** A run of text with a single style. */
 export type TextPiece = {readonly text: SafeText; readonly tone: Tone};

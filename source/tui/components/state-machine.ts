@@ -1,6 +1,6 @@
 import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth} from '../../shared/text-layout.ts';
-import type {Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
 import {blankLine, gap, line, piece, type LineSpec} from './span.ts';
 
 /** The state diagram and the status transitions of each revision. */

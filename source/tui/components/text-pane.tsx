@@ -1,8 +1,9 @@
 import type {ReactElement} from 'react';
 import {joinSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth, splitGraphemes, wrapText} from '../../shared/text-layout.ts';
-import type {NoticeModel, TextModel} from '../state/text-pane.ts';
-import {useGlyphs, type Glyphs, type Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
+import type {NoticeModel, PaneModel, TextModel} from '../state/text-pane.ts';
+import {useGlyphs, type Glyphs} from '../theme.ts';
 import {Lines, renderParagraph} from './lines.tsx';
 import {
 	blankLine,
@@ -13,6 +14,7 @@ import {
 	piece,
 	truncatePieces,
 	type LineSpec,
+	type SafeModel,
 	type TextPiece,
 	type ViewProperties,
 } from './span.ts';
@@ -38,15 +40,7 @@ export const NoticeView = ({model: {title, hint, tone}, columns, height}: Notice
 );
 
 /** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
-type PaneView = {
-	readonly isYaml?: boolean;
-	readonly lines: readonly SafeText[];
-	/** The right-hand lines and the width of each side in a split view; otherwise null. */
-	readonly beside: {readonly lines: readonly SafeText[]; readonly columns: number} | null;
-	readonly left: number;
-	readonly wrap: boolean;
-	readonly cursorAt: number | null;
-	readonly matchAt: number | null;
+type PaneView = Omit<SafeModel<PaneModel>, 'top' | 'where'> & {
 	/** The style of each line, or null if all are unstyled. */
 	readonly tones: readonly Tone[] | null;
 };

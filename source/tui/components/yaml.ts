@@ -1,5 +1,5 @@
 import {sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
-import type {Tone} from '../theme.ts';
+import type {Tone} from '../state/model.ts';
 import {piece, type TextPiece} from './span.ts';
 
 const indentPattern = /^ *(?:- +)*/v;

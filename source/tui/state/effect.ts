@@ -1,4 +1,5 @@
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
+import type {GroupInput} from '../../actions/group/collect.ts';
 import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
 import type {FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
@@ -13,8 +14,9 @@ import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect
 import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
-import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import type {ChangesQuery, FleetChanges} from '../../report/changes.ts';
+import type {ListedReleases} from '../../session/list-releases.ts';
+import type {LoadedHistory} from '../../session/load-history.ts';
 import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
@@ -25,16 +27,7 @@ import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
-/** Release rows and the storage listing they were built from. */
-export type LoadedReleaseList = {readonly rows: readonly ReleaseRow[]; readonly listing: ReleaseRecordListing};
-
-/** `serverTime` is in milliseconds since the epoch. It is null for local files without timestamps. */
-export type LoadedRelease = {
-	readonly triage: Triage;
-	readonly history: History;
-	readonly serverTime: number | null;
-	readonly serverTimeIsFloor: boolean;
-};
+export type LoadedRelease = LoadedHistory & {readonly triage: Triage};
 
 export type RecordPartName = 'values' | 'all-values' | 'manifest' | 'hooks';
 
@@ -75,20 +68,12 @@ export type DiffText = {
 	readonly lines: readonly StyledLine[];
 };
 
-type GroupPlanInput = {
-	readonly request: ActionRequest;
-	readonly releases: readonly ReleaseName[];
-	readonly withDependents: boolean;
-	/** The target revisions of an earlier plan, keyed by `NAMESPACE/NAME`. */
-	readonly chosen: ReadonlyMap<string, number>;
-	/** Acknowledged blockers. `release` has the form `NAMESPACE/NAME`. */
-	readonly acknowledge: ReadonlyArray<{readonly release: string; readonly code: string}>;
-};
+type GroupPlanInput = Omit<GroupInput, 'releases'> & {readonly releases: readonly ReleaseName[]};
 
 /** The input and result type of each effect. Screens request effects by name, and the runtime implements them. */
 export type EffectSignatures = {
 	'find-helm': {readonly input: null; readonly value: HelmBinary};
-	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: LoadedReleaseList};
+	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: ListedReleases};
 	'watch-releases': {readonly input: WatchReleasesInput; readonly value: ReleasesUpdate};
 	'watch-health': {readonly input: WatchHealthInput; readonly value: HealthUpdate};
 	/** Decodes the latest record of each row and rebuilds the rows. */

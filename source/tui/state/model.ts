@@ -15,3 +15,15 @@ export const tonesByGlyph: Readonly<Record<Glyph, Tone>> = {
 	unreadable: 'odd',
 	gone: 'gone',
 };
+
+export const tonesByStatus: Readonly<Record<string, Tone>> = {
+	deployed: 'fine',
+	failed: 'bad',
+	'pending-install': 'bad',
+	'pending-upgrade': 'bad',
+	'pending-rollback': 'bad',
+	uninstalling: 'bad',
+	uninstalled: 'gone',
+	superseded: 'quiet',
+	unreadable: 'odd',
+};

@@ -1,7 +1,7 @@
 import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import type {StoredObject} from '../../../source/kubernetes/object-metadata.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
-import type {LoadedReleaseList} from '../../../source/tui/state/effect.ts';
+import type {ListedReleases} from '../../../source/session/list-releases.ts';
 
 const createStoredObject = (name: string): StoredObject => ({
 	driver: 'secret',
@@ -41,7 +41,7 @@ export const createReleaseRow = (name: string): RowWithHealth & ReleaseRow => ({
 	health: {status: 'ready', ready: 1, desired: 1, problem: null, version: '1', workloads: [], isVerified: true},
 });
 
-export const createReleaseList = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({
+export const createReleaseList = (rows: readonly ReleaseRow[]): ListedReleases => ({
 	rows,
 	listing: {
 		objects: rows.map(({newest}) => newest.object),

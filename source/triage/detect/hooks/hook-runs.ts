@@ -2,7 +2,7 @@ import type {Hook} from '../../../helm/types.ts';
 import {findConditionWithStatus, getResourceStatus} from '../../../kubernetes/object-fields.ts';
 import {getRevisionByNumber, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
-import {getNonEmptyStringField, getObjectField, isApiObject, type JsonValue} from '../../../shared/json.ts';
+import {getNonEmptyStringField, isApiObject, type JsonValue} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import type {LiveHook} from '../../types.ts';
 
@@ -72,12 +72,6 @@ export const getLiveHookOutcome = (live: JsonValue): LiveHook['outcome'] => {
 		}
 	}
 };
-
-/** Returns `metadata.creationTimestamp` in milliseconds since the epoch. */
-export const getCreationTimeMs = (live: JsonValue): number | null =>
-	isApiObject(live)
-		? parseTimestamp(getNonEmptyStringField(getObjectField(live, 'metadata'), 'creationTimestamp'))
-		: null;
 
 /** The status of a pending operation's post hooks, worst first. `open` means that one has not finished successfully. */
 type PostHookStatus = 'open' | 'unknown' | 'done' | 'none';

@@ -14,7 +14,7 @@ import {bind, navigationBindings, type Binding, type KeyCommand} from '../../key
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
+import {createNotice, diffLineTones, type NoticeModel} from '../../state/text-pane.ts';
 import {selectRun, type RunModel} from './progress.ts';
 import {
 	findBlockerToAcknowledge,
@@ -145,17 +145,7 @@ const changeLabels: Readonly<Record<string, string>> = {
 	keep: 'kept',
 };
 
-/** Old and new values avoid red and green, which would suggest bad and good. Their markers distinguish them. */
-const fieldTones: Readonly<Record<LineStyle, Tone>> = {
-	good: 'fine',
-	attention: 'attention',
-	bad: 'bad',
-	quiet: 'quiet',
-	strong: 'strong',
-	before: 'progress',
-	after: 'accent',
-	plain: 'plain',
-};
+const fieldTones: Readonly<Record<LineStyle, Tone>> = {...diffLineTones, after: 'accent'};
 
 function toRowModel({
 	section,

@@ -1,6 +1,6 @@
 import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, tabDigits, type ReleaseTab} from '../../state/intent.ts';
-import {withTone, type Tone, type TonedText} from '../../state/model.ts';
+import {tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createNotice, selectPane, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
@@ -155,17 +155,6 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 	}
 };
 
-const releaseStatusTones: Readonly<Record<string, Tone>> = {
-	deployed: 'fine',
-	failed: 'bad',
-	'pending-install': 'bad',
-	'pending-upgrade': 'bad',
-	'pending-rollback': 'bad',
-	uninstalling: 'bad',
-	uninstalled: 'gone',
-	unreadable: 'odd',
-};
-
 /** Falls back to the data from the release list until the history has loaded. */
 const getLatestRevisionStatus = ({
 	opened,
@@ -183,7 +172,7 @@ const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
 		? null
 		: withTone(
 				`rev ${revision ?? '·'}${status === null ? '' : ` ${status}`}`,
-				releaseStatusTones[status ?? ''] ?? 'plain',
+				tonesByStatus[status ?? ''] ?? 'plain',
 			);
 };
 

@@ -4,10 +4,11 @@ import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
 import {getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
+import type {ListedReleases} from '../../../session/list-releases.ts';
 import {getWorstStatus, type WatchStatus} from '../../../session/reflector.ts';
 import {compareText} from '../../../shared/format.ts';
 import type {AppError} from '../../../shared/result.ts';
-import type {LoadedRelease, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
+import type {LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {TerminalSize} from '../../state/environment.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
@@ -19,7 +20,7 @@ type ReleaseSortOrder = (typeof releaseSortOrders)[number];
 
 export type ReleasesState = {
 	readonly kind: 'releases';
-	readonly releases: LoadState<LoadedReleaseList>;
+	readonly releases: LoadState<ListedReleases>;
 	readonly recordWatch: WatchStatus;
 	readonly health: LoadState<ListStatusUpdate>;
 	readonly fluxError?: AppError | undefined;

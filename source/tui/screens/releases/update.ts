@@ -4,9 +4,10 @@ import {hasRecords} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
+import type {ListedReleases} from '../../../session/list-releases.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
-import type {EffectEvent, EffectReport, EffectRequest, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
+import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
@@ -89,7 +90,7 @@ const requestReleaseList = (context: ScreenContext): EffectRequest => ({
 	input: {namespace: getNamespace(context)},
 });
 
-const requestHealth = ({listing}: LoadedReleaseList, context: ScreenContext): EffectRequest => ({
+const requestHealth = ({listing}: ListedReleases, context: ScreenContext): EffectRequest => ({
 	use: 'watch-health',
 	key: 'health',
 	mode: 'watch',
@@ -260,7 +261,7 @@ const handleReleaseListCommand = (
 /** Shows a listing and, once it has ended, starts the watches from it. After a failure, the watch retries. */
 const handleListing = (
 	state: ReleasesState,
-	report: EffectReport<LoadedReleaseList>,
+	report: EffectReport<ListedReleases>,
 	context: ScreenContext,
 ): ScreenUpdate<ReleasesState> => {
 	if (state.landed && report.kind === 'step' && report.step.kind === 'partial') {

@@ -4,7 +4,7 @@ import type {Revision} from '../../../../release/history/types.ts';
 import {formatAge, formatDuration} from '../../../../shared/time.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
 import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
-import {withTone, type Tone, type TonedText} from '../../../state/model.ts';
+import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state/model.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import {drawStateDiagram, inferReleaseTransitions} from '../../../state/state-machine.ts';
@@ -189,17 +189,6 @@ export type HistoryModel = {
 	readonly machine: {readonly drawing: ReadonlyArray<readonly TonedText[]>; readonly path: string};
 };
 
-const revisionStatusTones: Readonly<Record<string, Tone>> = {
-	deployed: 'fine',
-	failed: 'bad',
-	'pending-install': 'bad',
-	'pending-upgrade': 'bad',
-	'pending-rollback': 'bad',
-	uninstalling: 'bad',
-	uninstalled: 'gone',
-	superseded: 'quiet',
-};
-
 const timelineGlyphs: Readonly<Record<TimelineNode, string>> = {
 	newest: '┬',
 	between: '┼',
@@ -269,7 +258,7 @@ const toRevisionRow = (
 		revision: revision.revision === null ? '·' : String(revision.revision),
 		rail: timelineGlyphs[getTimelineNode(revision, index, count)],
 		status,
-		tone: revision.fault === null ? (isAbandoned ? 'quiet' : (revisionStatusTones[status] ?? 'plain')) : 'odd',
+		tone: revision.fault === null ? (isAbandoned ? 'quiet' : (tonesByStatus[status] ?? 'plain')) : 'odd',
 		when: now === null || Number.isNaN(created) ? '·' : formatAge(created, now, 'sentence'),
 		took: formatDuration(revision.took),
 		chart:
