@@ -1,3 +1,4 @@
+import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster} from '../kubernetes/types.ts';
 import {isMapping} from '../shared/json.ts';
 import type {RelatedLookup, RelatedQuery} from './types.ts';
@@ -12,7 +13,7 @@ const runQuery = async (
 ): Promise<ReturnType<RelatedLookup>> => {
 	if (name === undefined) {
 		const listed = await cluster.list(
-			{apiVersion, kind, namespace, labelSelector: null, fieldSelector: fieldSelector ?? null, limit: null},
+			buildListQuery(apiVersion, kind, namespace, {fieldSelector: fieldSelector ?? null}),
 			signal,
 		);
 		return listed.ok ? listed.value.filter(item => isMapping(item)) : null;

@@ -1,5 +1,6 @@
 import {getName, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, Discovery} from '../kubernetes/types.ts';
 import {isNamespaced} from '../manifest/address.ts';
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
@@ -73,14 +74,9 @@ export const readDriftRelatedResources = async (
 		labelSelector: string | null,
 	): Promise<readonly JsonValue[]> => {
 		const found = await cluster.list(
-			{
-				apiVersion,
-				kind,
-				namespace: isNamespaced(apiVersion, kind, served) ? namespace : null,
+			buildListQuery(apiVersion, kind, isNamespaced(apiVersion, kind, served) ? namespace : null, {
 				labelSelector,
-				fieldSelector: null,
-				limit: null,
-			},
+			}),
 			signal,
 		);
 		if (found.ok) {

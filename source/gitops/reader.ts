@@ -1,4 +1,5 @@
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, ServedKind} from '../kubernetes/types.ts';
 import type {Redactor} from '../redact/types.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
@@ -52,10 +53,7 @@ export async function createReader(
 
 		const {apiVersion, kind, plural} = served;
 		const fieldSelector = name === undefined ? null : `metadata.name=${name}`;
-		const listed = await cluster!.list(
-			{apiVersion, kind, namespace, labelSelector: null, fieldSelector, limit: null},
-			signal,
-		);
+		const listed = await cluster!.list(buildListQuery(apiVersion, kind, namespace, {fieldSelector}), signal);
 		if (listed.ok) {
 			return listed.value.filter(item => isMapping(item));
 		}

@@ -10,7 +10,7 @@ import {getObjectField, getStringField, isApiObject, type ApiObject} from '../sh
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createDiscoveryCache, type DiscoveryCache} from './discovery.ts';
 import {dryRunApply} from './dry-run.ts';
-import {objectAt} from './fields.ts';
+import {getUid, objectAt} from './fields.ts';
 import {getJson, parseSuccessfulResponse} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './http/connection.ts';
@@ -19,7 +19,7 @@ import type {KubernetesTarget} from './kubeconfig/context.ts';
 import {listObjects} from './list.ts';
 import {kubeletLogErrorPattern} from './log-lines.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
-import {parseLiveObjectMetadata, type LiveObjectMetadata} from './object-metadata.ts';
+import {parseLiveObjectMetadata} from './object-metadata.ts';
 import {readObjects} from './read-objects.ts';
 import {isPathSegment} from './resource-path.ts';
 import type {Cluster, LogQuery, PermissionQuery} from './types.ts';
@@ -273,28 +273,6 @@ const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k
  */
 const maxConcurrentRequests = 32;
 
-/** Returns null if the resource does not exist. */
-const fetchObjectMetadata = async (
-	connection: Connection,
-	path: string,
-	requestInfo: ApiRequestInfo,
-	signal: AbortSignal,
-): Promise<Result<LiveObjectMetadata | null>> => {
-	const response = await getJson(connection, {path, accept: metadataAcceptHeader, asked: requestInfo}, signal);
-	if (!response.ok) {
-		return response.problem.code === 'not-found' ? ok(null) : response;
-	}
-
-	const object = parseLiveObjectMetadata(response.value.value);
-	return object === null
-		? fail(
-				'server-error',
-				`The server at ${connection.server} returned a resource without metadata.`,
-				'Check the server address in the kubeconfig.',
-			)
-		: ok(object);
-};
-
 /**
  * Creates the client that reads everything in the cluster other than release records.
  *
@@ -319,15 +297,29 @@ export const createKubernetesCluster = (
 			}
 
 			const {context, server, namespace} = location;
-			const kubeSystem = await fetchObjectMetadata(
+			const asked = {
+				verb: 'get',
+				resource: 'namespaces',
+				title: 'Namespace',
+				namespace: null,
+				name: 'kube-system',
+			} as const;
+			const read = await getJson(
 				connection,
-				'/api/v1/namespaces/kube-system',
-				{verb: 'get', resource: 'namespaces', title: 'Namespace', namespace: null, name: 'kube-system'},
+				{path: '/api/v1/namespaces/kube-system', accept: metadataAcceptHeader, asked},
 				signal,
 			);
-			return !kubeSystem.ok && kubeSystem.problem.code !== 'forbidden'
-				? kubeSystem
-				: ok({context, server, namespace, uid: kubeSystem.ok ? (kubeSystem.value?.uid ?? null) : null});
+			if (read.ok && parseLiveObjectMetadata(read.value.value) === null) {
+				return fail(
+					'server-error',
+					`The server at ${connection.server} returned a resource without metadata.`,
+					'Check the server address in the kubeconfig.',
+				);
+			}
+
+			return read.ok || ['forbidden', 'not-found'].includes(read.problem.code)
+				? ok({context, server, namespace, uid: read.ok ? getUid(read.value.value) : null})
+				: read;
 		},
 		discover: kinds.discover,
 		read: async (targets, signal) =>

@@ -133,13 +133,7 @@ export const parseStoredObject = (
 	};
 };
 
-export type LiveObjectMetadata = {
-	readonly uid: string | null;
-	readonly resourceVersion: string | null;
-	readonly labels: Readonly<Record<string, string>>;
-	readonly annotations: Readonly<Record<string, string>>;
-	readonly writers: readonly FieldManagerEntry[];
-};
+export type LiveObjectMetadata = Pick<StoredObject, 'uid' | 'resourceVersion' | 'writers'>;
 
 /** Returns null if the value has no `metadata`. */
 export const parseLiveObjectMetadata = (value: unknown): LiveObjectMetadata | null => {
@@ -151,8 +145,6 @@ export const parseLiveObjectMetadata = (value: unknown): LiveObjectMetadata | nu
 	return {
 		uid: getStringField(metadata, 'uid'),
 		resourceVersion: getStringField(metadata, 'resourceVersion'),
-		labels: getStringMapField(metadata, 'labels'),
-		annotations: getStringMapField(metadata, 'annotations'),
 		writers: parseFieldManagerEntries(metadata),
 	};
 };

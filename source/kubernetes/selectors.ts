@@ -1,6 +1,7 @@
 import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {getLabels, objectAt} from './fields.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
+import type {ListQuery} from './types.ts';
 
 type ObjectPredicate = (object: ApiObject) => boolean;
 
@@ -146,3 +147,10 @@ export const matchesWorkloadSelector = (workload: ApiObject, labels: Labels): bo
 		matchesAllRequirements(matchLabels, expressions, labels)
 	);
 };
+
+export const buildListQuery = (
+	apiVersion: string,
+	kind: string,
+	namespace: string | null,
+	filters: Partial<Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>> = {},
+): ListQuery => ({apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null, ...filters});

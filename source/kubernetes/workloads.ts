@@ -10,6 +10,7 @@ import {ok, type Result} from '../shared/result.ts';
 import {getLabels, getName} from './fields.ts';
 import {getIntegerField, getObjectList, getResourceStatus, getSpec} from './object-fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
+import {buildListQuery} from './selectors.ts';
 import type {Cluster} from './types.ts';
 
 /** Whether the kind has a controller that recreates deleted pods and rolls out template changes. */
@@ -104,9 +105,6 @@ export const listWorkloadPods = async (
 	const labels = Object.entries(getStringMapField(getObjectField(getSpec(workload), 'selector'), 'matchLabels'));
 	const labelSelector = labels.length === 0 ? null : labels.map(label => label.join('=')).join(',');
 	const {namespace} = getLiveObjectName(workload);
-	const pods = await cluster.list(
-		{apiVersion: 'v1', kind: 'Pod', namespace, labelSelector, fieldSelector: null, limit: null},
-		signal,
-	);
+	const pods = await cluster.list(buildListQuery('v1', 'Pod', namespace, {labelSelector}), signal);
 	return pods.ok ? ok(pods.value.filter(pod => isMapping(pod)).filter(pod => isControlledBy(pod, workload))) : pods;
 };

@@ -1,6 +1,8 @@
 import {managedByLabel} from '../drift/desired.ts';
+import {getName} from '../kubernetes/fields.ts';
 import type {StoredObject, StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
+import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import {isRecordInScope} from '../release/history/identity.ts';
 import {parseRecordResponse} from '../release/storage/reader.ts';
@@ -12,7 +14,6 @@ import {compareText} from '../shared/format.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import type {ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {getName} from '../kubernetes/fields.ts';
 
 const maxConcurrentReleases = 8;
 
@@ -67,10 +68,7 @@ function shareCluster(cluster: Cluster, cache: ResponseCache): Cluster {
 	): Promise<ReadonlyMap<string, JsonValue>> =>
 		cache.get(namespace, `index ${apiVersion} ${kind}`, async () => {
 			const labelSelector = `${managedByLabel}=Helm`;
-			const listed = await list(
-				{apiVersion, kind, namespace, labelSelector, fieldSelector: null, limit: null},
-				signal,
-			);
+			const listed = await list(buildListQuery(apiVersion, kind, namespace, {labelSelector}), signal);
 			return new Map(
 				(listed.ok ? listed.value : []).filter(item => isMapping(item)).map(item => [getName(item), item]),
 			);
@@ -113,10 +111,7 @@ async function listRecordBatch(
 	const {driver, namespace} = objects[0]!;
 	const kind = driver === 'secret' ? 'Secret' : 'ConfigMap';
 	const labelSelector = `owner=helm,name in (${[...new Set(objects.map(({labels}) => labels['name']))].join(',')})`;
-	const listed = await cluster.list(
-		{apiVersion: 'v1', kind, namespace, labelSelector, fieldSelector: null, limit: null},
-		signal,
-	);
+	const listed = await cluster.list(buildListQuery('v1', kind, namespace, {labelSelector}), signal);
 	const records = (listed.ok ? listed.value : []).flatMap(
 		item => parseRecordResponse(item, kind, JSON.stringify(item)) ?? [],
 	);

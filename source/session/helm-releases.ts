@@ -1,5 +1,6 @@
 /** Lists and watches Flux HelmReleases without discovery, so that the requests can run beside the list of records. */
 import {helmReleaseKind, isInNamespace, parseHelmRelease, type HelmRelease} from '../gitops/helm-release.ts';
+import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {CollectionSnapshot} from '../kubernetes/watch.ts';
 import {isMapping, type ApiObject, type Mapping} from '../shared/json.ts';
 import {ok, type AppError, type Result} from '../shared/result.ts';
@@ -37,14 +38,7 @@ async function listCollection(
 	}
 
 	const {apiVersion, kind} = helmReleaseKind;
-	const request = {
-		apiVersion,
-		kind,
-		namespace: query.namespace,
-		labelSelector: null,
-		fieldSelector: null,
-		limit: null,
-	};
+	const request = buildListQuery(apiVersion, kind, query.namespace);
 	const listed = (await cluster?.list(request, signal)) ?? ok([]);
 	return listed.ok
 		? ok({items: listed.value.flatMap(item => (isMapping(item) ? parse(item) : [])), resourceVersion: null})

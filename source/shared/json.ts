@@ -79,7 +79,8 @@ export const asNonEmptyString = (value: unknown): string | null =>
 
 export const getChildMapping = (value: JsonValue, key: string): Mapping => asMapping(getOwnField(value, key));
 
-export const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
+export const isEmptyMapping = (value: JsonValue | undefined): boolean =>
+	isMapping(value) && Object.keys(value).length === 0;
 
 export const mapChildren = (value: Mapping | readonly JsonValue[], map: (child: JsonValue) => JsonValue): JsonValue =>
 	isList(value)

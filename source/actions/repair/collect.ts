@@ -1,6 +1,7 @@
 import {commonChartKinds} from '../../drift/related-objects.ts';
 import {getName, listAt, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, resolveResourceArgument} from '../../manifest/address.ts';
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
@@ -62,7 +63,7 @@ export const readJobLogs = async (
 	signal: AbortSignal,
 ): Promise<JobLogs> => {
 	const pods = await cluster.list(
-		{apiVersion: 'v1', kind: 'Pod', namespace, labelSelector: `job-name=${name}`, fieldSelector: null, limit: null},
+		buildListQuery('v1', 'Pod', namespace, {labelSelector: `job-name=${name}`}),
 		signal,
 	);
 	if (!pods.ok) {
@@ -126,12 +127,7 @@ export const findFinalizerController = async (
 	const writer = listThirdPartyFinalizers(live).find(({name}) => name === finalizer)?.writer ?? null;
 	const tokens = getControllerKeywords(finalizer, writer);
 	const lists = await Promise.all(
-		controllerWorkloadKinds.map(async kind =>
-			cluster.list(
-				{apiVersion: 'apps/v1', kind, namespace: null, labelSelector: null, fieldSelector: null, limit: null},
-				signal,
-			),
-		),
+		controllerWorkloadKinds.map(async kind => cluster.list(buildListQuery('apps/v1', kind, null), signal)),
 	);
 	return {
 		found: lists.flatMap(list =>

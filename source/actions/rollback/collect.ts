@@ -3,6 +3,7 @@ import {collectRelated} from '../../consequences/collect.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import {indexAutoscalers} from '../../drift/related-objects.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {readHookDocuments, type ManifestChanges} from '../../manifest/objects.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
@@ -11,9 +12,9 @@ import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
 import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
 import {triage} from '../../triage/evaluate.ts';
+import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
 import {addFluxSteps} from '../flux/rollback.ts';
 import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {
@@ -53,7 +54,7 @@ const readRunningImages = async (
 	signal: AbortSignal,
 ): Promise<MaybeKnown<RunningImages>> => {
 	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> =>
-		cluster.list({apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null}, signal);
+		cluster.list(buildListQuery(apiVersion, kind, namespace), signal);
 	const [pods, replicaSets] = await Promise.all([list('v1', 'Pod'), list('apps/v1', 'ReplicaSet')]);
 	if (!pods.ok) {
 		return toUnknown(pods.problem);
@@ -146,17 +147,7 @@ export async function* collectRollbackFacts(
 		backend === 'folder'
 			? emptyRollbackClusterFacts.hookObjects
 			: readExistingHookResources(cluster, partialFacts, redactor, signal),
-		cluster.list(
-			{
-				apiVersion: 'autoscaling/v2',
-				kind: 'HorizontalPodAutoscaler',
-				namespace,
-				labelSelector: null,
-				fieldSelector: null,
-				limit: null,
-			},
-			signal,
-		),
+		cluster.list(buildListQuery('autoscaling/v2', 'HorizontalPodAutoscaler', namespace), signal),
 		backend === 'folder' ? notRequested : readRunningImages(cluster, namespace, signal),
 	]);
 	return {

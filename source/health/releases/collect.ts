@@ -5,6 +5,7 @@
  * Workloads are read in full, not as a server-side Table. While the new pod of a one-replica Deployment crashes, its
  * Table row is that of a healthy one: READY 1/1, UP-TO-DATE 1, AVAILABLE 1.
  */
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {CollectionQuery, CollectionSnapshot} from '../../kubernetes/watch.ts';
 import {createChangeFeed, getWorstStatus, runReflector, type WatchStatus} from '../../session/reflector.ts';
 import type {Session} from '../../session/types.ts';
@@ -116,7 +117,10 @@ const listSource = async <T>(
 		fieldSelector = null,
 	} = query;
 	const labelSelector = query.labelSelector === '' ? null : query.labelSelector;
-	const listed = await cluster.list({apiVersion, kind, namespace, labelSelector, fieldSelector, limit: null}, signal);
+	const listed = await cluster.list(
+		buildListQuery(apiVersion, kind, namespace, {labelSelector, fieldSelector}),
+		signal,
+	);
 	return listed.ok
 		? ok({
 				items: listed.value.map(item => (isApiObject(item) ? parse(item) : null)).filter(item => item !== null),

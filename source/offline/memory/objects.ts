@@ -59,7 +59,6 @@ export type LiveObjects = {
 	/**
 	 * Resolves the namespace. Namespaced resources default to the session's namespace; cluster-scoped ones get null.
 	 */
-	readonly locate: (target: ObjectName) => ObjectName;
 	/** Returns the full resource, or null if it does not exist. */
 	readonly get: (target: ObjectName) => JsonValue;
 	/** Returns all resources in insertion order. */
@@ -93,7 +92,7 @@ export const createLiveObjects = (
 	namespace: string,
 	clock: Clock,
 ): LiveObjects => {
-	const resolveNamespace: LiveObjects['locate'] = target => ({
+	const resolveNamespace = (target: ObjectName): ObjectName => ({
 		...target,
 		namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? (target.namespace ?? namespace) : null,
 	});
@@ -111,7 +110,6 @@ export const createLiveObjects = (
 		),
 	);
 	return {
-		locate: resolveNamespace,
 		get: target => objectsByKey.get(getKey(target))?.value ?? null,
 		all: () => objectsByKey.values().toArray(),
 		write(target, value) {

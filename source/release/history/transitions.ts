@@ -16,14 +16,16 @@ type StatusTransition = {
 	readonly record: TransitionTarget;
 	readonly from: ReleaseStatus | null;
 	readonly to: ReleaseStatus | null;
-	readonly moment: string;
 	readonly description: DescriptionKind | null;
 	readonly over: ReadonlyArray<ReleaseStatus | null> | null;
 };
 
-const defineTransition = (
-	transition: Pick<StatusTransition, 'operation' | 'record' | 'from' | 'to' | 'moment'> & Partial<StatusTransition>,
-): StatusTransition => ({description: null, over: null, ...transition});
+type TransitionStep = Pick<StatusTransition, 'record' | 'from' | 'to'> & Partial<StatusTransition>;
+
+const defineTransitions = (
+	operation: ReleaseOperation,
+	steps: readonly TransitionStep[],
+): readonly StatusTransition[] => steps.map(step => ({operation, description: null, over: null, ...step}));
 
 const storedStatuses: readonly ReleaseStatus[] = [
 	'deployed',
@@ -36,188 +38,72 @@ const storedStatuses: readonly ReleaseStatus[] = [
 	'uninstalled',
 ];
 
-const installTransitions: readonly StatusTransition[] = [
-	defineTransition({
-		operation: 'install',
-		record: 'last',
-		from: 'uninstalled',
-		to: 'superseded',
-		moment: 'a new release reuses the name',
-		description: 'superseded-by-new',
-	}),
-	defineTransition({
-		operation: 'install',
+const listStatusesExcept = (...excluded: readonly ReleaseStatus[]): readonly ReleaseStatus[] =>
+	storedStatuses.filter(status => !excluded.includes(status));
+
+const lockStatuses = storedStatuses.filter(status => isPending(status));
+
+const installTransitions = defineTransitions('install', [
+	// A new release reuses the name.
+	{record: 'last', from: 'uninstalled', to: 'superseded', description: 'superseded-by-new'},
+	{
 		record: 'new',
 		from: null,
 		to: 'pending-install',
-		moment: 'before anything is applied',
 		description: 'install-underway',
 		over: [null, 'uninstalled', 'failed', 'superseded'],
-	}),
-	defineTransition({
-		operation: 'install',
-		record: 'new',
-		from: 'pending-install',
-		to: 'deployed',
-		moment: 'everything was applied, waits and hooks passed',
-		description: 'install-complete',
-	}),
-	defineTransition({
-		operation: 'install',
-		record: 'new',
-		from: 'pending-install',
-		to: 'failed',
-		moment: 'something failed, or the client was interrupted',
-		description: 'release-failed',
-	}),
-];
+	},
+	{record: 'new', from: 'pending-install', to: 'deployed', description: 'install-complete'},
+	// Something failed, or the client was interrupted.
+	{record: 'new', from: 'pending-install', to: 'failed', description: 'release-failed'},
+]);
 
-const upgradeTransitions: readonly StatusTransition[] = [
-	defineTransition({
-		operation: 'upgrade',
+const upgradeTransitions = defineTransitions('upgrade', [
+	{
 		record: 'new',
 		from: null,
 		to: 'pending-upgrade',
-		moment: 'before anything is applied',
 		description: 'upgrade-preparing',
-		over: storedStatuses.filter(status => !isPending(status)),
-	}),
-	defineTransition({
-		operation: 'upgrade',
-		record: 'original',
-		from: 'deployed',
-		to: 'superseded',
-		moment: 'everything was applied, waits and hooks passed: first write',
-	}),
-	defineTransition({
-		operation: 'upgrade',
-		record: 'original',
-		from: 'failed',
-		to: 'superseded',
-		moment: 'an upgrade from a failed revision succeeded: first write',
-	}),
-	defineTransition({
-		operation: 'upgrade',
-		record: 'new',
-		from: 'pending-upgrade',
-		to: 'deployed',
-		moment: 'the upgrade succeeded: second write',
-		description: 'upgrade-complete',
-	}),
-	defineTransition({
-		operation: 'upgrade',
-		record: 'new',
-		from: 'pending-upgrade',
-		to: 'failed',
-		moment: 'something failed, or the client was interrupted',
-		description: 'upgrade-failed',
-	}),
-];
+		over: listStatusesExcept(...lockStatuses),
+	},
+	// After waits and hooks have passed, Helm writes twice: first the base, then the new record.
+	{record: 'original', from: 'deployed', to: 'superseded'},
+	{record: 'original', from: 'failed', to: 'superseded'},
+	{record: 'new', from: 'pending-upgrade', to: 'deployed', description: 'upgrade-complete'},
+	// Something failed, or the client was interrupted.
+	{record: 'new', from: 'pending-upgrade', to: 'failed', description: 'upgrade-failed'},
+]);
 
-const rollbackTransitions: readonly StatusTransition[] = [
-	defineTransition({
-		operation: 'rollback',
-		record: 'new',
-		from: null,
-		to: 'pending-rollback',
-		moment: 'before anything is built or applied',
-		description: 'rollback-to',
-		over: storedStatuses,
-	}),
-	defineTransition({
-		operation: 'rollback',
-		record: 'every-deployed',
-		from: 'deployed',
-		to: 'superseded',
-		moment: 'everything was applied, waits and hooks passed: first write',
-	}),
-	defineTransition({
-		operation: 'rollback',
-		record: 'new',
-		from: 'pending-rollback',
-		to: 'deployed',
-		moment: 'the rollback succeeded: second write',
-	}),
-	...storedStatuses
-		.filter(status => status !== 'superseded')
-		.map(from =>
-			defineTransition({
-				operation: 'rollback',
-				record: 'last',
-				from,
-				to: 'superseded',
-				moment: 'the apply failed: first write',
-			}),
-		),
-	defineTransition({
-		operation: 'rollback',
-		record: 'new',
-		from: 'pending-rollback',
-		to: 'failed',
-		moment: 'the apply failed: second write',
-		description: 'rollback-failed',
-	}),
-	defineTransition({
-		operation: 'rollback',
-		record: 'new',
-		from: 'pending-rollback',
-		to: 'failed',
-		moment: 'the wait failed',
-		description: 'release-failed',
-	}),
-];
+const rollbackTransitions = defineTransitions('rollback', [
+	// This is written before the resources are even built.
+	{record: 'new', from: null, to: 'pending-rollback', description: 'rollback-to', over: storedStatuses},
+	{record: 'every-deployed', from: 'deployed', to: 'superseded'},
+	{record: 'new', from: 'pending-rollback', to: 'deployed'},
+	// A failed apply causes two writes.
+	...listStatusesExcept('superseded').map((from): TransitionStep => ({record: 'last', from, to: 'superseded'})),
+	{record: 'new', from: 'pending-rollback', to: 'failed', description: 'rollback-failed'},
+	// A failed wait causes one.
+	{record: 'new', from: 'pending-rollback', to: 'failed', description: 'release-failed'},
+]);
 
-const uninstallTransitions: readonly StatusTransition[] = [
-	...storedStatuses
-		.filter(status => status !== 'uninstalling' && status !== 'uninstalled')
-		.map(from =>
-			defineTransition({
-				operation: 'uninstall',
-				record: 'last',
-				from,
-				to: 'uninstalling',
-				moment: 'before anything is deleted',
-				description: 'deleting',
-			}),
-		),
-	defineTransition({
-		operation: 'uninstall',
+const uninstallTransitions = defineTransitions('uninstall', [
+	...listStatusesExcept('uninstalling', 'uninstalled').map((from): TransitionStep => ({
 		record: 'last',
-		from: 'uninstalling',
-		to: 'uninstalled',
-		moment: 'all resources were deleted and the history is kept',
-		description: 'uninstall-complete',
-	}),
-	defineTransition({
-		operation: 'uninstall',
-		record: 'every-deployed',
-		from: 'deployed',
-		to: 'superseded',
-		moment: 'all resources were deleted and the history is kept',
-	}),
-	...storedStatuses.map(from =>
-		defineTransition({
-			operation: 'uninstall',
-			record: 'every',
-			from,
-			to: null,
-			moment: 'all resources were deleted and the history is purged, oldest record first',
-		}),
-	),
-];
+		from,
+		to: 'uninstalling',
+		description: 'deleting',
+	})),
+	// After the resources are deleted, --keep-history updates the records.
+	{record: 'last', from: 'uninstalling', to: 'uninstalled', description: 'uninstall-complete'},
+	{record: 'every-deployed', from: 'deployed', to: 'superseded'},
+	// Otherwise they are purged, oldest first.
+	...storedStatuses.map((from): TransitionStep => ({record: 'every', from, to: null})),
+]);
 
-const unlockTransitions: readonly StatusTransition[] = storedStatuses
-	.filter(status => isPending(status))
-	.map(from =>
-		defineTransition({
-			operation: 'unlock',
-			record: 'last',
-			from,
-			to: 'failed',
-			moment: 'Flux helm-controller finds the release locked',
-			description: 'unlocked-by-flux',
-		}),
-	);
+const unlockTransitions = defineTransitions(
+	'unlock',
+	lockStatuses.map(from => ({record: 'last', from, to: 'failed', description: 'unlocked-by-flux'})),
+);
 
 /**
  * Every status change that Helm writes, in order, plus the unlock that Flux performs on pending records.

@@ -3,6 +3,7 @@ import {findUnlistedResources} from '../../drift/object-state.ts';
 import {commonChartKinds} from '../../drift/related-objects.ts';
 import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, Discovery, ListQuery, Permission, ServedKind} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
@@ -73,7 +74,7 @@ const buildContextListQuery = (
 	kind: string,
 	namespace: string | null,
 	labelSelector: string | null = null,
-): ListQuery => ({apiVersion, kind, namespace, labelSelector, fieldSelector: null, limit: clusterContextListLimit});
+): ListQuery => buildListQuery(apiVersion, kind, namespace, {labelSelector, limit: clusterContextListLimit});
 
 const toUnknownFact = (verb: string, error: AppError): MaybeKnown<never> =>
 	error.code === 'not-found' ? notRequested : toUnknown(error, verb);
@@ -329,7 +330,7 @@ type OrphanSearchTarget = {readonly name: string; readonly namespace: string};
 /**
  * Finds live resources that have the ownership metadata of a release with no remaining records, by listing served kinds
  * with Helm's managed-by label. Includes cluster-scoped kinds.
- * Forbidden kinds are skipped, but if nothing else is found, the result is unknown.
+ * Unreadable kinds are skipped, but if nothing else is found, the result is unknown.
  */
 export const readOrphanedResources = async (
 	session: CachedSession,
@@ -369,12 +370,9 @@ export const readOrphanedResources = async (
 			const ownership = readHelmOwnership(object);
 			return ownership.release === name && ownership.namespace === namespace;
 		});
-	const forbidden = kinds.find((_, index) => {
-		const list = lists[index];
-		return list?.ok === false && list.problem.code === 'forbidden';
-	});
-	if (owned.length === 0 && forbidden !== undefined) {
-		return {known: false, why: 'forbidden', verb: `list ${forbidden.kind}`};
+	const failed = lists.filter(list => list?.ok === false).find(({problem}) => problem.code !== 'not-found');
+	if (owned.length === 0 && failed !== undefined) {
+		return toUnknown(failed.problem, `list ${kinds[lists.indexOf(failed)]!.kind}`);
 	}
 
 	return session.backend === 'folder' && lists.every(list => list?.ok !== true)

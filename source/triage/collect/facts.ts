@@ -1,6 +1,7 @@
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
 import {loadHistoryForDrift} from '../../drift/collect.ts';
 import type {HelmBinary} from '../../helm/types.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import {buildHistory} from '../../release/history/build.ts';
 import {isMisplacedRecord} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';
@@ -17,12 +18,12 @@ import {getLockActivity} from '../detect/locks/evidence.ts';
 import {hasErrorsForRelease, suggestsWrongLocation} from '../detect/operations/failure.ts';
 import {subjects} from '../detect/registry.ts';
 import {triage} from '../evaluate.ts';
-import {findLocalHelmRun, readRunners} from './lock.ts';
 import {findExternalOwners} from '../ownership/gitops.ts';
 import {readRelatedResources} from '../resources/collect.ts';
 import type {Facts, LogFacts, Triage} from '../types.ts';
 import {readOrphanedResources, readRelatedClusterFacts} from './cluster.ts';
 import {readLiveFacts} from './live.ts';
+import {findLocalHelmRun, readRunners} from './lock.ts';
 
 /**
  * Returns whether a missing release record can be trusted not to exist. This is always true for a cluster.
@@ -44,14 +45,7 @@ const includesReleaseStorage = async (
 	}
 
 	const storageObjects = await cluster?.list(
-		{
-			apiVersion: 'v1',
-			kind: driver === 'configmap' ? 'ConfigMap' : 'Secret',
-			namespace,
-			labelSelector: null,
-			fieldSelector: null,
-			limit: 1,
-		},
+		buildListQuery('v1', driver === 'configmap' ? 'ConfigMap' : 'Secret', namespace, {limit: 1}),
 		signal,
 	);
 	return storageObjects?.ok === true;

@@ -1,4 +1,5 @@
 import {buildAuditEntries, isMutation, type AuditEntry} from '../../audit/entries.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import {getLastRevision, isRollbackTo} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
 import type {History} from '../../release/history/types.ts';
@@ -133,14 +134,7 @@ export async function readRunners(
 		[...new Set([namespace, ...commonRunnerNamespaces])].map(async name => {
 			// Without a limit, the health check can share the response for the release's own namespace.
 			const limit = name === namespace ? null : maxRunnerPodsPerNamespace;
-			const query = {
-				apiVersion: 'v1',
-				kind: 'Pod',
-				namespace: name,
-				labelSelector: null,
-				fieldSelector: null,
-				limit,
-			};
+			const query = buildListQuery('v1', 'Pod', name, {limit});
 			return {namespace: name, result: await cluster.list(query, signal)};
 		}),
 	);

@@ -1,7 +1,8 @@
-import {maxEventsPerNamespace} from '../../health/related.ts';
 import {parseWarningEvents} from '../../health/events.ts';
+import {maxEventsPerNamespace} from '../../health/related.ts';
 import type {EventRecord} from '../../health/types.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
@@ -50,7 +51,7 @@ export class ResourceReader {
 	}
 
 	async list(apiVersion: string, kind: string, namespace: string | null = null): Promise<void> {
-		const query = {apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null};
+		const query = buildListQuery(apiVersion, kind, namespace);
 		const result = await this.#cluster.list(query, this.#signal);
 		if (result.ok) {
 			this.lists.set(
@@ -65,14 +66,7 @@ export class ResourceReader {
 	/** The health check sends the same request, and reports if it fails. */
 	async listWarnings(namespace: string): Promise<readonly EventRecord[]> {
 		const result = await this.#cluster.list(
-			{
-				apiVersion: 'v1',
-				kind: 'Event',
-				namespace,
-				labelSelector: null,
-				fieldSelector: 'type=Warning',
-				limit: maxEventsPerNamespace,
-			},
+			buildListQuery('v1', 'Event', namespace, {fieldSelector: 'type=Warning', limit: maxEventsPerNamespace}),
 			this.#signal,
 		);
 		return parseWarningEvents(result.ok ? result.value : []);

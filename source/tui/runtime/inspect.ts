@@ -1,6 +1,7 @@
 /** The effects behind the log viewer, the History tab, the namespace picker and the report prompt. */
 import {describeRevisionChanges} from '../../diff/revision-changes.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {History} from '../../release/history/types.ts';
 import {createReleaseReport} from '../../report/collect.ts';
 import {formatReportMarkdown} from '../../report/markdown.ts';
@@ -78,14 +79,7 @@ export async function* readRevisionChanges(
 
 export async function* listNamespaces({cluster}: Session, signal: AbortSignal): AsyncTask<readonly string[]> {
 	yield createProgressStep('listing namespaces');
-	const query = {
-		apiVersion: 'v1',
-		kind: 'Namespace',
-		namespace: null,
-		labelSelector: null,
-		fieldSelector: null,
-		limit: null,
-	};
+	const query = buildListQuery('v1', 'Namespace', null);
 	const result = (await cluster?.list(query, signal)) ?? ok([]);
 	return result.ok
 		? ok(result.value.filter(item => isApiObject(item)).map(item => toEventTarget(item).name))

@@ -11,7 +11,7 @@ import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../
 import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
-import {nextState, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
 import {
 	getListingClock,
@@ -165,20 +165,17 @@ const handleReleaseListCommand = (
 	const action = findAction(verb);
 	if (action?.group !== undefined && state.marked.size > 0) {
 		const request = parseGroupRequest(action);
-		return nextState(
+		return withIntents(
 			state,
-			[],
-			[
-				request.ok
-					? {kind: 'open-group', actionRequest: request.value, releases: state.marked.values().toArray()}
-					: {kind: 'flash', tone: 'wrong', text: request.problem.message},
-			],
+			request.ok
+				? {kind: 'open-group', actionRequest: request.value, releases: state.marked.values().toArray()}
+				: {kind: 'flash', tone: 'wrong', text: request.problem.message},
 		);
 	}
 
 	switch (verb) {
 		case 'open': {
-			return row === null ? nextState(state) : nextState(state, [], [openReleaseRow(row, 'decision')]);
+			return row === null ? nextState(state) : withIntents(state, openReleaseRow(row, 'decision'));
 		}
 
 		case 'mark': {
@@ -197,38 +194,32 @@ const handleReleaseListCommand = (
 		case 'rollback': {
 			return row === null
 				? nextState(state)
-				: nextState(
-						state,
-						[],
-						[
-							{
-								kind: 'open-plan',
-								release: {namespace: row.namespace, name: row.name},
-								actionRequest: {kind: 'rollback', to: null, force: false},
-								clientDeadOverride:
-									row.revision !== null && isPending(row.status)
-										? getStartupOverride(
-												context,
-												row,
-												{revision: row.revision, since: row.created},
-												getListingClock(state, context.now),
-											)
-										: null,
-							},
-						],
-					);
+				: withIntents(state, {
+						kind: 'open-plan',
+						release: {namespace: row.namespace, name: row.name},
+						actionRequest: {kind: 'rollback', to: null, force: false},
+						clientDeadOverride:
+							row.revision !== null && isPending(row.status)
+								? getStartupOverride(
+										context,
+										row,
+										{revision: row.revision, since: row.created},
+										getListingClock(state, context.now),
+									)
+								: null,
+					});
 		}
 
 		case 'changes': {
-			return nextState(state, [], [{kind: 'open-changes', release: row}]);
+			return withIntents(state, {kind: 'open-changes', release: row});
 		}
 
 		case 'adopt': {
-			return nextState(state, [], [{kind: 'adopt', release: row && {namespace: row.namespace, name: row.name}}]);
+			return withIntents(state, {kind: 'adopt', release: row && {namespace: row.namespace, name: row.name}});
 		}
 
 		case 'undo': {
-			return nextState(state, [], [{kind: 'open-backups', release: null}]);
+			return withIntents(state, {kind: 'open-backups', release: null});
 		}
 
 		case 'sort': {
@@ -239,7 +230,7 @@ const handleReleaseListCommand = (
 		}
 
 		case 'filter': {
-			return nextState(state, [], [{kind: 'filter', text: state.filter, prompt: '/'}]);
+			return withIntents(state, {kind: 'filter', text: state.filter, prompt: '/'});
 		}
 
 		case 'back': {
