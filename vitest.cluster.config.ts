@@ -4,7 +4,7 @@ import {defineConfig} from 'vitest/config';
 const exhaustiveTests = [
 	'facts/**',
 	'{helm-parity,cluster-incidents,drift-outcomes,hook-objects,locks,policy,rollback-preflight}.test.ts',
-	'{*-crashes,*-races,disk,harness}.test.ts',
+	'{*-crashes,*-races,api-server-restart,disk,harness}.test.ts',
 	// CI runs this one as `npm run test:install`.
 	'installation.test.ts',
 ];

@@ -415,6 +415,8 @@ describe('leftover resources', () => {
 			why: 'forbidden',
 			verb: 'list ConfigMap',
 		});
+		const throttled = withClusterOverrides(session, {list: async () => fail('server-error', 'Too many requests.')});
+		expect(await findLeftovers(throttled)).toEqual({known: false, why: 'failed'});
 		expect(
 			await findLeftovers(
 				withClusterOverrides(session, {

@@ -52,6 +52,9 @@ const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | nul
 const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null =>
 	outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;
 
+const isConnectionRefused = (outcome: HttpResult): boolean =>
+	!outcome.ok && outcome.why === 'network' && getFileErrorCode(outcome.error) === 'ECONNREFUSED';
+
 const maxOutageMs = 30_000;
 const maxOutageDelayMs = 4000;
 
@@ -67,7 +70,7 @@ const createOutageTracker = (limitMs: number): ((outcome: HttpResult, attempt: n
 			return null;
 		}
 
-		if (outcome.why !== 'network' || getFileErrorCode(outcome.error) !== 'ECONNREFUSED') {
+		if (!isConnectionRefused(outcome)) {
 			return null;
 		}
 
@@ -77,6 +80,9 @@ const createOutageTracker = (limitMs: number): ((outcome: HttpResult, attempt: n
 			: null;
 	};
 };
+
+const readinessIntervalMs = 500;
+const maxReadinessChecks = 30;
 
 /** The HTTP client for all requests to the API server. */
 export type Connection = {
@@ -148,9 +154,11 @@ const uncancelableRequest = new AbortController();
 
 const applyPatchContentType = 'application/apply-patch+yaml';
 
-/** Server-side apply is only ever sent as a dry run, so it does not count as a write. */
-const isWriteRequest = ({method, body}: ApiRequest): boolean =>
-	method !== 'GET' && body?.type !== applyPatchContentType;
+/** Server-side apply is only ever sent as a dry run, and the server does not store reviews. */
+const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
+	method !== 'GET' &&
+	body?.type !== applyPatchContentType &&
+	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/v.test(path);
 
 const redactProxyUrl = (proxy: URL | null): string | null =>
 	proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
@@ -222,14 +230,45 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
 	const trackOutage = createOutageTracker(requestTimeout > 0 ? Math.min(requestTimeout, maxOutageMs) : maxOutageMs);
+	const basePath = server.pathname.replace(/\/$/v, '');
+	let mayBeStarting = false;
+
+	/**
+	 * A starting API server denies every request until it has loaded its RBAC rules (verified on Kubernetes 1.37.2). After
+	 * a refused connection, requests therefore wait for it to report that it is ready.
+	 */
+	const sendWhenReady: typeof sender.send = async (request, state) => {
+		const {signal} = request;
+		const path = `${basePath}/readyz`;
+		for (let count = 1; mayBeStarting; count += 1) {
+			const check = await sender.send(
+				{method: 'GET', path, accept: '*/*', body: null, signal, onHeaders: null},
+				state,
+			);
+			if (!check.ok || !check.value.ok) {
+				return check;
+			}
+
+			if ([403, 500].includes(check.value.status) && count < maxReadinessChecks) {
+				await sleep(readinessIntervalMs, signal);
+			} else {
+				mayBeStarting = false;
+			}
+		}
+
+		const sent = await sender.send(request, state);
+		mayBeStarting ||= sent.ok && isConnectionRefused(sent.value);
+		return sent;
+	};
+
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		const {watchIdleMs} = request.stream ?? {};
 		let renewed = false;
 		let redirects = 0;
-		let path = `${server.pathname.replace(/\/$/v, '')}${request.path}`;
+		let path = basePath + request.path;
 		for (let attempt = 1; ; attempt += 1) {
 			const state = login.value.current();
-			const sent = await sender.send({...request, path}, state);
+			const sent = await sendWhenReady({...request, path}, state);
 			if (!sent.ok) {
 				return sent;
 			}

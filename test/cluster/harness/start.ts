@@ -7,6 +7,7 @@
  */
 import {spawn} from 'node:child_process';
 import {generateKeyPairSync, randomBytes} from 'node:crypto';
+import {once} from 'node:events';
 import {mkdir, mkdtemp, readFile, writeFile} from 'node:fs/promises';
 import https from 'node:https';
 import {createServer} from 'node:net';
@@ -31,6 +32,8 @@ export type RunningCluster = {
 	readonly auditLog: string;
 	/** A temporary directory that is deleted when the cluster stops. */
 	readonly folder: string;
+	/** Kills kube-apiserver, and starts it again after `duringOutage`. Resolves when it is ready. */
+	readonly restartApiServer: (duringOutage: () => Promise<void>) => Promise<void>;
 	readonly stop: () => Promise<void>;
 };
 
@@ -182,7 +185,7 @@ export const startCluster = async (programs: Programs, {controllers = true} = {}
 		'--quota-backend-bytes=8000000000',
 		'--log-level=error',
 	]);
-	startComponent('kube-apiserver', programs['kube-apiserver'], [
+	const apiServerFlags = [
 		`--etcd-servers=http://127.0.0.1:${etcdPort}`,
 		'--bind-address=127.0.0.1',
 		'--advertise-address=127.0.0.1',
@@ -199,25 +202,29 @@ export const startCluster = async (programs: Programs, {controllers = true} = {}
 		`--audit-log-path=${file('log', 'audit.log')}`,
 		// In megabytes. The default of 100 would rotate the log during a test run.
 		'--audit-log-maxsize=10000',
-	]);
+	];
 
-	const deadline = Date.now() + 60_000;
-	while ((await request('GET', `${server}/readyz`, tokens.admin).catch(() => 0)) !== 200) {
-		const failed = ['etcd', 'kube-apiserver'].find(name => exited.has(name));
-		if (failed !== undefined || Date.now() > deadline) {
-			const name = failed ?? 'kube-apiserver';
-			const log = await readFile(file('log', `${name}.log`), 'utf8').catch(() => '');
-			await stop();
-			throw new Error(
-				`The test cluster did not start: ${name} ${failed === undefined ? 'does not answer' : `ended (${exited.get(name)})`}.\n${log.slice(-2000)}`,
-			);
+	const startApiServer = async (): Promise<void> => {
+		startComponent('kube-apiserver', programs['kube-apiserver'], apiServerFlags);
+		const deadline = Date.now() + 60_000;
+		while ((await request('GET', `${server}/readyz`, tokens.admin).catch(() => 0)) !== 200) {
+			const failed = ['etcd', 'kube-apiserver'].find(name => exited.has(name));
+			if (failed !== undefined || Date.now() > deadline) {
+				const name = failed ?? 'kube-apiserver';
+				const log = await readFile(file('log', `${name}.log`), 'utf8').catch(() => '');
+				await stop();
+				throw new Error(
+					`The test cluster did not start: ${name} ${failed === undefined ? 'does not answer' : `ended (${exited.get(name)})`}.\n${log.slice(-2000)}`,
+				);
+			}
+
+			await new Promise(resolve => {
+				setTimeout(resolve, 50);
+			});
 		}
+	};
 
-		await new Promise(resolve => {
-			setTimeout(resolve, 50);
-		});
-	}
-
+	await startApiServer();
 	const cluster = {
 		programs,
 		kubeconfigs: {admin, reader: file('reader.kubeconfig'), nobody: file('nobody.kubeconfig')},
@@ -225,6 +232,15 @@ export const startCluster = async (programs: Programs, {controllers = true} = {}
 		auditLog: file('log', 'audit.log'),
 		folder,
 		stop,
+		async restartApiServer(duringOutage: () => Promise<void>) {
+			supervisor.stdin.write(`${JSON.stringify({kill: programs['kube-apiserver']})}\n`);
+			while (!exited.delete('kube-apiserver')) {
+				await once(supervisor.stdout, 'data');
+			}
+
+			await duringOutage();
+			await startApiServer();
+		},
 	};
 	if (!controllers) {
 		return cluster;
@@ -260,6 +276,7 @@ export const startCluster = async (programs: Programs, {controllers = true} = {}
 		await request('POST', `${server}/api/v1/nodes`, tokens.admin, simulatedNode(name, logPort));
 	}
 
+	const deadline = Date.now() + 60_000;
 	// Pods need the default ServiceAccount, and its controller is the last to start.
 	while (
 		(await request('GET', `${server}/api/v1/namespaces/default/serviceaccounts/default`, tokens.admin)) !== 200

@@ -67,7 +67,13 @@ process.stdout.on('error', () => undefined);
 
 const requests = createInterface({input: process.stdin});
 requests.on('line', line => {
-	const {name, file, arguments: arguments_, log} = JSON.parse(line) as StartRequest;
+	const request = JSON.parse(line) as StartRequest | {readonly kill: string};
+	if ('kill' in request) {
+		children.findLast(({spawnfile}) => spawnfile === request.kill)?.kill('SIGKILL');
+		return;
+	}
+
+	const {name, file, arguments: arguments_, log} = request;
 	const output = openSync(log, 'w', 0o600);
 	const child = spawn(file, arguments_, {cwd: clusterFolder, stdio: ['ignore', output, output]});
 	children.push(child);

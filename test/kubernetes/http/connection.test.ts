@@ -1,3 +1,5 @@
+import {once} from 'node:events';
+import http from 'node:http';
 import net, {type AddressInfo} from 'node:net';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
@@ -490,5 +492,30 @@ describe('redirects', () => {
 		});
 		await openConnection(server.url).dryRunApply('/a', {}, '{}', neverAborted);
 		expect(server.requests.map(({url}) => url)).toEqual(['/a?dryRun=All', '/b?dryRun=All']);
+	});
+});
+
+describe('after a refused connection', () => {
+	it.each([
+		['waits until the server has loaded RBAC and is ready', [403, 500, 200], 200],
+		['reports a denial if the server never allows a readiness check', [403], 403],
+	])('%s', async (_, statuses, status) => {
+		const remaining = [...statuses];
+		const server = http.createServer(({url}, response) => {
+			response
+				.writeHead(url === '/readyz' && remaining.length > 1 ? remaining.shift()! : remaining[0]!)
+				.end('{}');
+		});
+		await once(server.listen(0, '127.0.0.1'), 'listening');
+		const {port} = server.address() as AddressInfo;
+		await once(server.close(), 'close');
+		const connection = openConnection(`http://127.0.0.1:${port}`, {options: {sleep: async () => undefined}});
+		expect(await get(connection)).toMatchObject({problem: {code: 'unreachable'}});
+
+		await once(server.listen(port, '127.0.0.1'), 'listening');
+		cleanups.push(() => {
+			server.close();
+		});
+		expect(await get(connection)).toMatchObject({value: {status}});
 	});
 });
