@@ -1,9 +1,8 @@
-import {splitCommand} from '../helm/command.ts';
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseDuration} from '../shared/time.ts';
 import type {OptionRequest} from '../triage/types.ts';
-import type {Action, ActionRequest, PlanTarget} from './action.ts';
+import type {Action, ActionRequest} from './action.ts';
 import {findAction} from './registry.ts';
 
 const isFlag = (argument: string): boolean => argument.startsWith('--');
@@ -63,23 +62,4 @@ export const parseOptionRequest = ({action: name, arguments: argv}: OptionReques
 
 	const request = action.parse({positionals: argv.filter(argument => !isFlag(argument)), revision: null, flags});
 	return request.ok ? request.value : null;
-};
-
-/**
- * Turns a command that the runbook suggests into the request that running it would make.
- *
- * Returns null for other programs, other releases, and commands that plan nothing or read a file.
- */
-export const parseSuggestedCommand = (
-	command: readonly string[] | string,
-	release: Pick<PlanTarget, 'namespace' | 'name'>,
-): ActionRequest | null => {
-	const [program, name = '', ...argv] = (typeof command === 'string' ? splitCommand(command) : command) ?? [];
-	const index = argv.findIndex(argument => !isFlag(argument));
-	const isSameRelease =
-		argv[index] === release.name &&
-		(release.namespace === null || readFlags(argv).text('namespace') === release.namespace);
-	return program === 'helm-triage' && isSameRelease
-		? parseOptionRequest({action: name, arguments: argv.toSpliced(index, 1)})
-		: null;
 };

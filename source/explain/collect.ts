@@ -1,7 +1,7 @@
 import {findSerializedSecretData} from '../redact/dumped-objects.ts';
 import {hasGzipMagic} from '../release/record/gzip.ts';
 import type {LocalSession} from '../session/decode-file.ts';
-import type {AsyncTask} from '../shared/progress.ts';
+import {createProgressStep, type AsyncTask} from '../shared/progress.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import {explainLogIncrementally, type ExplainedLog} from './explain-log.ts';
@@ -117,7 +117,7 @@ export async function* explainLogFile(
 ): AsyncTask<ExplainedLog> {
 	const {path, call: command = defaultExplainCommand} = input;
 	const name = path === '-' ? 'standard input' : path;
-	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
+	yield createProgressStep(`reading ${name}`);
 	const read = await session.files.readInput(path, maxExplainLogBytes, signal);
 	if (!read.ok) {
 		return {ok: false, problem: withLogReadHint(read.problem, command)};
@@ -145,7 +145,7 @@ export async function* explainLogFile(
 			continue;
 		}
 
-		yield {kind: 'progress', what: `analyzing line ${step.value} of ${name}`, done: 0, total: null};
+		yield createProgressStep(`analyzing line ${step.value} of ${name}`);
 		await yieldToEventLoop();
 		if (signal.aborted) {
 			return fail('interrupted', `Interrupted while analyzing ${name}.`);

@@ -198,11 +198,6 @@ export const buildActionCommand = (
 	{release, namespace, more, connectionFlags}: ActionCommand,
 ): string[] => ['helm-triage', action, release, ...more, ...connectionFlags, `--namespace=${namespace}`];
 
-export const buildRepairCommand = ({fix, more, ...target}: ActionCommand & {readonly fix: string}): string[] =>
-	buildActionCommand('repair', {...target, more: [`--fix=${fix}`, ...more]});
-
-export const buildAdoptCommand = (command: ActionCommand): string[] => buildActionCommand('adopt', command);
-
 /** The values accepted by `repair --fix CODE`. Scripts rely on them. */
 export const fixCodes = [
 	'labels', // Reconcile a record's labels and body
@@ -216,30 +211,6 @@ export const fixCodes = [
 ] as const;
 
 export type FixCode = (typeof fixCodes)[number];
-
-const shellWordPattern = /(?:[^\s"'\\]|'[^']*'|\\.)+/gv;
-
-/** Matches one segment of a shell word: single-quoted, backslash-escaped or unquoted. */
-const shellWordSegmentPattern = /'(?<quoted>[^']*)'|\\(?<escaped>.)|(?<bare>[^'\\]+)/gv;
-
-/**
- * The inverse of `quoteCommand`. Supports single quotes and backslashes, and returns null for any other shell syntax,
- * such as double quotes, variables or multiple commands.
- */
-export const splitCommand = (line: string): readonly string[] | null => {
-	const shellWords = line.match(shellWordPattern) ?? [];
-	const unmatched = line.replaceAll(shellWordPattern, '').trim();
-	const unquoted = shellWords.map(word => word.replaceAll(/'[^']*'|\\./gv, '')).join('');
-	return unmatched !== '' || unquoted.includes('&') || /[!#$\(\)*;<>?\[\]`\{\|\}~]/v.test(unquoted)
-		? null
-		: shellWords.map(word =>
-				word
-					.matchAll(shellWordSegmentPattern)
-					.map(({groups}) => groups!['quoted'] ?? groups!['escaped'] ?? groups!['bare'] ?? '')
-					.toArray()
-					.join(''),
-			);
-};
 
 /** Unlock strategies that only change release records. `aside` backs up and deletes the pending record. */
 export type UnlockStrategy = 'failed' | 'deployed' | 'aside';

@@ -1,4 +1,5 @@
 import {createHmac} from 'node:crypto';
+import QuickLRU from 'quick-lru';
 import type {Release} from '../helm/types.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {stripControlCharacters, type SafeText} from '../shared/safe-text.ts';
@@ -17,39 +18,19 @@ import type {Redactor, RedactorUpdate} from './types.ts';
 import {parseYamlTree} from './yaml-tree.ts';
 
 /**
- * Memoizes recent results of a pure string function. The UI redraws the same lines, and revisions share most of their
- * documents.
+ * Memoizes recent results for inputs of up to `longest` UTF-16 code units. The UI redraws the same lines, and revisions
+ * share most of their documents.
  */
-type StringCache = {
-	readonly get: (text: string, compute: (text: string) => string) => string;
-	readonly clear: () => void;
-};
+const memoize =
+	(cache: QuickLRU<string, string>, longest: number, compute: (text: string) => string) =>
+	(text: string): string => {
+		const result = cache.get(text) ?? compute(text);
+		if (text.length <= longest) {
+			cache.set(text, result);
+		}
 
-/** Keeps at most twice `count` results, and skips inputs of more than `longest` UTF-16 code units. */
-const createStringCache = ({count, longest}: {readonly count: number; readonly longest: number}): StringCache => {
-	let currentGeneration = new Map<string, string>();
-	let previousGeneration = new Map<string, string>();
-	return {
-		get(text, compute) {
-			const result = currentGeneration.get(text) ?? previousGeneration.get(text) ?? compute(text);
-			if (text.length > longest || currentGeneration.has(text)) {
-				return result;
-			}
-
-			if (currentGeneration.size >= count) {
-				previousGeneration = currentGeneration;
-				currentGeneration = new Map();
-			}
-
-			currentGeneration.set(text, result);
-			return result;
-		},
-		clear() {
-			currentGeneration.clear();
-			previousGeneration.clear();
-		},
+		return result;
 	};
-};
 
 /** Lengths in hex digits. The longer ones are used only to resolve a collision. */
 const fingerprintDigitCounts = [4, 6, 8, 16] as const;
@@ -119,8 +100,8 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		unsynced.push(['fingerprint', secret]);
 	});
 	const fingerprint = (secret: string): string => fingerprints(knownSecrets.canonical(secret));
-	const textCache = createStringCache({count: 4000, longest: 4096});
-	const documentCache = createStringCache({count: 500, longest: 4_000_000});
+	const textCache = new QuickLRU<string, string>({maxSize: 4000});
+	const documentCache = new QuickLRU<string, string>({maxSize: 500});
 	const cleanDocuments = new Set<string>();
 	/** Redacted JSON, keyed by the original value and its path. */
 	let jsonCache = new WeakMap<object, Map<string, JsonValue>>();
@@ -262,14 +243,8 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 	}
 
-	function redactYamlCached(text: string): string {
-		let redacted = '';
-		for (const document of splitAtDocumentMarkers(text)) {
-			redacted += documentCache.get(document, engine.yaml);
-		}
-
-		return redacted;
-	}
+	const redactText = memoize(textCache, 4096, text => engine.text(stripControlCharacters(text)));
+	const redactDocument = memoize(documentCache, 4_000_000, engine.yaml);
 
 	function redactJsonCached(value: JsonValue, path: readonly string[]): JsonValue {
 		if (typeof value !== 'object' || value === null) {
@@ -292,8 +267,11 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		learnJson,
 		learn,
 		keep,
-		text: text => textCache.get(text, raw => engine.text(stripControlCharacters(raw))) as SafeText,
-		yaml: redactYamlCached,
+		text: text => redactText(text) as SafeText,
+		yaml: text =>
+			splitAtDocumentMarkers(text)
+				.map(document => redactDocument(document))
+				.join(''),
 		json: (value, path = []) => redactJsonCached(value, path),
 		fingerprint,
 		sync: {

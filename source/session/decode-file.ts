@@ -6,7 +6,7 @@ import type {DumpParseError} from '../release/input/read-objects.ts';
 import {createDecodeError} from '../release/record/decode-errors.ts';
 import {decodeRecord} from '../release/record/decode-record.ts';
 import type {DecodedRecord} from '../release/record/types.ts';
-import type {AsyncTask} from '../shared/progress.ts';
+import {createProgressStep, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok} from '../shared/result.ts';
 import {findRelease, type ReleaseQuery} from './find-release.ts';
 import type {Session} from './types.ts';
@@ -68,14 +68,14 @@ export async function* decodeFile(
 	signal: AbortSignal,
 ): AsyncTask<DecodedFile> {
 	const name = input.path === '-' ? 'standard input' : input.path;
-	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
+	yield createProgressStep(`reading ${name}`);
 	const read = await session.files.readInput(input.path, maxDecodeInputBytes, signal);
 
 	if (!read.ok) {
 		return read;
 	}
 
-	yield {kind: 'progress', what: `decoding ${name}`, done: 0, total: null};
+	yield createProgressStep(`decoding ${name}`);
 	const decoded = decodeInput(read.value, {maxBytes: session.maxDecodedBytes}, name);
 
 	for (const {release} of decoded.records) {

@@ -9,7 +9,7 @@ import {computeReleaseValues} from '../release/record/computed-values.ts';
 import type {DecodeError} from '../release/record/types.ts';
 import {isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
 import {printYaml} from '../shared/print-yaml.ts';
-import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
+import {createProgressStep, forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {formatUtcTime} from '../shared/time.ts';
 import {getCachedUsername, loadUsername} from './identity.ts';
@@ -42,7 +42,7 @@ async function* listManifestContents(
 	release: Release,
 	signal: AbortSignal,
 ): AsyncGenerator<TaskUpdate<never>, ManifestContents> {
-	yield {kind: 'progress', what: 'reading the manifest', done: 0, total: null};
+	yield createProgressStep('reading the manifest');
 	const documents = await readManifestDocuments(release.manifest, signal);
 	const discovery = cluster === null ? null : await cluster.discover(signal);
 	const served = listKnownKinds(documents, discovery?.ok ? discovery.value.kinds : null);

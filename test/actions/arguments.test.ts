@@ -1,24 +1,16 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
-import {buildActionCommand, buildAdoptCommand, buildRepairCommand, quoteCommand} from '../../source/helm/command.ts';
+import {parseOptionRequest} from '../../source/actions/arguments.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect/facts.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
-const release = {namespace: 'payments', name: 'api'};
+const parse = (action: string, ...argv: readonly string[]) => parseOptionRequest({action, arguments: argv});
 
-const target = {release: 'api', namespace: 'payments', connectionFlags: ['--context=prod eu']};
-
-describe('parseSuggestedCommand', () => {
+describe('parseOptionRequest', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', strategy => {
-		expect(
-			parseSuggestedCommand(
-				quoteCommand(buildActionCommand('unlock', {...target, more: [`--to=${strategy}`]})),
-				release,
-			),
-		).toEqual({kind: 'unlock', strategy});
+		expect(parse('unlock', `--to=${strategy}`)).toEqual({kind: 'unlock', strategy});
 	});
 
 	it.each([
@@ -27,9 +19,7 @@ describe('parseSuggestedCommand', () => {
 		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
 		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
 	] as const)('parses an uninstall with flags %j', (extraFlags, request) => {
-		expect(parseSuggestedCommand(buildActionCommand('uninstall', {...target, more: extraFlags}), release)).toEqual(
-			request,
-		);
+		expect(parse('uninstall', ...extraFlags)).toEqual(request);
 	});
 
 	it.each([
@@ -44,9 +34,7 @@ describe('parseSuggestedCommand', () => {
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
 	] as const)('parses repair --fix %s with flags %j', (fix, extraFlags, choice) => {
-		expect(
-			parseSuggestedCommand(quoteCommand(buildRepairCommand({...target, fix, more: extraFlags})), release),
-		).toEqual({
+		expect(parse('repair', `--fix=${fix}`, ...extraFlags)).toEqual({
 			kind: 'repair',
 			choice: {
 				fix,
@@ -66,14 +54,7 @@ describe('parseSuggestedCommand', () => {
 		[['--keep'], {direction: 'adopt', keep: true}],
 		[['--let-go'], {direction: 'let-go', keep: false}],
 	] as const)('parses the resources of an adopt command with flags %j', (flags, choice) => {
-		expect(
-			parseSuggestedCommand(
-				quoteCommand(
-					buildAdoptCommand({...target, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]}),
-				),
-				release,
-			),
-		).toEqual({
+		expect(parse('adopt', 'ConfigMap/a', 'Deployment.apps/payments/b', ...flags)).toEqual({
 			kind: 'adopt',
 			manifest: null,
 			log: null,
@@ -82,32 +63,19 @@ describe('parseSuggestedCommand', () => {
 		});
 	});
 
-	it('returns null for a command about another release', () => {
-		const command = buildActionCommand('unlock', {...target, more: ['--to=failed']});
-		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
-		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
-		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({
-			kind: 'unlock',
-			strategy: 'failed',
-		});
-	});
-
 	it.each([
-		'helm-triage adopt api --namespace=payments',
-		'helm-triage adopt api --log=build.log --namespace=payments',
-		'helm-triage repair api',
-		'helm-triage repair api --fix=everything',
-		'helm-triage repair api --fix=prune',
-		'helm-triage repair api --fix=prune --keep=0',
-		'helm rollback api 1 --namespace=payments',
-		'helm-triage show api@1 values --recover=values-1.yaml --namespace=payments',
-		'helm-triage unlock api --to=elsewhere',
-		'helm-triage unlock api',
-		'helm-triage constructor api',
-		'kubectl delete job migrate; helm-triage unlock api --to=failed',
-		'',
-	])('returns null for a command that cannot be planned: %s', command => {
-		expect(parseSuggestedCommand(command, release)).toBeNull();
+		['adopt'],
+		['adopt', '--log=build.log'],
+		['repair'],
+		['repair', '--fix=everything'],
+		['repair', '--fix=prune'],
+		['repair', '--fix=prune', '--keep=0'],
+		['show', 'values', '--recover=values-1.yaml'],
+		['unlock', '--to=elsewhere'],
+		['unlock'],
+		['constructor'],
+	])('returns null for a request that cannot be planned: %s %s', (action, ...argv) => {
+		expect(parse(action, ...argv)).toBeNull();
 	});
 });
 
@@ -131,17 +99,15 @@ describe('suggested commands in recorded incidents', () => {
 			const suggestions = result.ok
 				? result.value.triage.findings
 						.flatMap(({options}) => options)
-						.flatMap(({id, command}) =>
+						.flatMap(({command, request}) =>
 							// `show` and `diff` only print, so they have no plan.
-							command !== null && /^helm-triage (?!show |diff )/v.test(command) ? [{id, command}] : [],
+							command !== null && /^helm-triage (?!show |diff )/v.test(command)
+								? [{command, request}]
+								: [],
 						)
 				: [];
 			expect(
-				suggestions.filter(
-					({command}) =>
-						parseSuggestedCommand(command, {namespace: first!.object.namespace, name: releaseName}) ===
-						null,
-				),
+				suggestions.filter(({request}) => request === undefined || parseOptionRequest(request) === null),
 			).toEqual([]);
 		}
 	});

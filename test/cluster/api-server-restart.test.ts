@@ -12,10 +12,9 @@ import {chart, openTrial, until} from './harness/trial.ts';
 /** The user depends on RBAC, which a starting API server has yet to load. */
 async function startOwnCluster() {
 	const cluster = await startCluster(inject('cluster').programs);
+	onTestFinished(cluster.stop);
 	const trial = await openTrial(cluster.programs, cluster.kubeconfigs.admin);
-	onTestFinished(async () => {
-		await trial.end().finally(cluster.stop);
-	});
+	onTestFinished(trial.end);
 	await trial.kubectl(['create', 'clusterrolebinding', 'reader', '--clusterrole=cluster-admin', '--user=reader']);
 	const environment = {PATH: process.env['PATH'], HOME: trial.home, XDG_STATE_HOME: trial.home};
 	const session = await openClusterSession(cluster.kubeconfigs.reader, {
@@ -67,7 +66,9 @@ it('completes scans that a restart of kube-apiserver interrupts', async () => {
 	await cluster
 		.restartApiServer(async () => {
 			scans.push(scan());
-			timer = setInterval(() => scans.push(scan()), 500);
+			timer = setInterval(() => {
+				scans.push(scan());
+			}, 500);
 		})
 		.finally(() => {
 			clearInterval(timer);

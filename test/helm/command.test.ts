@@ -7,10 +7,10 @@ import {
 	buildHelmRollbackCommand,
 	buildHelmUninstallCommand,
 	quoteCommand,
-	splitCommand,
 	validateCommandTarget,
 } from '../../source/helm/command.ts';
 import {helm3, helm4} from '../support/builders/facts.ts';
+import {splitShellWords} from '../support/shell-words.ts';
 
 const target = {release: 'web', namespace: 'shop', context: 'eu', flags: []};
 
@@ -190,8 +190,8 @@ describe('validateCommandTarget', () => {
 	});
 });
 
-describe('splitCommand', () => {
-	it('reverses quoteCommand for arbitrary arguments', () => {
+describe('quoteCommand in a shell', () => {
+	it('preserves arbitrary arguments', () => {
 		fastCheckFc.assert(
 			fastCheckFc.property(
 				fastCheckFc.array(
@@ -199,7 +199,7 @@ describe('splitCommand', () => {
 					{minLength: 1},
 				),
 				argv => {
-					expect(splitCommand(quoteCommand(argv))).toEqual(argv);
+					expect(splitShellWords(quoteCommand(argv))).toEqual(argv);
 				},
 			),
 		);
@@ -215,13 +215,6 @@ describe('splitCommand', () => {
 			'--namespace=payments',
 			'--from=',
 		];
-		expect(splitCommand(quoteCommand(argv))).toEqual(argv);
+		expect(splitShellWords(quoteCommand(argv))).toEqual(argv);
 	});
-
-	it.each(['a | b', 'a; b', 'a $(b)', 'a > b', '"a b"', "a 'b", 'a &&  b', 'a *', 'a `b`', 'a \\'])(
-		'rejects unsupported shell syntax: %s',
-		line => {
-			expect(splitCommand(line)).toBeNull();
-		},
-	);
 });

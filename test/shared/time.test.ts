@@ -95,6 +95,4 @@ describe('absolute times', () => {
 	])('formats local time at a UTC offset of %i minutes', (offset, expected) => {
 		expect(formatLocalTime(now, offset)).toBe(expected);
 	});
-
-	it('uses the local date when it differs from UTC', () => {});
 });

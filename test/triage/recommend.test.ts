@@ -1,5 +1,4 @@
 import {describe, expect, it} from 'vitest';
-import {splitCommand} from '../../source/helm/command.ts';
 import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
@@ -10,6 +9,7 @@ import {buildFacts} from '../support/builders/facts.ts';
 import {claimSpec, workload} from '../support/builders/manifests.ts';
 import {at, buildHistory, type RecordInput} from '../support/builders/record.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {splitShellWords} from '../support/shell-words.ts';
 import {collectFacts, container, diagnose, run, waiting} from './causes/situation.ts';
 
 const locked: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
@@ -25,7 +25,7 @@ const findOption = ({findings}: Triage, id: OptionId) => findings[0]?.options.fi
 describe('printed commands', () => {
 	it('keep --client-dead as one argument', () => {
 		const facts = buildFacts(buildHistory(...locked), {now: 60, clientDead: 'runner\nkilled; $(id)'});
-		expect(splitCommand(findOption(triage(facts), 'mark-failed')!.command!)).toContain(
+		expect(splitShellWords(findOption(triage(facts), 'mark-failed')!.command!)).toContain(
 			'--client-dead=runner killed; $(id)',
 		);
 	});

@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
-import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
+import {parseOptionRequest} from '../../source/actions/arguments.ts';
 import type {Release} from '../../source/helm/types.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import type {Facts} from '../../source/triage/types.ts';
 import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/recommend/upgrade-options.ts';
+import type {Facts} from '../../source/triage/types.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {collectFacts, run, waiting, type Situation} from './causes/situation.ts';
 
@@ -44,7 +44,7 @@ describe('restoring a value', () => {
 		const [rollback, upgrade] = triage(facts).findings[0]!.options;
 		expect(rollback?.id).toBe('rollback');
 		expect(upgrade?.command).toBe(command("--set='tag=v1'"));
-		expect(parseSuggestedCommand(upgrade!.command!, facts.release)?.kind).toBe('upgrade');
+		expect(parseOptionRequest(upgrade!.request!)?.kind).toBe('upgrade');
 	});
 });
 

@@ -1,5 +1,5 @@
 import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
-import {buildAdoptCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
+import {buildActionCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
 import {getLabels} from '../../kubernetes/fields.ts';
 import {dataLossKinds, hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
@@ -17,7 +17,7 @@ const formatAdoptCommand = (
 	connectionFlags: readonly string[],
 ): string => {
 	const location = {release, namespace, connectionFlags};
-	return `\`${validateTriageCommandTarget(location) === null ? quoteCommand(buildAdoptCommand({...location, more: extraArguments})) : `helm-triage adopt ${extraArguments.join(' ')}`}\``;
+	return `\`${validateTriageCommandTarget(location) === null ? quoteCommand(buildActionCommand('adopt', {...location, more: extraArguments})) : `helm-triage adopt ${extraArguments.join(' ')}`}\``;
 };
 
 /**

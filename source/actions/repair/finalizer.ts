@@ -128,7 +128,6 @@ const checkFinalizerRemovable = ({address, live}: RepairTarget, finalizer: strin
 
 /** Removes a finalizer from a terminating resource whose controller no longer exists. */
 export const finalizer: Fix = {
-	code: 'finalizer',
 	offers: finalizerOffers,
 	plan(repair) {
 		const {choice, live, readErrors} = repair;

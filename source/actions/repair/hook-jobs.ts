@@ -97,7 +97,6 @@ const describeLeftoverJobs = ({health}: Facts): readonly string[] =>
 
 /** Deletes finished Jobs that hooks left behind. */
 export const hookJobsFix: Fix = {
-	code: 'hook-jobs',
 	offers(facts) {
 		const evidence = describeLeftoverJobs(facts);
 		return evidence.length === 0

@@ -158,7 +158,6 @@ const planKeepPolicy = ({facts, choice}: RepairFacts, last: Revision) => {
  * Helm 3.22.0 and 4.3.1).
  */
 export const keepPolicyFix: Fix = {
-	code: 'keep',
 	offers(facts) {
 		const last = getLastRevision(facts.history);
 		const ownedByOthers = getForeignOwnedResources(facts).filter(

@@ -31,8 +31,6 @@ const fixesByCode: Readonly<Record<FixCode, Fix>> = {
 	prune: pruneHistoryFix,
 };
 
-const getFix = (code: FixCode): Fix => fixesByCode[code];
-
 /** Lists the applicable repairs, most important first. */
 export const suggestRepairs = (facts: Facts): readonly RepairSuggestion[] =>
 	Object.values(fixesByCode).flatMap(({offers}) => offers(facts));
@@ -46,7 +44,7 @@ export type RepairPlan = Plan & {readonly action: 'repair'};
  */
 export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
-	const {from, writes, blockers, notes, check} = getFix(choice.fix).plan(repair);
+	const {from, writes, blockers, notes, check} = fixesByCode[choice.fix].plan(repair);
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
 	return buildWritePlan('repair', repair, {
 		from,

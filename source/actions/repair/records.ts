@@ -59,7 +59,6 @@ const checkLiveRevision = (facts: Facts, kept: Revision): readonly Blocker[] => 
 
 /** Marks all but one of the deployed revisions superseded. */
 export const multipleDeployedFix: Fix = {
-	code: 'deployed',
 	offers: deployedOffers,
 	plan({facts, choice}) {
 		const deployedRecords = listDeployedRecords(facts);
@@ -158,7 +157,6 @@ const buildLabelSyncStep = (mismatched: MismatchedRecord, choice: RepairOptions)
 
 /** Makes the labels of release records match their payloads. */
 export const labels: Fix = {
-	code: 'labels',
 	offers: labelsOffers,
 	plan({facts, choice}) {
 		const found = findMismatchedRecords(facts).filter(
@@ -190,7 +188,6 @@ export const labels: Fix = {
 };
 
 export const pruneHistoryFix: Fix = {
-	code: 'prune',
 	offers: pruneOffers,
 	plan({facts, choice}) {
 		if (choice.limit === null) {

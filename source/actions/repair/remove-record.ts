@@ -163,7 +163,6 @@ const suggestRecordRemoval = (facts: Facts, unusable: UnusableRecord): RepairSug
 
 /** Backs up and deletes a release record that Helm cannot use. */
 export const removeRecordFix: Fix = {
-	code: 'aside',
 	offers: facts => findUnusableRecords(facts.history).map(unusable => suggestRecordRemoval(facts, unusable)),
 	plan(repair) {
 		const unusable = selectRecordToRemove(repair);

@@ -399,7 +399,6 @@ const findRevisionsWithRemovedApis = (facts: Facts): readonly number[] =>
 
 /** Migrates stored manifests off API versions that the cluster no longer serves. */
 export const removedApisFix: Fix = {
-	code: 'apis',
 	offers(facts) {
 		const records = findRevisionsWithRemovedApis(facts);
 		const deployedNumber = getDeployedRevision(facts.history)?.revision ?? null;

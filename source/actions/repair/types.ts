@@ -1,4 +1,3 @@
-import type {FixCode} from '../../helm/command.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import type {JsonValue} from '../../shared/json.ts';
@@ -47,7 +46,6 @@ export type PlannedRepair = {
 
 /** One kind of repair. */
 export type Fix = {
-	readonly code: FixCode;
 	/** Returns this fix's suggestions for a release. Empty if it does not apply. */
 	readonly offers: (facts: Facts) => readonly RepairSuggestion[];
 	readonly plan: (facts: RepairFacts) => PlannedRepair;

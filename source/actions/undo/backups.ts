@@ -23,7 +23,7 @@ export const listBackupSummaries = async ({
 		return ids;
 	}
 
-	const summaries = await pLimit(maxConcurrentBackupReads).map(ids.value, async (id): Promise<BackupSummary> => {
+	const summarize = async (id: string): Promise<BackupSummary> => {
 		const read = await files.readBackup(id);
 		const saved = read.ok ? parseBackup(id, read.value) : read;
 		return {
@@ -31,7 +31,10 @@ export const listBackupSummaries = async ({
 			plan: saved.ok ? saved.value.plan : null,
 			records: read.ok ? read.value.filter(file => isRecordFile(file)).length : 0,
 		};
-	});
+	};
+
+	const limit = pLimit(maxConcurrentBackupReads);
+	const summaries = await Promise.all(ids.value.map(async id => limit(summarize, id)));
 	return ok(summaries);
 };
 

@@ -34,8 +34,8 @@ const serializeBlocker = (
 ): SafeJson => ({
 	code: output.name(code),
 	message: output.text(message),
-	object: object === null ? null : output.text(object),
-	acknowledge: acknowledge === null ? null : output.name(acknowledge),
+	object: output.text(object),
+	acknowledge: output.name(acknowledge),
 	acknowledged,
 });
 
@@ -91,8 +91,8 @@ const serializePlannedResource = (object: PlannedObject, {output, redactor}: Ren
 			taken: field.taken,
 		})),
 		refusal: refusal === null ? null : {code: safeLiteral(refusal.code), message: output.text(refusal.message)},
-		owner: owner === null ? null : output.text(owner),
-		uid: uid === null ? null : output.name(uid),
+		owner: output.text(owner),
+		uid: output.name(uid),
 	};
 };
 
@@ -131,10 +131,10 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		from: plan.from,
 		to: plan.to,
 		cluster: {
-			context: cluster.context === null ? null : output.command(cluster.context),
-			server: cluster.server === null ? null : output.text(cluster.server),
+			context: output.command(cluster.context),
+			server: output.text(cluster.server),
 			namespace: output.name(cluster.namespace),
-			uid: cluster.uid === null ? null : output.name(cluster.uid),
+			uid: output.name(cluster.uid),
 		},
 		digest: output.name(plan.digest),
 		verdict: safeLiteral(plan.verdict),
@@ -146,7 +146,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		prunes: plan.prunes.map(({name, revision, status}) => ({
 			name: output.name(name),
 			revision,
-			status: status === null ? null : output.name(status),
+			status: output.name(status),
 		})),
 		method: method === null ? null : safeLiteral(method),
 		images: plan.images.map(({image, seen}) => ({image: output.text(image), seen: safeLiteral(seen)})),
@@ -173,7 +173,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 
 const serializeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource, output: Output): SafeJson => ({
 	object: output.text(address),
-	deletedAt: deletedAt === null ? null : output.name(deletedAt),
+	deletedAt: output.name(deletedAt),
 	finalizers: finalizers.map(output.name),
 });
 
@@ -182,18 +182,11 @@ const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJso
 	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts, recheck} = outcome;
 	const isHelm = 'output' in outcome;
 	return {
-		...(isHelm && {
-			revision: outcome.revision,
-			exitCode: outcome.exitCode,
-			signal: outcome.signal === null ? null : output.text(outcome.signal),
-		}),
-		backup: backup === null ? null : output.command(backup),
-		backupId: backupId === null ? null : output.command(backupId),
+		...(isHelm && {revision: outcome.revision, exitCode: outcome.exitCode, signal: output.text(outcome.signal)}),
+		backup: output.command(backup),
+		backupId: output.command(backupId),
 		...(isHelm
-			? {
-					output: outcome.output.lines.map(output.text),
-					outputFile: outcome.outputFile === null ? null : output.command(outcome.outputFile),
-				}
+			? {output: outcome.output.lines.map(output.text), outputFile: output.command(outcome.outputFile)}
 			: {written: outcome.written.map(output.text)}),
 		before: serializeHistory(before, null, output),
 		after: after === null ? null : serializeHistory(after, null, output),
@@ -214,13 +207,10 @@ const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJso
 							row: output.name(row),
 							title: output.text(title),
 						})),
-						next: recheck.next === null ? null : output.command(recheck.next),
+						next: output.command(recheck.next),
 					},
 	};
 };
-
-const sanitizeOptionalText = (text: string | null, output: Output): SafeJson =>
-	text === null ? null : output.text(text);
 
 const serializeGroupMember = (
 	{reference, after, named, from, to, skip, reasons, plan}: GroupMember,
@@ -233,7 +223,7 @@ const serializeGroupMember = (
 		named,
 		from,
 		to,
-		skip: sanitizeOptionalText(skip, output),
+		skip: output.text(skip),
 		reasons: reasons.map(reason => serializeBlocker(reason, output)),
 		plan: plan === null ? null : serializePlan(plan, renderContext),
 	};
@@ -253,10 +243,10 @@ const serializeGroupPlan = (
 		digest: output.name(digest),
 		verdict: safeLiteral(verdict),
 		confirm: output.text(confirm),
-		confirmContext: context === null ? null : output.command(context),
+		confirmContext: output.command(context),
 		confirmOwners: owners.map(output.text),
 		unavailable: unavailable === null ? null : serializeBlocker(unavailable, output),
-		resumes: resumes === null ? null : output.name(resumes),
+		resumes: output.name(resumes),
 		notes: notes.map(output.text),
 		releases: members.map(member => serializeGroupMember(member, renderContext)),
 	};
@@ -265,7 +255,7 @@ const serializeGroupPlan = (
 const serializeMemberError = ({code, message, hint}: AppError, output: Output): SafeJson => ({
 	code: safeLiteral(code),
 	message: output.text(message),
-	hint: sanitizeOptionalText(hint, output),
+	hint: output.text(hint),
 });
 
 const serializeMemberOutcome = (
@@ -275,7 +265,7 @@ const serializeMemberOutcome = (
 ): SafeJson => ({
 	release: serializeReleaseReference(reference, output),
 	state: safeLiteral(state),
-	why: sanitizeOptionalText(why, output),
+	why: output.text(why),
 	problem: problem === null ? null : serializeMemberError(problem, output),
 	outcome: outcome === null ? null : serializeActionOutcome(outcome, output),
 });

@@ -41,7 +41,7 @@ const serializeRepairOption = (
 	evidence: evidence.map(output.text),
 	effect: output.text(effect),
 	command: command === null ? null : output.command(quoteCommand(command)),
-	needs: needs === null ? null : output.text(needs),
+	needs: output.text(needs),
 });
 
 /** Lists the available repairs without changing anything. Exits 3 if there are any. */

@@ -28,11 +28,11 @@ const serializeLogFinding = (
 	row: output.name(ruleId),
 	confidence: safeLiteral(confidence),
 	alternatives: alternatives.map(output.name),
-	release: release === null ? null : output.name(release),
-	namespace: namespace === null ? null : output.name(namespace),
-	object: object === null ? null : output.text(object),
-	path: path === null ? null : output.text(path),
-	manager: manager === null ? null : output.text(manager),
+	release: output.name(release),
+	namespace: output.name(namespace),
+	object: output.text(object),
+	path: output.text(path),
+	manager: output.text(manager),
 	text: output.text(text),
 	line,
 	...serializeDiagnosis({row: ruleId, text}, output),
@@ -54,7 +54,7 @@ const serializeDiagnosis = (
 	const outcome = findFailureOutcome(finding.text);
 	return {
 		cause: cause === null ? null : serializeCause(cause, output),
-		reason: reason === null ? null : output.text(reason),
+		reason: output.text(reason),
 		outcome: outcome === null ? null : output.name(outcome.code),
 	};
 };

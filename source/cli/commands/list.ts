@@ -44,7 +44,7 @@ const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
 	const {namespace, name, revision, status, updated, source, faults, health, helmRelease} = row;
 	const problem = health.problem ?? row.fluxProblem;
 	return {
-		namespace: namespace === null ? null : output.name(namespace),
+		namespace: output.name(namespace),
 		name: output.name(name),
 		revision,
 		status: sanitizeReleaseStatus(status, output),

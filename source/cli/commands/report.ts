@@ -40,8 +40,8 @@ const serializeDiagnosis = (
 			? null
 			: {
 					title: output.text(recommended.title),
-					command: recommended.command === null ? null : output.command(recommended.command),
-					needs: recommended.needs === null ? null : output.text(recommended.needs),
+					command: output.command(recommended.command),
+					needs: output.text(recommended.needs),
 				},
 	target: {
 		revision: target.revision,
@@ -51,7 +51,7 @@ const serializeDiagnosis = (
 });
 
 const serializeAuditEntry = (entry: ReportedAction, output: Output): SafeJson => {
-	const sanitizeOptional = (text: string | null): SafeJson => (text === null ? null : output.text(text));
+	const sanitizeOptional = (text: string | null): SafeJson => output.text(text);
 	return {
 		began: toUtcTimestamp(entry.began),
 		ended: toUtcTimestamp(entry.ended),
@@ -59,11 +59,11 @@ const serializeAuditEntry = (entry: ReportedAction, output: Output): SafeJson =>
 		action: output.text(entry.action),
 		about: sanitizeOptional(entry.about),
 		clientDead: sanitizeOptional(entry.clientDead),
-		digest: entry.digest === null ? null : output.name(entry.digest),
+		digest: output.name(entry.digest),
 		result: sanitizeOptional(entry.result),
 		why: sanitizeOptional(entry.why),
 		details: (entry.details ?? []).map(detail => output.text(detail)),
-		backup: entry.backupId === null ? null : output.command(entry.backupId),
+		backup: output.command(entry.backupId),
 		commands: entry.commands.map(output.command),
 		steps: entry.steps.map(({time, step, result, reason}) => ({
 			time: toUtcTimestamp(time),
@@ -98,18 +98,12 @@ const serializeReport = (
 ): SafeJson => ({
 	format: safeLiteral('helm-triage/report/v1'),
 	release: serializeReleaseReference(release, output),
-	cluster: {
-		context: cluster.context === null ? null : output.command(cluster.context),
-		server: cluster.server === null ? null : output.text(cluster.server),
-	},
+	cluster: {context: output.command(cluster.context), server: output.text(cluster.server)},
 	acts: auditEntries.map(entry => serializeAuditEntry(entry, output)),
 	olderActs: omittedCount,
 	now: serializeDiagnosis(now, output),
 	after: after.map(revision => serializeReportedRevision(revision, output)),
-	left: followUps.map(({what, command}) => ({
-		what: output.text(what),
-		command: command === null ? null : output.command(command),
-	})),
+	left: followUps.map(({what, command}) => ({what: output.text(what), command: output.command(command)})),
 	summary: toSafeJson(summary, output.text),
 	timeline: toSafeJson(timeline, output.text),
 	comparison: toSafeJson(comparison, output.text),

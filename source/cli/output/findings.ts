@@ -37,7 +37,7 @@ const serializeRevisionMatches = (match: Triage['match'], output: Output): SafeJ
 			object: output.name(address),
 			container: output.name(container),
 			stored: output.text(stored),
-			live: live === null ? null : output.text(live),
+			live: output.text(live),
 			running: running?.map(image => output.text(image)) ?? null,
 		})),
 	}));
@@ -78,7 +78,7 @@ export const serializeTeamNote = (note: TeamNote | null, output: Output): SafeJs
 	note === null
 		? null
 		: {
-				note: note.note === null ? null : output.text(note.note),
+				note: output.text(note.note),
 				links: note.links.map(link => output.text(link)),
 				commands: note.commands.map(command => output.text(command)),
 			};
@@ -108,7 +108,7 @@ export const serializeTriage = (
 	verdict: safeLiteral(verdict),
 	findings: findings.map(finding => serializeTriageFinding(finding, output, notes.get(finding.row) ?? null)),
 	recommended: recommended === null ? null : serializeTriageOption(recommended, output),
-	unknown: unknown.map(({what, verb}) => ({what: output.text(what), verb: verb === null ? null : output.text(verb)})),
+	unknown: unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),
 	lock: serializeLock(lock, output),
 	target: serializeRollbackTarget(target, output),
 	match: serializeRevisionMatches(match, output),
@@ -117,13 +117,13 @@ export const serializeTriage = (
 
 const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
 	kind: output.name(kind),
-	namespace: namespace === null ? null : output.name(namespace),
+	namespace: output.name(namespace),
 	name: output.name(name),
 });
 
 const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
 	const {row, severity, confidence, title, cause, impact, changes = [], upstream, evidence, options, avoid} = finding;
-	const optional = (text: string | null = null): SafeText | null => (text === null ? null : output.text(text));
+	const optional = (text: string | null = null): SafeText | null => output.text(text);
 	return {
 		row: output.name(row),
 		severity: safeLiteral(severity),
@@ -165,8 +165,8 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	id: safeLiteral(id),
 	title: output.text(title),
 	risk: safeLiteral(risk),
-	command: command === null ? null : output.command(command),
-	needs: needs === null ? null : output.text(needs),
+	command: output.command(command),
+	needs: output.text(needs),
 	effect: output.text(effect),
 	undo: output.text(undo),
 });

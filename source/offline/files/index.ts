@@ -1,14 +1,10 @@
+import {LRUCache} from 'lru-cache';
+import {listAt, textAt} from '../../kubernetes/fields.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {NonRecordObject} from '../../release/input/read-objects.ts';
-import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
-import {findMaxOrNull} from '../../shared/time.ts';
+import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
 import type {DumpFile, DumpSource, ParsedFile, WalkEntry} from './source.ts';
-
-const parseOptionalTime = (value: unknown): number | null => {
-	const time = typeof value === 'string' ? Date.parse(value) : NaN;
-	return Number.isNaN(time) ? null : time;
-};
 
 /**
  * Returns the latest timestamp written by the API server, in epoch milliseconds, or null. It is a lower bound for when
@@ -20,17 +16,11 @@ const findLatestServerTime = (records: readonly StoredObject[], others: readonly
 	findMaxOrNull(
 		[
 			...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
-			...others.flatMap(({value}) => {
-				const metadata = getObjectField(value, 'metadata');
-				const fields: readonly unknown[] = Array.isArray(metadata['managedFields'])
-					? metadata['managedFields']
-					: [];
-				return [
-					metadata['creationTimestamp'],
-					...fields.map(field => (isApiObject(field) ? field['time'] : null)),
-				];
-			}),
-		].map(parseOptionalTime),
+			...others.flatMap(({value}) => [
+				textAt(value, 'metadata.creationTimestamp'),
+				...listAt(value, 'metadata.managedFields').map(entry => textAt(entry, 'time')),
+			]),
+		].map(time => parseTimestamp(time)),
 	);
 
 /** Listing retains only metadata, so without a cache every record read would parse its whole file again. */
@@ -39,45 +29,25 @@ const maxCacheBytes = 64 * 1024 * 1024;
 /** Smaller files are not cached, because they parse quickly and a backup contains many of them. */
 const minCachedFileBytes = 64 * 1024;
 
-/** Parses files through a size-limited LRU cache. A file that has changed is parsed again. */
-const createParsedFileCache = (
-	source: DumpSource,
-): {readonly parse: (file: DumpFile, signal: AbortSignal) => Promise<Result<ParsedFile>>} => {
-	let totalBytes = 0;
-	const cache = new Map<string, {readonly stamp: string; readonly size: number; readonly parsed: ParsedFile}>();
+/** Parses files through a size-limited cache. A file that has changed is parsed again. */
+const createCachedParser = (source: DumpSource): DumpSource['parse'] => {
+	const cache = new LRUCache<string, {readonly stamp: string; readonly parsed: ParsedFile}>({maxSize: maxCacheBytes});
+	return async (file, signal) => {
+		const cached = cache.get(file.path);
+		if (cached?.stamp === file.stamp) {
+			return ok(cached.parsed);
+		}
 
-	return {
-		async parse(file, signal) {
-			const cached = cache.get(file.path);
-			if (cached?.stamp === file.stamp) {
-				// Reinsert the entry so that the map stays ordered from least to most recently used.
-				cache.delete(file.path);
-				cache.set(file.path, cached);
-				return ok(cached.parsed);
-			}
+		const parsed = await source.parse(file, signal);
+		// A compressed file takes more memory than disk space.
+		const recordBytes = parsed.ok ? parsed.value.records.reduce((sum, {raw}) => sum + raw.length, 0) : 0;
+		// A file that exceeds the limit replaces all others.
+		const size = Math.min(Math.max(file.size, recordBytes), maxCacheBytes);
+		if (parsed.ok && size >= minCachedFileBytes) {
+			cache.set(file.path, {stamp: file.stamp, parsed: parsed.value}, {size});
+		}
 
-			const parsed = await source.parse(file, signal);
-			// A compressed file takes more memory than disk space.
-			const size = Math.max(
-				file.size,
-				parsed.ok ? parsed.value.records.reduce((sum, {raw}) => sum + raw.length, 0) : 0,
-			);
-			if (parsed.ok && size >= minCachedFileBytes) {
-				totalBytes += size - (cache.get(file.path)?.size ?? 0);
-				cache.delete(file.path);
-				cache.set(file.path, {stamp: file.stamp, size, parsed: parsed.value});
-				for (const [path, oldest] of cache) {
-					if (totalBytes <= maxCacheBytes || cache.size === 1) {
-						break;
-					}
-
-					cache.delete(path);
-					totalBytes -= oldest.size;
-				}
-			}
-
-			return parsed;
-		},
+		return parsed;
 	};
 };
 
@@ -129,7 +99,7 @@ async function* batchWalkEntries(walk: AsyncIterable<WalkEntry>): AsyncGenerator
 
 const toResourceIndexEntry = ({value, ...name}: NonRecordObject, position: number): ResourceIndexEntry => ({
 	...name,
-	resourceVersion: isApiObject(value) ? getStringField(getObjectField(value, 'metadata'), 'resourceVersion') : null,
+	resourceVersion: textAt(value, 'metadata.resourceVersion'),
 	position,
 });
 
@@ -150,7 +120,7 @@ const emptyParsedFile: ParsedFile = {records: [], others: [], problems: [], note
 
 /** Creates a lazy index. A file is indexed again only if it has changed. */
 export const createFolderIndex = (source: DumpSource): FolderIndex => {
-	const parsedFiles = createParsedFileCache(source);
+	const parse = createCachedParser(source);
 	const index = new Map<string, IndexedFile>();
 
 	const indexFile = async (file: DumpFile, signal: AbortSignal): Promise<IndexedFile> => {
@@ -159,7 +129,7 @@ export const createFolderIndex = (source: DumpSource): FolderIndex => {
 			return cached;
 		}
 
-		const parsed = await parsedFiles.parse(file, signal);
+		const parsed = await parse(file, signal);
 		if (!parsed.ok) {
 			return toIndexedFile(file, {...emptyParsedFile, problems: [parsed.problem]});
 		}
@@ -171,7 +141,7 @@ export const createFolderIndex = (source: DumpSource): FolderIndex => {
 
 	return {
 		label: source.label,
-		parse: parsedFiles.parse,
+		parse,
 		async *walk(signal) {
 			for await (const batch of batchWalkEntries(source.find(signal))) {
 				const files = await Promise.all(

@@ -9,7 +9,7 @@ import {
 import {isRecordInScope} from '../../release/history/identity.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../release/input/parse-input.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseStore} from '../../release/storage/types.ts';
-import {mapPartials, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import {createProgressStep, mapPartials, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {findMaxOrNull} from '../../shared/time.ts';
 import type {FolderIndex, IndexedFile} from './index.ts';
@@ -94,12 +94,7 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 				}
 			}
 
-			yield {
-				kind: 'progress',
-				what: `reading files in ${label}`,
-				done: indexedFiles.length,
-				total: null,
-			} satisfies TaskUpdate<ReleaseRecordListing>;
+			yield createProgressStep(`reading files in ${label}`, indexedFiles.length);
 		}
 
 		if (signal.aborted) {

@@ -1,5 +1,6 @@
 import {Buffer} from 'node:buffer';
 import {
+	recordKindsByDriver,
 	triageFieldManager,
 	type StorageDriver,
 	type StoredObject,
@@ -74,7 +75,7 @@ export type RecordWriteResult =
 
 export type MemoryRecordStorage = {
 	readonly all: () => readonly StoredRecord[];
-	readonly get: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>) => StoredRecord | null;
+	readonly get: (object: RecordStorageKey) => StoredRecord | null;
 	/** Fails with 409 if the name is taken. */
 	readonly create: (write: RecordWrite) => RecordWriteResult;
 	/**
@@ -82,18 +83,12 @@ export type MemoryRecordStorage = {
 	 * missing, or 409 if the precondition is not met.
 	 */
 	readonly replace: (write: RecordWrite, precondition?: Precondition) => RecordWriteResult;
-	readonly remove: (
-		object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>,
-		precondition?: Precondition,
-	) => RecordWriteResult;
+	readonly remove: (object: RecordStorageKey, precondition?: Precondition) => RecordWriteResult;
 };
 
 type RecordStorageKey = Pick<StoredObject, 'kind' | 'namespace' | 'name'>;
 
 const formatRecordKey = ({kind, namespace, name}: RecordStorageKey): string => `${kind}/${namespace ?? ''}/${name}`;
-
-const getKindForDriver = (driver: RecordWrite['driver']): StoredObject['kind'] =>
-	driver === 'secret' ? 'Secret' : 'ConfigMap';
 
 const meetsPrecondition = (object: StoredObject, precondition: Precondition | undefined): boolean =>
 	precondition === undefined ||
@@ -125,7 +120,7 @@ export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clo
 		const writer = {manager: write.manager, operation: 'Update', subresource: null, time: now};
 		const object: StoredObject = {
 			driver: write.driver,
-			kind: getKindForDriver(write.driver),
+			kind: recordKindsByDriver[write.driver],
 			namespace: write.namespace,
 			name: write.name,
 			uid: previous?.uid ?? uid(),
@@ -149,11 +144,11 @@ export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clo
 		all: () => recordsByKey.values().toArray(),
 		get,
 		create: write =>
-			get({...write, kind: getKindForDriver(write.driver)}) === null
+			get({...write, kind: recordKindsByDriver[write.driver]}) === null
 				? store(write, null)
 				: {ok: false, status: 409},
 		replace(write, precondition) {
-			const previous = get({...write, kind: getKindForDriver(write.driver)});
+			const previous = get({...write, kind: recordKindsByDriver[write.driver]});
 			if (previous === null) {
 				return {ok: false, status: 404};
 			}

@@ -20,14 +20,12 @@ import {
 } from './span.ts';
 import {highlightYaml} from './yaml.ts';
 
-type NoticeViewProperties = {
-	readonly model: {readonly title: SafeText; readonly hint: SafeText | null; readonly tone: Tone};
-	readonly columns: number;
-	readonly height: number;
-};
-
 /** Displays a loading message or an error in place of the screen content. */
-export const NoticeView = ({model: {title, hint, tone}, columns, height}: NoticeViewProperties): ReactElement => (
+export const NoticeView = ({
+	model: {title, hint, tone},
+	columns,
+	height,
+}: ViewProperties<NoticeModel>): ReactElement => (
 	<Lines
 		lines={[
 			blankLine,
@@ -145,23 +143,12 @@ export const renderTextPane = (pane: PaneView, columns: number, height: number, 
 	return lines.slice(0, height);
 };
 
-/** Scrollable text with a title. `where` is the scroll position and `aside` is an optional legend. */
-type TextViewModel = {
-	readonly title: SafeText;
-	readonly where: SafeText;
-	readonly aside: SafeText | null;
-	readonly pane: Omit<PaneView, 'tones'>;
-	readonly tones: readonly Tone[] | null;
-};
-
-type TextViewProperties = {readonly model: TextViewModel; readonly columns: number; readonly height: number};
-
 /** Renders scrollable text such as values, a manifest or a diff. */
 export const TextView = ({
 	model: {title, where, aside, pane, tones},
 	columns,
 	height,
-}: TextViewProperties): ReactElement => {
+}: ViewProperties<TextModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	const titleLine = justifyLine([gap(1), piece(title, 'strong')], [piece(where, 'quiet'), gap(1)], columns);
 	const legendLine = aside === null ? blankLine : line(gap(1), piece(aside, 'quiet'));
@@ -185,3 +172,23 @@ export const TextScreenView = ({
 	) : (
 		<TextView model={body} columns={columns} height={height} />
 	);
+
+/** Creates the view of a screen that shows a list, or a notice while it has none. */
+export const createListView =
+	<List extends {readonly kind: 'list'}>(
+		render: (list: List, columns: number, height: number, glyphs: Glyphs) => readonly LineSpec[],
+	) =>
+	({
+		model: {body},
+		columns,
+		height,
+	}: Omit<ViewProperties<never>, 'model'> & {
+		readonly model: {readonly body: List | SafeModel<NoticeModel>};
+	}): ReactElement => {
+		const glyphs = useGlyphs();
+		return body.kind === 'said' ? (
+			<NoticeView model={body} columns={columns} height={height} />
+		) : (
+			<Lines lines={render(body, columns, height, glyphs)} columns={columns} height={height} />
+		);
+	};

@@ -215,7 +215,7 @@ async function* loadRecordPart(
 	{history, revision, part}: EffectSignatures['read-part']['input'],
 	signal: AbortSignal,
 ): AsyncTask<RecordPartText> {
-	yield {kind: 'progress', what: 'reading the release record', done: 0, total: null};
+	yield createProgressStep('reading the release record');
 	const all = part === 'all-values';
 	const result = await readRevisionPart(
 		session,

@@ -1,5 +1,5 @@
 import {changesScreen} from './changes/model.ts';
-import {ChangesView} from './changes/view.tsx';
+import {ChangesView} from './changes/view.ts';
 import {RulesView} from './rules/view.tsx';
 import {rulesScreen} from './rules/model.ts';
 import {eventsScreen} from './events/model.ts';
@@ -10,7 +10,7 @@ import {TextScreenView} from '../components/text-pane.tsx';
 import type {UiSettings} from '../state/environment.ts';
 import type {Screen} from '../state/screen.ts';
 import {backupsScreen} from './backups/model.ts';
-import {BackupsView} from './backups/view.tsx';
+import {BackupsView} from './backups/view.ts';
 import {diffScreen} from './diff/model.ts';
 import {groupScreen} from './group/model.ts';
 import {resourceScreen} from './object/model.ts';
@@ -21,7 +21,7 @@ import {ReleaseView} from './release/view.tsx';
 import {releasesScreen} from './releases/model.ts';
 import {ReleasesView} from './releases/view.tsx';
 import {repairsScreen} from './repairs/model.ts';
-import {RepairsView} from './repairs/view.tsx';
+import {RepairsView} from './repairs/view.ts';
 import {runbookScreen} from './runbook/model.ts';
 import {RunbookView} from './runbook/view.tsx';
 

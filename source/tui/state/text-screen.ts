@@ -41,6 +41,16 @@ export const updateTextScreen = <State extends TextScreenState<unknown>>(
 		return nextState(loaded.text.value === state.text.value ? loaded : layout(loaded));
 	}
 
+	return updatePane(state, event, context);
+};
+
+type PaneState = Omit<TextScreenState<unknown>, 'text'>;
+
+export const updatePane = <State extends PaneState>(
+	state: State,
+	event: ScreenEvent,
+	context: ScreenContext,
+): ScreenUpdate<State> => {
 	if (event.kind === 'filtered') {
 		return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
 	}
@@ -49,10 +59,10 @@ export const updateTextScreen = <State extends TextScreenState<unknown>>(
 };
 
 export const selectTextScreen = (
-	state: TextScreenState<unknown>,
+	state: PaneState,
 	context: ScreenContext,
 	title: string,
-	aside: string,
+	aside: string | null = null,
 ): TextModel => {
 	const pane = selectPane(state.pane, getTextViewport(context));
 	const tones = state.lines.slice(pane.top, pane.top + pane.lines.length).map(({tone}) => tone);

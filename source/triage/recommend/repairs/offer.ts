@@ -1,5 +1,5 @@
 import {
-	buildRepairCommand,
+	buildActionCommand,
 	hasControlCharacters,
 	validateTriageCommandTarget,
 	type FixCode,
@@ -67,7 +67,7 @@ export const createRepairSuggestion = (
 		more: extraFlags,
 		command:
 			validationError === null && suggestion.needs === null
-				? buildRepairCommand({...location, fix: suggestion.fix, more: extraFlags})
+				? buildActionCommand('repair', {...location, more: [`--fix=${suggestion.fix}`, ...extraFlags]})
 				: null,
 		needs:
 			suggestion.needs ??

@@ -94,7 +94,7 @@ export type BackupListModel = {
 	readonly detail: readonly string[];
 };
 
-export type BackupsModel = {readonly kind: 'backups'; readonly body: BackupListModel | NoticeModel};
+type BackupsModel = {readonly kind: 'backups'; readonly body: BackupListModel | NoticeModel};
 
 const unknownCell = '·';
 

@@ -40,7 +40,7 @@ export type ChangeListModel = {
 	readonly rows: readonly ChangeRow[];
 };
 
-export type ChangesModel = {readonly kind: 'changes'; readonly body: ChangeListModel | NoticeModel};
+type ChangesModel = {readonly kind: 'changes'; readonly body: ChangeListModel | NoticeModel};
 
 const windowHours = [0.25, 1, 6, 24, 7 * 24, 30 * 24];
 

@@ -2,8 +2,8 @@ import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, tabDigits, type ReleaseTab} from '../../state/intent.ts';
 import {tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
-import {createNotice, selectPane, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
-import {getTextViewport} from '../../state/text-rows.ts';
+import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {selectTextScreen} from '../../state/text-screen.ts';
 import {getReleaseBindings} from './bindings.ts';
 import {selectDrift} from './drift.ts';
 import {selectHistory, type HistoryModel} from './history/model.ts';
@@ -13,7 +13,6 @@ import {
 	createReleaseState,
 	getLoadedRevisions,
 	getSelectedRevision,
-	isRecordPartTab,
 	type RecordPartTabName,
 	type ReleaseState,
 } from './state.ts';
@@ -40,12 +39,8 @@ const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
 	releaseTabs.map(tab => ({digit: tabDigits[tab], label: tabLabels[tab], current: tab === state.tab}));
 
-const selectLoadingNotice = (state: ReleaseState): NoticeModel => {
-	const {problem} = state.opened;
-	return problem === null
-		? createNotice(`Loading release ${state.release.name} …`)
-		: createNotice(problem.message, 'bad', problem.hint);
-};
+const selectLoadingNotice = ({opened, release}: ReleaseState): NoticeModel =>
+	createLoadingNotice(opened, `Loading release ${release.name}`);
 
 const describeSelectedRevision = (state: ReleaseState): string => {
 	const revision = getSelectedRevision(state);
@@ -75,25 +70,15 @@ const selectRecordPartTab = (
 		return createNotice('This release has no release records.', 'attention');
 	}
 
-	if (text.problem !== null) {
-		return createNotice(text.problem.message, 'bad', text.problem.hint);
-	}
-
-	if (text.value === null) {
-		return createNotice('Loading …');
+	if (text.problem !== null || text.value === null) {
+		return createLoadingNotice(text, 'Loading');
 	}
 
 	const title = tab === 'values' && state.computed ? 'Computed values' : recordPartTitles[tab];
 	const titleSuffix = tab === 'values' ? (state.computed ? ': chart defaults included' : ': user-supplied') : '';
-	const model = selectPane(pane, getTextViewport(withoutFooter(state, context)));
-	const body: TextModel = {
-		kind: 'text',
-		title: `${title} of ${describeSelectedRevision(state)}${titleSuffix}`,
-		where: model.where,
-		aside: null,
-		pane: {...model, isYaml: true},
-		tones: null,
-	};
+	const heading = `${title} of ${describeSelectedRevision(state)}${titleSuffix}`;
+	const model = selectTextScreen({pane, lines: []}, withoutFooter(state, context), heading);
+	const body = {...model, pane: {...model.pane, isYaml: true}};
 	return tab === 'values' ? selectValues(state, body) : body;
 };
 
@@ -103,18 +88,8 @@ const selectRecordTab = (state: ReleaseState, context: ScreenContext): ReleaseMo
 		return createNotice('This release has no release records.', 'attention');
 	}
 
-	const viewport = getTextViewport(context);
-	const model = selectPane(state.record, viewport);
-	return {
-		kind: 'text',
-		title: `Record of ${describeSelectedRevision(state)}`,
-		where: model.where,
-		aside: null,
-		pane: model,
-		tones: buildRecordTabLines(revision)
-			.slice(model.top, model.top + viewport.height)
-			.map(({tone}) => tone),
-	};
+	const text = {pane: state.record, lines: buildRecordTabLines(revision)};
+	return selectTextScreen(text, context, `Record of ${describeSelectedRevision(state)}`);
 };
 
 export const selectRelease = (state: ReleaseState, context: ScreenContext): ReleaseModel => {
@@ -145,12 +120,7 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 		}
 
 		default: {
-			return {
-				kind: 'release',
-				body: isRecordPartTab(state.tab)
-					? selectRecordPartTab(state, state.tab, context)
-					: selectLoadingNotice(state),
-			};
+			return {kind: 'release', body: selectRecordPartTab(state, state.tab, context)};
 		}
 	}
 };

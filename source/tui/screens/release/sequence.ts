@@ -1,16 +1,10 @@
 import type {EffectEvent} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
+import {withTone} from '../../state/model.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
-import {
-	createNotice,
-	diffLineTones,
-	selectPane,
-	setPaneLines,
-	type NoticeModel,
-	type TextModel,
-} from '../../state/text-pane.ts';
-import {getTextViewport} from '../../state/text-rows.ts';
+import {createNotice, diffLineTones, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {selectTextScreen} from '../../state/text-screen.ts';
 import {getSelectedRevision, type ReleaseState} from './state.ts';
 
 /** Reads the order again after each reload. The old text stays until then, unless its subject changed. */
@@ -62,13 +56,6 @@ export const selectSequence = (
 		return createNotice('Loading …');
 	}
 
-	const model = selectPane(pane, getTextViewport(context));
-	return {
-		kind: 'text',
-		title: `Order of revision ${request?.revision ?? '·'}`,
-		where: model.where,
-		aside: null,
-		pane: model,
-		tones: text.value.slice(model.top, model.top + model.lines.length).map(({role}) => diffLineTones[role]),
-	};
+	const lines = text.value.map(line => withTone(line.text, diffLineTones[line.role]));
+	return selectTextScreen({pane, lines}, context, `Order of revision ${request?.revision ?? '·'}`);
 };

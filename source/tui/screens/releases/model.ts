@@ -156,7 +156,12 @@ const selectPreview = (state: ReleasesState, {health}: RowWithHealth): PreviewMo
 	}
 
 	if (finding === undefined) {
-		return {...createPreviewNotice('Nothing to do.', 'fine'), glyph: 'fine', about};
+		return {
+			...createPreviewNotice('Pods are ready.', 'fine'),
+			glyph: 'fine',
+			meaning: 'Press Enter to check logs, Services and drift.',
+			about,
+		};
 	}
 
 	const glyph = previewSeverityGlyphs[finding.severity];

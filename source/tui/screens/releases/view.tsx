@@ -14,6 +14,7 @@ import {
 	type LineSpec,
 	type SafeModel,
 	type TextPiece,
+	type ViewProperties,
 } from '../../components/span.ts';
 import {clamp} from '../../state/scroll.ts';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
@@ -99,7 +100,6 @@ export const allocateReleaseColumns = (
 };
 
 type SafeReleasesModel = SafeModel<ReleasesModel>;
-type ReleasesViewProperties = {readonly model: SafeReleasesModel; readonly columns: number; readonly height: number};
 
 const renderReleaseTableHeader = (widths: ReleaseColumnWidths, {statusWidth}: Glyphs): LineSpec => {
 	const columnGap = gap(widths.gap);
@@ -227,7 +227,7 @@ const renderReleasePreview = (
 };
 
 /** Renders the release list. A wide terminal also shows a diagnosis of the selected release. */
-export const ReleasesView = ({model, columns, height}: ReleasesViewProperties): ReactElement => {
+export const ReleasesView = ({model, columns, height}: ViewProperties<ReleasesModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	if (model.preview === null) {
 		return <Lines lines={renderReleaseList(model, columns, glyphs)} columns={columns} height={height} />;

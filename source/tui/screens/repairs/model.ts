@@ -1,5 +1,5 @@
 import type {ActionRequest} from '../../../actions/action.ts';
-import {parseSuggestedCommand} from '../../../actions/arguments.ts';
+import {parseOptionRequest} from '../../../actions/arguments.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import type {RepairSuggestion} from '../../../triage/recommend/repairs/offer.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
@@ -24,8 +24,8 @@ const getSelectedRepair = ({listed, position}: RepairsState): RepairSuggestion |
 	listed.value?.[position.cursor] ?? null;
 
 /** Returns null if the repair needs more input from the user. */
-const repairToActionRequest = ({command}: RepairSuggestion, release: ReleaseName): ActionRequest | null =>
-	command === null ? null : parseSuggestedCommand(command, release);
+const repairToActionRequest = ({command, fix, more}: RepairSuggestion): ActionRequest | null =>
+	command === null ? null : parseOptionRequest({action: 'repair', arguments: [`--fix=${fix}`, ...more]});
 
 const formatRepairCommand = ({command}: RepairSuggestion): string | null =>
 	command === null ? null : quoteCommand(command);
@@ -35,7 +35,7 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 	const disabledReason =
 		repair === null
 			? 'no repair is selected'
-			: repairToActionRequest(repair, state.release) === null
+			: repairToActionRequest(repair) === null
 				? `this repair requires ${repair.needs ?? 'more input'}`
 				: null;
 	const hasCommand = repair !== null && repair.command !== null;
@@ -61,7 +61,7 @@ const requestRepairs = ({release, clientDeadOverride}: RepairsState): EffectRequ
 
 const openRepairPlan = (state: RepairsState): Intent | null => {
 	const repair = getSelectedRepair(state);
-	const actionRequest = repair === null ? null : repairToActionRequest(repair, state.release);
+	const actionRequest = repair === null ? null : repairToActionRequest(repair);
 	return actionRequest === null
 		? null
 		: {kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride};
@@ -69,7 +69,6 @@ const openRepairPlan = (state: RepairsState): Intent | null => {
 
 export type RepairRowModel = {
 	readonly title: string;
-	readonly fix: string;
 	readonly risk: string;
 	readonly tone: Tone;
 	/** The evidence, effect and prerequisites, displayed below the selected repair. */
@@ -79,20 +78,19 @@ export type RepairRowModel = {
 };
 
 export type RepairListModel = {
-	readonly kind: 'offers';
+	readonly kind: 'list';
 	readonly title: string;
 	readonly offers: readonly RepairRowModel[];
 };
 
-export type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
+type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
 
 const repairRiskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
 const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel => {
-	const {title, fix, risk, evidence, effect, needs} = repair;
+	const {title, risk, evidence, effect, needs} = repair;
 	return {
 		title,
-		fix,
 		risk,
 		tone: repairRiskTones[risk],
 		detail: [
@@ -119,7 +117,7 @@ const selectRepairs = ({listed, release: {name}, position: {cursor}}: RepairsSta
 					'See the Triage tab for a diagnosis (press Escape, then 1).',
 				)
 			: ({
-					kind: 'offers',
+					kind: 'list',
 					title: `Available repairs for ${name}`,
 					offers: value.map((repair, index) => toRepairRow(repair, index === cursor)),
 				} as const);

@@ -3,20 +3,14 @@ import {getRule, listRuleSections} from '../../../explain/catalog/runbook.ts';
 import type {RuleId} from '../../../explain/types.ts';
 import {describeOption, listFindingSections, listOptions} from '../../../triage/render/view.ts';
 import type {Finding} from '../../../triage/types.ts';
+import {clampToReadableWidth} from '../../components/span.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {withTone, type Tone, type TonedText} from '../../state/model.ts';
-import {nextState, withIntents, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
-import {
-	bindPaneKeys,
-	emptyPane,
-	handlePaneCommand,
-	searchPane,
-	selectPane,
-	setPaneLines,
-	type PaneModel,
-} from '../../state/text-pane.ts';
-import type {TextPane, Viewport} from '../../state/text-rows.ts';
+import {withTone, type TonedText} from '../../state/model.ts';
+import type {Screen} from '../../state/screen.ts';
+import {bindPaneKeys, emptyPane, setPaneLines, type TextModel} from '../../state/text-pane.ts';
+import type {TextPane} from '../../state/text-rows.ts';
+import {selectTextScreen, updatePane} from '../../state/text-screen.ts';
 
 const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] =>
 	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
@@ -77,64 +71,20 @@ const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null)
 	};
 };
 
-/** Longer lines are hard to read. */
-const maxRunbookColumns = 120;
-
-/** Reserves two rows for the title and three columns for the margins. */
-const getRunbookViewport = ({height, size}: ScreenContext): Viewport => ({
-	height: Math.max(height - 2, 1),
-	columns: Math.min(size.columns, maxRunbookColumns) - 3,
+const withReadableWidth = (context: ScreenContext): ScreenContext => ({
+	...context,
+	size: {...context.size, columns: clampToReadableWidth(context.size.columns)},
 });
 
-const updateRunbook = (state: RunbookState, event: ScreenEvent, context: ScreenContext): ScreenUpdate<RunbookState> => {
-	const viewport = getRunbookViewport(context);
-	if (event.kind === 'filtered') {
-		return nextState({...state, pane: searchPane(state.pane, event.text, viewport)});
-	}
-
-	if (event.kind !== 'verb') {
-		return nextState(state);
-	}
-
-	switch (event.verb) {
-		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
-		}
-
-		case 'back': {
-			return withIntents(state, {kind: 'back'});
-		}
-
-		default: {
-			const pane = handlePaneCommand(state.pane, event.verb, viewport);
-			return nextState(pane === null ? state : {...state, pane});
-		}
-	}
-};
-
-export type RunbookModel = {
-	readonly kind: 'page';
-	readonly title: string;
-	readonly where: string;
-	readonly pane: PaneModel;
-	readonly tones: readonly Tone[];
-};
-
-const selectRunbook = ({title, lines, pane}: RunbookState, context: ScreenContext): RunbookModel => {
-	const model = selectPane(pane, getRunbookViewport(context));
-	return {
-		kind: 'page',
-		title,
-		where: model.where,
-		pane: model,
-		tones: lines.slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
-	};
-};
+export type RunbookModel = {readonly kind: 'page'; readonly body: TextModel};
 
 export const runbookScreen: Screen<RunbookState, RunbookModel, RunbookInput> = {
 	open: (input, {notes}) => createRunbookState(input, notes.get(input.row) ?? null),
-	update: updateRunbook,
-	select: selectRunbook,
+	update: (state, event, context) => updatePane(state, event, withReadableWidth(context)),
+	select: (state, context) => ({
+		kind: 'page',
+		body: selectTextScreen(state, withReadableWidth(context), state.title),
+	}),
 	bindings: ({pane}) => [
 		...navigationBindings,
 		...bindPaneKeys(pane),

@@ -11,13 +11,13 @@ import {
 	type LineSpec,
 	type SafeModel,
 	type TextPiece,
+	type ViewProperties,
 } from '../../../components/span.ts';
 import {renderDrawing} from '../../../components/state-machine.ts';
 import {useGlyphs, type Glyphs} from '../../../theme.ts';
 import type {AuditRowModel, HistoryModel, RevisionModel} from './model.ts';
 
 type SafeHistoryModel = SafeModel<HistoryModel>;
-type HistoryViewProperties = {readonly model: SafeHistoryModel; readonly columns: number; readonly height: number};
 
 type HistoryColumnWidths = {
 	readonly revision: number;
@@ -186,7 +186,7 @@ const renderSummary = ({summary, anomalies}: SafeHistoryModel, columns: number, 
 ];
 
 /** Renders the revisions, newest first, and below them the state diagram if it fits. */
-export const HistoryView = ({model, columns, height}: HistoryViewProperties): ReactElement => {
+export const HistoryView = ({model, columns, height}: ViewProperties<HistoryModel>): ReactElement => {
 	const glyphs = useGlyphs();
 	const widths = measureHistoryColumns(columns, model.rows);
 	const top = [

@@ -1,14 +1,14 @@
-import type {ReactElement} from 'react';
 import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../../shared/text-layout.ts';
-import {Lines, renderCursor} from '../../components/lines.tsx';
-import {gap, line, piece, type LineSpec, type SafeModel, type ViewProperties} from '../../components/span.ts';
-import {NoticeView} from '../../components/text-pane.tsx';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
-import type {ChangeListModel, ChangesModel} from './model.ts';
+import {renderCursor} from '../../components/lines.tsx';
+import {gap, line, piece, type LineSpec, type SafeModel} from '../../components/span.ts';
+import {createListView} from '../../components/text-pane.tsx';
+import type {Glyphs} from '../../theme.ts';
+import type {ChangeListModel} from './model.ts';
 
 function renderChanges(
 	{title, warning, rows}: SafeModel<ChangeListModel>,
 	columns: number,
+	_height: number,
 	glyphs: Glyphs,
 ): LineSpec[] {
 	const width = Math.min(Math.max(...rows.map(row => getDisplayWidth(row.release))), Math.floor(columns * 0.4));
@@ -34,11 +34,4 @@ function renderChanges(
 	];
 }
 
-export const ChangesView = ({model: {body}, columns, height}: ViewProperties<ChangesModel>): ReactElement => {
-	const glyphs = useGlyphs();
-	return body.kind === 'list' ? (
-		<Lines lines={renderChanges(body, columns, glyphs)} columns={columns} height={height} />
-	) : (
-		<NoticeView model={body} columns={columns} height={height} />
-	);
-};
+export const ChangesView = createListView(renderChanges);

@@ -1,7 +1,6 @@
-import type {ReactElement} from 'react';
 import {safeLiteral} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../../shared/text-layout.ts';
-import {Lines, renderCursor, renderParagraph} from '../../components/lines.tsx';
+import {renderCursor, renderParagraph} from '../../components/lines.tsx';
 import {
 	blankLine,
 	gap,
@@ -11,11 +10,10 @@ import {
 	type LineSpec,
 	type SafeModel,
 	type TextPiece,
-	type ViewProperties,
 } from '../../components/span.ts';
-import {NoticeView} from '../../components/text-pane.tsx';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
-import type {BackupListModel, BackupRowModel, BackupsModel} from './model.ts';
+import {createListView} from '../../components/text-pane.tsx';
+import type {Glyphs} from '../../theme.ts';
+import type {BackupListModel, BackupRowModel} from './model.ts';
 
 type SafeBackupRow = SafeModel<BackupRowModel>;
 
@@ -93,11 +91,4 @@ const renderBackups = (
 	return [...top, blankLine, ...detail].slice(0, height);
 };
 
-export const BackupsView = ({model: {body}, columns, height}: ViewProperties<BackupsModel>): ReactElement => {
-	const glyphs = useGlyphs();
-	return body.kind === 'said' ? (
-		<NoticeView model={body} columns={columns} height={height} />
-	) : (
-		<Lines lines={renderBackups(body, columns, height, glyphs)} columns={columns} height={height} />
-	);
-};
+export const BackupsView = createListView(renderBackups);

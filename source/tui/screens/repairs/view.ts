@@ -1,6 +1,5 @@
-import type {ReactElement} from 'react';
 import {safeLiteral} from '../../../shared/safe-text.ts';
-import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
+import {renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
 import {
 	blankLine,
 	clampToReadableWidth,
@@ -9,11 +8,10 @@ import {
 	piece,
 	type LineSpec,
 	type SafeModel,
-	type ViewProperties,
 } from '../../components/span.ts';
-import {NoticeView} from '../../components/text-pane.tsx';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
-import type {RepairListModel, RepairRowModel, RepairsModel} from './model.ts';
+import {createListView} from '../../components/text-pane.tsx';
+import type {Glyphs} from '../../theme.ts';
+import type {RepairListModel, RepairRowModel} from './model.ts';
 
 /** Only the selected repair shows its details and command. */
 const renderRepair = (
@@ -35,10 +33,11 @@ const renderRepair = (
 
 const renderRepairList = (
 	{title, offers}: SafeModel<RepairListModel>,
-	columns: number,
+	width: number,
 	height: number,
 	glyphs: Glyphs,
 ): LineSpec[] => {
+	const columns = clampToReadableWidth(width);
 	const middle = offers.flatMap(repair => renderRepair(repair, columns, glyphs));
 	return renderPinnedLayout(
 		{
@@ -54,15 +53,4 @@ const renderRepairList = (
 	);
 };
 
-export const RepairsView = ({model: {body}, columns, height}: ViewProperties<RepairsModel>): ReactElement => {
-	const glyphs = useGlyphs();
-	return body.kind === 'said' ? (
-		<NoticeView model={body} columns={columns} height={height} />
-	) : (
-		<Lines
-			lines={renderRepairList(body, clampToReadableWidth(columns), height, glyphs)}
-			columns={columns}
-			height={height}
-		/>
-	);
-};
+export const RepairsView = createListView(renderRepairList);
