@@ -1,4 +1,5 @@
 import {isValidReleaseName} from '../helm/command.ts';
+import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
 import {createGlob} from '../shared/glob.ts';
 import {findGraphCycles, formatGraphCycle} from '../shared/graph.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
@@ -18,12 +19,10 @@ import {
 import {maxReportedConfigErrors, type ConfigField} from './source.ts';
 import type {Dependencies, TeamNote, TeamNotes} from './types.ts';
 
-const namespacePattern = /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v;
-
 /** Checks for `NAMESPACE/NAME` with a valid namespace and release name. */
 const isQualifiedReleaseName = (text: string): boolean => {
 	const slash = text.indexOf('/');
-	return namespacePattern.test(text.slice(0, Math.max(slash, 0))) && isValidReleaseName(text.slice(slash + 1));
+	return isValidNamespaceName(text.slice(0, Math.max(slash, 0))) && isValidReleaseName(text.slice(slash + 1));
 };
 
 const releaseFormatHint = 'use NAMESPACE/NAME, such as shop/api';

@@ -1,4 +1,5 @@
 /** What is lost with pods: their local storage, the terminating claims that they hold, and availability. */
+import {stableRunMs} from '../health/containers.ts';
 import {
 	getContainerStatuses,
 	getLabels,
@@ -130,9 +131,6 @@ export const describePodStorage = ({source, pods, isReplaced}: PodRemoval): read
 	);
 	return claims.length > 0 || volumes.length === 0 ? claims : [note];
 };
-
-/** The kubelet resets its restart back-off after a run of this length. */
-const stableRunMs = 600_000;
 
 /** A member that is up but not ready may still hold quorum or unflushed data. One between two crashes does not. */
 const isRunningMember = (pod: ApiObject): boolean =>

@@ -200,3 +200,6 @@ const compareRevisionValues = ({before, after}: DiffRevisions, all: boolean, has
 				: null,
 	};
 };
+
+/** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
+export const diffTimeoutMs = 2000;

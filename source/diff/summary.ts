@@ -1,6 +1,6 @@
 import type {InferredListTypes} from '../drift/merge-keys.ts';
 import {walkLeafFields, type LeafField} from '../drift/walk.ts';
-import {formatFieldPath, type FieldPath} from '../shared/field-path.ts';
+import {formatFieldPath, toSchemaPath, type FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {getDocumentGroupKind} from './documents.ts';
 import type {DiffChange, DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
@@ -48,9 +48,6 @@ const selectImage: LeafSelector = ({path, value}) =>
 
 const selectReplicaCount: LeafSelector = ({path, value}) =>
 	(typeof value === 'number' || typeof value === 'string') && replicaFieldNames.has(path.at(-1)) ? value : null;
-
-const toSchemaPath = (path: FieldPath): readonly string[] =>
-	path.map(segment => (typeof segment === 'string' ? segment : '[]'));
 
 const selectLeaves = (
 	value: JsonValue,

@@ -7,6 +7,7 @@ import {
 	getDeployedRevision,
 	getLastRevision,
 	getRevisionByNumber,
+	getRevisionManifest,
 	getRevisionsVisibleToHelm,
 } from '../release/history/revisions.ts';
 import {recommendRevision} from '../release/history/rollback-target.ts';
@@ -48,9 +49,6 @@ type ReleaseScope = {
 };
 
 type DocumentsByAddress = ReadonlyMap<string, JsonValue>;
-
-const getRevisionManifest = (revision: Revision | null): string | null =>
-	revision?.record.decoded?.release?.manifest ?? null;
 
 /**
  * Returns the rollback target to use in predictions, which is normally the recommended revision.

@@ -1,4 +1,5 @@
 import {isValidReleaseName} from '../helm/command.ts';
+import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
 import {formatFieldPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import type {ReleaseHint} from './types.ts';
@@ -161,9 +162,6 @@ const namespacePatterns: readonly RegExp[] = [
 	/\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/v,
 	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/v,
 ];
-
-const isValidNamespaceName = (text: string): boolean =>
-	text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
 
 const toValidNamespace = (text: string | undefined): string | null =>
 	text !== undefined && isValidNamespaceName(text) ? text : null;

@@ -106,7 +106,7 @@ const permanentReasons = new Set(['InvalidImageName', 'ErrImageNeverPull', 'Crea
 const recentCrashWindowMs = 60 * 60_000;
 
 /** The kubelet resets its restart back-off once a container has run for this long. */
-const stableRunMs = 10 * 60_000;
+export const stableRunMs = 10 * 60_000;
 
 /** How long a running container may take to become ready, beyond what its probes allow. */
 export const readinessGracePeriodMs = 120_000;

@@ -1,3 +1,4 @@
+import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
 import {formatGoDuration} from '../shared/time.ts';
 import {defaultPolicyValues, type PolicyValues} from './options.ts';
 import type {HelmBinary} from './types.ts';
@@ -46,9 +47,6 @@ export type CommandTarget = {
 	/** Helm's global connection flags. Context and namespace flags are dropped in favor of the fields above. */
 	readonly flags: readonly string[];
 };
-
-const isValidNamespaceName = (name: string): boolean =>
-	name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
 
 /**
  * Returns the reason these names cannot be used in a command, or null if they are valid.

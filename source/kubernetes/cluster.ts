@@ -22,7 +22,9 @@ import {getObjectList, getStringList} from './object-fields.ts';
 import {parseLiveObjectMetadata} from './object-metadata.ts';
 import {readObjects} from './read-objects.ts';
 import {isPathSegment} from './resource-path.ts';
+import {includesOrWildcard} from './selectors.ts';
 import type {Cluster, LogQuery, PermissionQuery} from './types.ts';
+import {metadataAcceptHeader} from './watch.ts';
 
 type AuthorizationReviewResource = 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews';
 
@@ -66,9 +68,6 @@ const submitAuthorizationReview = async (
 		? ok(getObjectField(parsed.value, 'status'))
 		: fail('server-error', `The server at ${connection.server} did not return a valid ${type}.`);
 };
-
-const includesOrWildcard = (list: readonly string[], value: string): boolean =>
-	list.includes('*') || list.includes(value);
 
 /** A rule restricted by `resourceNames` does not grant the permission in general. */
 const ruleGrantsPermission = (rule: ApiObject, {verb, group, resource}: PermissionQuery): boolean =>
@@ -264,8 +263,6 @@ const fetchCurrentUsername = async (connection: Connection, signal: AbortSignal)
 	const name = user === null ? null : getStringField(user, 'username');
 	return ok(name === '' ? null : name);
 };
-
-const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /**
  * The connection pool has more sockets than this, reserved for release records and watches. A request left waiting for

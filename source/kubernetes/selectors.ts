@@ -154,3 +154,7 @@ export const buildListQuery = (
 	namespace: string | null,
 	filters: Partial<Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>> = {},
 ): ListQuery => ({apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null, ...filters});
+
+/** Matches a list in an RBAC or webhook rule. */
+export const includesOrWildcard = (list: readonly string[], value: string): boolean =>
+	list.includes('*') || list.includes(value);

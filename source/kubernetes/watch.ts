@@ -45,7 +45,7 @@ const idleTimeoutMs = (watchTimeoutSeconds + 5) * 1000;
 
 const pageSize = 5000;
 
-const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
+export const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /** RBAC denies the watch, or a gateway does not support it. */
 const unavailableStatuses = new Set([400, 403, 405, 406, 501]);

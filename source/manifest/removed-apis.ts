@@ -89,7 +89,7 @@ const apiRemovals: readonly ApiRemoval[] = [
 	],
 ];
 
-const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
+export const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
 const replacementVersions = new Map(
 	apiRemovals.flatMap(([from, kinds, to]) =>

@@ -14,16 +14,16 @@ import {getPathInResource, getScalarText, type NodeLocation, type ScalarNode} fr
 /**
  * How to redact a scalar.
  * - `keep`: leave it unchanged.
- * - `sure`: mask only known secrets and recognizable token formats.
+ * - `definite`: mask only known secrets and recognizable token formats.
  * - `text`: scan it like any other text.
  * - `hide`: mask all of it. `secret` is the decoded value.
  */
 type RedactionDecision =
-	| {readonly act: 'keep' | 'sure' | 'text'}
+	| {readonly act: 'keep' | 'definite' | 'text'}
 	| {readonly act: 'hide'; readonly secret: string; readonly why: 'data' | 'name'};
 
 const keepDecision: RedactionDecision = {act: 'keep'};
-const definiteSecretsOnlyDecision: RedactionDecision = {act: 'sure'};
+const definiteSecretsOnlyDecision: RedactionDecision = {act: 'definite'};
 const scanTextDecision: RedactionDecision = {act: 'text'};
 
 type ScalarContext = {

@@ -153,7 +153,7 @@ export const createRedactionEngine = (
 				return {change: 'cover', fingerprint: fingerprint(decision.secret)};
 			}
 
-			case 'sure': {
+			case 'definite': {
 				const text = maskSpans(leaf.text, findDefiniteSecrets(leaf.text, state), fingerprint);
 				if (text !== leaf.text) {
 					return {change: 'text', text};

@@ -2,7 +2,13 @@ import type {Release} from '../helm/types.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from '../kubernetes/types.ts';
 import {scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
-import {findReplacementApi, type KindVersion, type RemovedApi, type StoredApis} from '../manifest/removed-apis.ts';
+import {
+	findReplacementApi,
+	formatKindVersionKey,
+	type KindVersion,
+	type RemovedApi,
+	type StoredApis,
+} from '../manifest/removed-apis.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {
 	getDeployedRevision,
@@ -68,8 +74,6 @@ type RevisionKinds = {
 	readonly kinds: readonly KindVersion[];
 	readonly objects: readonly ManifestObject[];
 };
-
-const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
 /**
  * Lists the kinds in every readable revision, newest first. Only revisions that the next upgrade or rollback would use

@@ -233,3 +233,7 @@ export const isSameSegment = (owned: FieldPathSegment, requested: FieldPathSegme
 		? matchesMergeKeys(item, selector.keys)
 		: item !== undefined && isJsonEqual(item, selector.value);
 };
+
+/** Replaces list items with `[]`, as schema lookups expect. */
+export const toSchemaPath = (path: FieldPath): readonly string[] =>
+	path.map(segment => (typeof segment === 'string' ? segment : '[]'));

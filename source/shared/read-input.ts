@@ -4,7 +4,7 @@ import process from 'node:process';
 import {describeFileError, getFileErrorCode} from './files.ts';
 import {fail, ok, type Result} from './result.ts';
 
-const failReadInterrupted = (name: string): ReturnType<typeof fail> =>
+export const failReadInterrupted = (name: string): ReturnType<typeof fail> =>
 	fail('interrupted', `Reading ${name} was interrupted.`);
 
 /** Larger files are streamed. */

@@ -1,5 +1,6 @@
 import type {Hook, Release} from '../../helm/types.ts';
 import {compareText} from '../../shared/format.ts';
+import {hasHookStarted} from '../../triage/detect/hooks/hook-runs.ts';
 
 const compareHookOrder = (a: Hook, b: Hook): number =>
 	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
@@ -22,9 +23,6 @@ export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boole
 
 /** Example: `pre-rollback Job/migrate`. */
 export const formatHookLabel = (event: string, {kind, name}: Hook): string => `${event} ${kind}/${name}`;
-
-const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
-	startedAt !== null || (phase !== '' && phase !== 'Unknown');
 
 /**
  * Lists install and upgrade hooks that may have run. A rollback does not revert their effects, such as data migrations.

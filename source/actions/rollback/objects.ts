@@ -2,7 +2,7 @@ import {compareObjects} from '../../drift/compare.ts';
 import {buildDesiredObject} from '../../drift/desired.ts';
 import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
-import {builtInNormalizers} from '../../drift/normalize/registry.ts';
+import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import {
 	isInHelmScheme,
@@ -25,12 +25,6 @@ import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
 import {findStoredRevision, getBaseRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
-
-/**
- * Only equivalent values are normalized here, because a rollback also resets fields that another manager legitimately
- * owns.
- */
-const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
 
 /** A live resource and the write that Helm will make to it. */
 type FieldPredictionInput = {

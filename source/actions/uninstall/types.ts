@@ -78,6 +78,3 @@ export type CancelUninstallPlan = Plan & {readonly action: 'uninstall'; readonly
 
 export const isCancelUninstallPlan = (plan: Plan): plan is CancelUninstallPlan =>
 	plan.action === 'uninstall' && plan.policy === null;
-
-export const isUninstallPlan = (plan: Plan): plan is UninstallPlan =>
-	plan.action === 'uninstall' && plan.policy !== null;

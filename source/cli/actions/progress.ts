@@ -17,11 +17,10 @@ import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} fr
 import type {CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import type {Output} from '../output/output.ts';
-import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {createTableCell, formatTerminalTable, unknownMarker} from '../output/table.ts';
 import {joinBlocks, wrapPlanText} from './plan-text.ts';
 
 const newline = safeLiteral('\n');
-const unknownMarker = safeLiteral('·');
 
 const recentHistoryColumns = [
 	{title: safeLiteral('REVISION'), align: 'right', least: null},

@@ -1,4 +1,4 @@
-import {compareRevisions, type CompareQuery} from '../../diff/collect.ts';
+import {compareRevisions, diffTimeoutMs, type CompareQuery} from '../../diff/collect.ts';
 import {
 	createObjectDiffRedactor,
 	createValuesDiffRedactor,
@@ -129,9 +129,6 @@ export const diffCommand: Command = {
 		return runDiff(query, context);
 	},
 };
-
-/** After this time, the diff falls back to a summary. The field comparison and the line diff are timed separately. */
-const diffTimeoutMs = 2000;
 
 const parseDiffArguments = (context: CommandContext): CompareQuery => {
 	const {positionals, flags} = context;

@@ -3,14 +3,14 @@ import {findErrorCause, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
-import type {ExplainFinding, Severity} from '../../explain/types.ts';
+import type {ExplainFinding} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {formatSafeCount} from '../../shared/format.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {colorize, type Tone} from '../output/color.ts';
+import {colorize, severityTones} from '../output/color.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -59,7 +59,6 @@ const serializeDiagnosis = (
 	};
 };
 
-const severityTones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
 const confidenceLabels: Readonly<Record<ExplainFinding['confidence'], SafeText>> = {
 	certain: safeLiteral('certain'),
 	likely: safeLiteral('likely'),

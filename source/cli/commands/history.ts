@@ -15,10 +15,8 @@ import type {Command, CommandContext} from '../command.ts';
 import {formatHistoryOutput, serializeHistory} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {createTableCell, formatTerminalTable, unknownMarker} from '../output/table.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
-
-const unknownMarker = safeLiteral('·');
 
 const journalColumns = [
 	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', least: null},

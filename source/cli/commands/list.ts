@@ -25,7 +25,7 @@ import type {Command, CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
+import {createTableCell, formatTerminalTable, unknownMarker, type Cell, type Column} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): SafeJson => ({
@@ -141,8 +141,6 @@ const summarizeReleaseRow = (
 		}
 	}
 };
-
-const unknownMarker = safeLiteral('·');
 
 const baseListColumns = [
 	{title: safeLiteral('NAMESPACE'), align: 'left', least: 6},

@@ -8,6 +8,7 @@ import {wrapText} from '../../shared/text-layout.ts';
 import {formatRuleIndexMarkdown, formatRuleMarkdown} from '../../triage/render/markdown.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
+import {severityTones} from '../output/color.ts';
 import {formatTeamNote, serializeTeamNote} from '../output/findings.ts';
 import type {Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
@@ -72,8 +73,6 @@ const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes)
 };
 
 const formatTeamNoteCell = (note: TeamNote | undefined): string => (note === undefined ? '' : summarizeTeamNote(note));
-
-const severityTones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;
 
 const printRule = (id: string, {output, format}: CommandContext, notes: TeamNotes): ExitCode => {
 	const rule = runbookRules.find(candidate => candidate.id === id);

@@ -64,3 +64,5 @@ export const renderStyledLines = (lines: readonly StyledLine[], output: Output):
 		const line = output.text(text);
 		return output.color ? colorize(line, getLineTone(role)) : line;
 	});
+
+export const severityTones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;

@@ -1,5 +1,4 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
-import type {Severity} from '../../explain/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
@@ -13,7 +12,7 @@ import {
 	type OptionView,
 } from '../../triage/render/view.ts';
 import type {Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
-import {colorize, sanitizeReleaseStatus, type Tone} from './color.ts';
+import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
 import {serializeLock} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
 import type {Output, SafeJson} from './output.ts';
@@ -170,8 +169,6 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	effect: output.text(effect),
 	undo: output.text(undo),
 });
-
-const severityTones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
 
 type Lines = readonly SafeText[];
 

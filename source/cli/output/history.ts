@@ -10,7 +10,7 @@ import {
 	toUtcTimestamp,
 } from './json.ts';
 import type {Output, SafeJson} from './output.ts';
-import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
+import {createTableCell, formatTerminalTable, unknownMarker, type Cell} from './table.ts';
 
 /**
  * The documented format of `history -o json`, newest revision first. Unknown values are null. `believed` has the latest
@@ -62,8 +62,6 @@ const formatChartWithVersion = ({chart, chartVersion}: Pick<Revision, 'chart' | 
 	const parts = [chart, chartVersion].filter(part => part !== null);
 	return parts.length === 0 ? null : parts.join('-');
 };
-
-const unknownMarker = safeLiteral('·');
 
 const historyColumns = [
 	{title: safeLiteral('REV'), align: 'right', least: null},

@@ -8,7 +8,7 @@ import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/s
 import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
 import {describeHelmReaction, formatDecodeErrorCell, serializeDecodeError, toUtcTimestamp} from './json.ts';
 import {toSafeJson, type Output, type SafeJson} from './output.ts';
-import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
+import {createTableCell, formatTerminalTable, unknownMarker, type Cell} from './table.ts';
 
 /** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
 export const serializeDecodedRecords = (
@@ -63,7 +63,6 @@ const serializeMismatch = ({field, body, label, object}: RecordMismatch, output:
 	object: output.name(object),
 });
 
-const unknownMarker = safeLiteral('·');
 const slash = safeLiteral('/');
 
 const recordColumns = [

@@ -80,3 +80,6 @@ export const formatTerminalTable = async (
 		).trimEnd() as SafeText;
 	return joinSafeText(lines.map(formatRow), safeLiteral('\n'));
 };
+
+/** Stands in for a value that is not known. */
+export const unknownMarker = safeLiteral('·');

@@ -50,3 +50,6 @@ export const builtInNormalizers: readonly Normalizer[] = [
 	// Runs last, so that it applies only if nothing else explains the replica count.
 	autoscaledReplicasNormalizer,
 ];
+
+/** The normalizers for values that the API server treats as equal. */
+export const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');

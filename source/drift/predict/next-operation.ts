@@ -206,7 +206,3 @@ export const createApplyPredictor = (context: ApplyContext): ((change: FieldDiff
 		return {upgrade: predictors.upgrade(change), rollback: predictors.rollback(change)};
 	};
 };
-
-/** Predicts the upgrade and rollback outcomes for a single difference. */
-export const predictApplyOutcomes = (change: FieldDifference, context: ApplyContext): ApplyPredictions =>
-	createApplyPredictor(context)(change);

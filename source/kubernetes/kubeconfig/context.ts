@@ -2,6 +2,7 @@ import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
+import {isValidNamespaceName} from '../resource-name.ts';
 import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
 import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-connection.ts';
 import {
@@ -112,9 +113,6 @@ const createNoClusterError = ({source, files, contexts}: KubeconfigSearch): Resu
 		'Set KUBECONFIG or pass --kubeconfig; --from PATH reads a dump of release Secrets, and --demo needs no cluster.',
 	);
 };
-
-/** Namespace names are DNS labels. */
-const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);
 
 type NamespaceSelection = Pick<KubernetesTarget, 'namespace' | 'allNamespaces'>;
 

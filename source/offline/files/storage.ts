@@ -10,6 +10,7 @@ import {isRecordInScope} from '../../release/history/identity.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../release/input/parse-input.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseStore} from '../../release/storage/types.ts';
 import {createProgressStep, mapPartials, type AsyncTask} from '../../shared/progress.ts';
+import {failReadInterrupted} from '../../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {findMaxOrNull} from '../../shared/time.ts';
 import type {FolderIndex, IndexedFile} from './index.ts';
@@ -57,9 +58,6 @@ const deduplicateRecords = (objects: readonly StoredObject[]): readonly StoredOb
 
 	return objects.filter(object => !isOlder(object, newest.get(getRecordIdentity(object))));
 };
-
-const failReadInterrupted = (label: string): ReturnType<typeof fail> =>
-	fail('interrupted', `Reading ${label} was interrupted.`);
 
 const truncateReadErrors = (errors: readonly AppError[]): readonly AppError[] =>
 	errors.length <= maxListedReadErrors

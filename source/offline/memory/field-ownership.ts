@@ -2,7 +2,7 @@ import {listOwnedPaths, parseFieldsV1, type ManagedFieldsEntry} from '../../drif
 import {getListType, isAtomicMap} from '../../drift/merge-keys.ts';
 import {ownsFieldOrDescendant} from '../../drift/predict/conflicts.ts';
 import {walkLeafFields, type SchemaContext} from '../../drift/walk.ts';
-import type {FieldPath, FieldPathSegment} from '../../shared/field-path.ts';
+import {toSchemaPath, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
 import {getStringField, isList, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 
 export type RawManagedFieldsEntry = Mapping;
@@ -55,8 +55,6 @@ const isIdentityField = ([first, second]: FieldPath): boolean =>
 	first === 'apiVersion' ||
 	first === 'kind' ||
 	(first === 'metadata' && (second === 'name' || second === 'namespace'));
-
-const toSchemaPath = (path: FieldPath): readonly string[] => path.map(step => (typeof step === 'string' ? step : '[]'));
 
 /**
  * Truncates a path at the first atomic list or mapping. A mapping is not treated as atomic if a field manager owns

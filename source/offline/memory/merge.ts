@@ -1,7 +1,7 @@
 import type {ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {matchByKeys, matchByPosition, matchByValue, type ListMatchResult} from '../../drift/match-items.ts';
 import {getListType, inferListTypes, isAtomicMap} from '../../drift/merge-keys.ts';
-import {builtInNormalizers} from '../../drift/normalize/registry.ts';
+import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalize/types.ts';
 import type {FieldDifference} from '../../drift/types.ts';
 import type {SchemaContext} from '../../drift/walk.ts';
@@ -68,8 +68,6 @@ type MergeInput = {
 
 /** The current field path in both values, and whether it is inside an atomic value. */
 type MergePosition = {readonly path: FieldPath; readonly shape: readonly string[]; readonly isPart: boolean};
-
-const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
 
 /** Drops null fields, as the API server does. Null list items are kept. */
 const withoutNulls = (value: JsonValue): JsonValue =>

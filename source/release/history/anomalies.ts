@@ -1,5 +1,6 @@
 import {
 	capitalize,
+	formatBytes,
 	formatRecordLabel,
 	formatRevisionList,
 	getRevisionNumbers,
@@ -18,7 +19,7 @@ import {
 	findUnfinishedUninstalls,
 } from './status-anomalies.ts';
 import {isReleaseStatus} from './status.ts';
-import type {Anomaly} from './types.ts';
+import {type Anomaly, type ReleaseRecord} from './types.ts';
 import {getLastHelmWriteTime} from './writers.ts';
 
 /** Creation timestamps have one-second resolution, and the API servers of a cluster can differ slightly. */
@@ -211,17 +212,15 @@ const sizeWarningRatios = [0.9, 0.7];
 
 const getPayloadSize = ({record}: RecordSummary): number => record.decoded?.sizes.payload ?? 0;
 
-/** Lists the three largest parts of a record as percentages of its JSON. */
-const describeLargestParts = ({record}: RecordSummary): string => {
-	const {parts = {}} = record.decoded?.sizes ?? {};
+/** Lists the three largest parts of a record's JSON, largest first. Example: `chart files 812.0 KiB (78%)`. */
+export const describeLargestParts = ({decoded}: ReleaseRecord): readonly string[] => {
+	const {parts = {}} = decoded?.sizes ?? {};
 	const total = Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
-	return joinWithAnd(
-		Object.entries(parts)
-			.filter(([, bytes]) => bytes > 0)
-			.toSorted(([, a], [, b]) => b - a)
-			.slice(0, 3)
-			.map(([part, bytes]) => `${part} (${Math.round((100 * bytes) / total)}%)`),
-	);
+	return Object.entries(parts)
+		.filter(([, bytes]) => bytes > 0)
+		.toSorted(([, a], [, b]) => b - a)
+		.slice(0, 3)
+		.map(([part, bytes]) => `${part} ${formatBytes(bytes)} (${Math.round((100 * bytes) / total)}%)`);
 };
 
 /**
@@ -240,7 +239,7 @@ const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly
 	}
 
 	const percentUsed = Math.floor((100 * getPayloadSize(largest)) / maxRecordBytes);
-	const parts = describeLargestParts(largest);
+	const parts = joinWithAnd(describeLargestParts(largest.record));
 	return [
 		{
 			code: 'size-near-limit',
@@ -250,7 +249,7 @@ const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly
 				`near the record size limit of ${maxRecordBytes} bytes: ` +
 				`${formatRecordLabel(largest.revision, largest.record.object.name)} uses ` +
 				`${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.` +
-				(parts === '' ? '' : ` Largest parts: ${parts}.`),
+				(parts === '' ? '' : ` Largest parts, uncompressed: ${parts}.`),
 		},
 	];
 };

@@ -130,3 +130,6 @@ export const findRecordToRemove = (history: History): Revision | null =>
 		.filter(({record}) => (record.decoded?.helm2 ?? null) === null)
 		.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1))[0] ??
 	null;
+
+export const getRevisionManifest = (revision: Revision | null): string | null =>
+	revision?.record.decoded?.release?.manifest ?? null;

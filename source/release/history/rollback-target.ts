@@ -1,7 +1,7 @@
 import type {RemovedApi, StoredApis} from '../../manifest/removed-apis.ts';
 import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {isMisplacedRecord} from './identity.ts';
-import {getRevisionsVisibleToHelm, getRollbackTarget} from './revisions.ts';
+import {getRevisionManifest, getRevisionsVisibleToHelm, getRollbackTarget} from './revisions.ts';
 import {isPending, parseDescription, type DescriptionKind} from './status.ts';
 import type {History, Revision} from './types.ts';
 import {getLastHelmWriteTime} from './writers.ts';
@@ -21,8 +21,6 @@ export type Recommendation = {
 };
 
 type SkippedRevision = Recommendation['passedOver'][number];
-
-const getRevisionManifest = ({record}: Revision): string | null => record.decoded?.release?.manifest ?? null;
 
 /** How a revision ended according to its description, regardless of its status. */
 const outcomeByDescriptionKind: Readonly<Partial<Record<DescriptionKind, string>>> = {

@@ -2,7 +2,7 @@ import {getName, listAt, mapAt, objectAt, textAt, type Labels} from '../../kuber
 import {getConditions, getStringList, hasStatus} from '../../kubernetes/object-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
-import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
+import {includesOrWildcard, labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {getPendingDeletion, type PendingDeletion} from '../ownership/owner.ts';
@@ -109,9 +109,6 @@ export type MatchingWebhook = {
 	readonly service: {readonly namespace: string; readonly name: string};
 	readonly kinds: readonly string[];
 };
-
-const includesOrWildcard = (list: readonly string[], value: string): boolean =>
-	list.includes('*') || list.includes(value);
 
 /** Whether a rule matches CREATE or UPDATE of the kind. With `matchPolicy: Equivalent`, any version matches. */
 const matchesWebhookRule = (

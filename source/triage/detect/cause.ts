@@ -5,6 +5,7 @@ import type {Labels} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
+import {toJsonPointer} from '../../shared/json-patch.ts';
 import {
 	buildKubectlCommand,
 	buildRollbackOption,
@@ -161,13 +162,7 @@ export const describeLaterConflict = (facts: Facts): string =>
 export type FieldUpdate = readonly [path: ReadonlyArray<string | number>, value: unknown];
 
 export function buildPatchCommand(facts: Facts, resource: ObjectName, updates: readonly FieldUpdate[]): OptionCommand {
-	const patch = JSON.stringify(
-		updates.map(([path, value]) => ({
-			op: 'add',
-			path: path.map(key => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join(''),
-			value,
-		})),
-	);
+	const patch = JSON.stringify(updates.map(([path, value]) => ({op: 'add', path: toJsonPointer(path), value})));
 	// A redacted patch would write fingerprints to the cluster.
 	return facts.redactor.text(patch) === patch
 		? buildKubectlCommand(

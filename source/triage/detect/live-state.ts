@@ -1,3 +1,4 @@
+import {shortenAddress} from '../../diff/condense.ts';
 import type {MatchScore} from '../../drift/match-score.ts';
 import type {RolloutCompleteness} from '../../release/history/lock.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -33,12 +34,6 @@ const compareImages = (scores: readonly MatchScore[]): readonly ImageComparison[
 			stored: rows.map(({revision, stored: image}) => ({revision, image})),
 		}))
 		.toArray();
-};
-
-/** Shortens `Deployment.apps/shop/web` to `Deployment/web`. */
-export const shortenAddress = (address: string): string => {
-	const parts = address.split('/');
-	return `${parts[0]!.split('.')[0]!}/${parts.at(-1)!}`;
 };
 
 const formatImageComparison = (

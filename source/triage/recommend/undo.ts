@@ -8,6 +8,7 @@ import {dataLossKinds} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
+import {toJsonPointer} from '../../shared/json-patch.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {Blame, ManualEdit} from '../blame/blame.ts';
 import {findStoredDocument} from '../blame/field-changes.ts';
@@ -201,7 +202,7 @@ function buildRevertOperation(facts: Facts, {resource, path, stored, live}: Manu
 		return null;
 	}
 
-	const pointer = location.map(segment => `/${String(segment).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+	const pointer = toJsonPointer(location);
 	return stored === null
 		? {op: 'remove', path: pointer}
 		: {op: live === null ? 'add' : 'replace', path: pointer, value: stored};

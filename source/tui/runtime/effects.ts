@@ -7,7 +7,7 @@ import {executeAction, planAction} from '../../actions/registry.ts';
 import {listRepairs} from '../../actions/repair/collect.ts';
 import {listLocalBackups} from '../../actions/undo/backups.ts';
 import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
-import {compareLoadedRevisions} from '../../diff/collect.ts';
+import {compareLoadedRevisions, diffTimeoutMs} from '../../diff/collect.ts';
 import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
 import {inspectDriftFromHistory} from '../../drift/collect.ts';
 import {
@@ -58,9 +58,6 @@ import type {
 import {listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
 import type {EffectHandlers} from './runner.ts';
-
-/** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
-const diffTimeoutMs = 2000;
 
 /**
  * Diffs two revisions and formats the result. Values are redacted here because the screen does not know their field

@@ -1,6 +1,5 @@
 import {describe, expect, it} from 'vitest';
 import {buildCancelUninstallPlan} from '../../../source/actions/uninstall/restore.ts';
-import {isUninstallPlan} from '../../../source/actions/uninstall/types.ts';
 import {
 	absentEntry,
 	buildTestHistory,
@@ -32,7 +31,7 @@ const buildPlan = (revisions: readonly RevisionSpec[], changes: UninstallFactOve
 describe('buildCancelUninstallPlan', () => {
 	it('marks the latest revision deployed and clears its deletion time', () => {
 		const plan = buildPlan([{revision: 1, status: 'superseded'}, stuck]);
-		expect([plan.verdict, plan.action, isUninstallPlan(plan), plan.steps.map(({id}) => id)]).toEqual([
+		expect([plan.verdict, plan.action, plan.policy !== null, plan.steps.map(({id}) => id)]).toEqual([
 			'go',
 			'uninstall',
 			false,

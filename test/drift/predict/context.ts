@@ -1,6 +1,6 @@
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import type {ApplyContext, PlannedApply} from '../../../source/drift/predict/apply-method.ts';
-import {predictApplyOutcomes, type ApplyPredictions} from '../../../source/drift/predict/next-operation.ts';
+import type {ApplyPredictions} from '../../../source/drift/predict/next-operation.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
@@ -60,15 +60,12 @@ export const buildApplyContext = (
 /** Predicts what an upgrade and a rollback do to the difference at a path. */
 export const predictAt = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
 	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
-	return predictApplyOutcomes(
-		{
-			path,
-			change: live === null ? 'missing' : stored === null ? 'extra' : 'changed',
-			stored: stored?.value ?? null,
-			live: live?.value ?? null,
-		},
-		context,
-	);
+	return createApplyPredictor(context)({
+		path,
+		change: live === null ? 'missing' : stored === null ? 'extra' : 'changed',
+		stored: stored?.value ?? null,
+		live: live?.value ?? null,
+	});
 };
 
 /** Formats the upgrade and rollback outcomes without their reasons. */

@@ -394,7 +394,7 @@ describe('size-near-limit', () => {
 				code: 'size-near-limit',
 				revisions: [1],
 				message:
-					'Revision 1 is near the record size limit of 1048576 bytes: revision 1 uses 70%. Largest parts: manifest (70%), values (20%) and files (9%).',
+					'Revision 1 is near the record size limit of 1048576 bytes: revision 1 uses 70%. Largest parts, uncompressed: manifest 700 B (70%), values 200 B (20%) and files 90 B (9%).',
 			},
 		]);
 	});

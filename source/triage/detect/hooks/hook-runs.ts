@@ -6,7 +6,8 @@ import {getNonEmptyStringField, isApiObject, type JsonValue} from '../../../shar
 import {parseTimestamp} from '../../../shared/time.ts';
 import type {LiveHook} from '../../types.ts';
 
-const hasHookStarted = ({lastRun}: Hook): boolean => lastRun.startedAt !== null || lastRun.phase === 'Running';
+export const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
+	startedAt !== null || (phase !== '' && phase !== 'Unknown');
 
 /**
  * Returns the hooks for the given events that a revision started, according to its record.

@@ -1,3 +1,4 @@
+import {shortenAddress} from '../../../diff/condense.ts';
 import type {EvaluatedLock} from '../../../release/history/lock.ts';
 import {
 	findRevisionSupersededByPending,
@@ -20,7 +21,6 @@ import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
 import {formatNames, formatResource, reportState, type ReleaseCauseInput} from '../cause.ts';
 import {createEvidence, createRecordEvidence, formatRevisionAge} from '../evidence.ts';
 import {filterUnfinishedHooks, findStartedHooks, formatHookNames, getPendingOperation} from '../hooks/hook-runs.ts';
-import {shortenAddress} from '../live-state.ts';
 import {listLiveResources} from '../pods/workloads.ts';
 import type {Detector} from '../types.ts';
 import {buildLockEvidence, getLockConfidence} from './evidence.ts';

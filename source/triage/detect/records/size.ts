@@ -1,4 +1,4 @@
-import {maxRecordBytes} from '../../../release/history/anomalies.ts';
+import {describeLargestParts, maxRecordBytes} from '../../../release/history/anomalies.ts';
 import {getDeployedRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {formatBytes, formatCount, formatInteger} from '../../../shared/format.ts';
@@ -31,17 +31,6 @@ const getRevisionSizes = (history: History): readonly RevisionSize[] =>
 /** Returns a size as a whole percentage of the 1,048,576-byte limit. */
 const toPercentOfLimit = (size: number): number => Math.floor((100 * size) / maxRecordBytes);
 
-/** Lists the largest parts of a record body, largest first. Example: `chart files 812.0 KiB (78 %)`. */
-const describeLargestParts = ({record}: Revision, limit = 3): readonly string[] => {
-	const {parts = {}} = record.decoded?.sizes ?? {};
-	const total = Object.values(parts).reduce((sum, size) => sum + size, 0);
-	return Object.entries(parts)
-		.filter(([, size]) => size > 0)
-		.toSorted(([, a], [, b]) => b - a)
-		.slice(0, limit)
-		.map(([part, size]) => `${part} ${formatBytes(size)} (${Math.round((100 * size) / total)} %)`);
-};
-
 /** Percentages of the size limit at which a record is reported as info and as a warning. */
 const [sizeInfoPercent, sizeWarningPercent] = [70, 90];
 
@@ -60,7 +49,7 @@ const buildSizeEvidence = ([newest, ...older]: readonly RevisionSize[]): readonl
 			revision,
 			`${formatBytes(size)}, ${toPercentOfLimit(size)} % of the limit of ${sizeLimitLabel}`,
 		),
-		...describeLargestParts(revision).map(part => createRecordEvidence(revision, `uncompressed: ${part}`)),
+		...describeLargestParts(revision.record).map(part => createRecordEvidence(revision, `uncompressed: ${part}`)),
 		...(oldest === undefined || oldest.size === size
 			? []
 			: [
@@ -125,7 +114,7 @@ export const detectRecordTooLarge: Detector = facts => {
 	const sizes = getRevisionSizes(facts.history);
 	const failure = findOperationFailure(facts, 'record-too-large');
 	const summary = failure === null ? checkSizeNearLimit(facts, sizes) : describeSizeFailure(facts, failure, sizes);
-	const parts = sizes[0] === undefined ? [] : describeLargestParts(sizes[0].revision, 1);
+	const parts = sizes[0] === undefined ? [] : describeLargestParts(sizes[0].revision.record).slice(0, 1);
 	if (summary === null) {
 		return [];
 	}

@@ -13,6 +13,7 @@ import {
 	textAt,
 } from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
+import {getOrdinal, getPartition, isBelowPartition} from '../../../kubernetes/workloads.ts';
 import {formatCount} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
@@ -45,11 +46,6 @@ type Rollout = ReleaseResource & Pick<Workload, 'health'> & {readonly pods: read
 
 const getCount = ({live}: Rollout, key: string): number => getIntegerField(getResourceStatus(live), key) ?? 0;
 const getRevisionHash = (pod: ApiObject): string | undefined => getLabels(pod)['controller-revision-hash'];
-const getOrdinal = (pod: ApiObject): number => Number(/-(\d+)$/v.exec(getName(pod))?.[1] ?? 0);
-const getPartition = ({live}: Rollout): number => Number(textAt(live, 'spec.updateStrategy.rollingUpdate.partition'));
-
-const isBelowPartition = (rollout: Rollout, pod: ApiObject): boolean =>
-	getOrdinal(pod) - Number(textAt(rollout.live, 'spec.ordinals.start')) < getPartition(rollout);
 
 function listImageDifferences({live}: Rollout, pod: ApiObject): readonly string[] {
 	return getAllContainers(getPodTemplate(live)).flatMap(container => {
@@ -135,7 +131,7 @@ function detectStuckPod(facts: Facts, rollout: Rollout): Cause | null {
 	const stuck = outdated.filter(
 		pod =>
 			!isPodReady(pod) &&
-			!isBelowPartition(rollout, pod) &&
+			!isBelowPartition(pod, rollout.live) &&
 			!wouldFailAgain(facts, rollout, pod) &&
 			(getHealth(pod)?.status === 'failed' || isPastGracePeriod(facts, pod)),
 	);
@@ -177,13 +173,13 @@ function detectStuckPod(facts: Facts, rollout: Rollout): Cause | null {
 
 function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 	const isOnDelete = textAt(rollout.live, 'spec.updateStrategy.type') === 'OnDelete';
-	const held = listOutdatedPods(rollout).filter(pod => isOnDelete || isBelowPartition(rollout, pod));
+	const held = listOutdatedPods(rollout).filter(pod => isOnDelete || isBelowPartition(pod, rollout.live));
 	// Never suggest spreading a template whose pods are not ready.
 	if (held.length === 0 || rollout.health.status !== 'ready') {
 		return null;
 	}
 
-	const setting = isOnDelete ? 'the OnDelete update strategy' : `partition ${getPartition(rollout)}`;
+	const setting = isOnDelete ? 'the OnDelete update strategy' : `partition ${getPartition(rollout.live)}`;
 	const isCanary = !isOnDelete && held.length < rollout.pods.length;
 	return createCause({
 		code: isOnDelete ? 'on-delete-pods-outdated' : 'partition-holds-pods',
@@ -205,7 +201,11 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 						0,
 					]),
 			!isOnDelete &&
-				offerValueEdit(facts, rollout.name, {key: /partition$/iv, from: String(getPartition(rollout)), to: 0}),
+				offerValueEdit(facts, rollout.name, {
+					key: /partition$/iv,
+					from: String(getPartition(rollout.live)),
+					to: 0,
+				}),
 		],
 		avoid: isOnDelete
 			? ['Do not delete all pods at once. Follow the upgrade order of the application, usually standbys first.']
