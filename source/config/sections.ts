@@ -1,5 +1,4 @@
-import {isValidReleaseName} from '../helm/command.ts';
-import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
+import {isValidNamespaceName, isValidReleaseName} from '../helm/command.ts';
 import {createGlob} from '../shared/glob.ts';
 import {findGraphCycles, formatGraphCycle} from '../shared/graph.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';

@@ -1,5 +1,4 @@
-import {isValidReleaseName} from '../helm/command.ts';
-import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
+import {isValidNamespaceName, isValidReleaseName} from '../helm/command.ts';
 import {formatFieldPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import type {ReleaseHint} from './types.ts';

@@ -1,4 +1,3 @@
-import {isValidNamespaceName} from '../kubernetes/resource-name.ts';
 import {formatGoDuration} from '../shared/time.ts';
 import {defaultPolicyValues, type PolicyValues} from './options.ts';
 import type {HelmBinary} from './types.ts';
@@ -10,6 +9,9 @@ const releaseNamePattern = /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?(?:\.[0-9a-z](?:[\-
  * name read from the cluster cannot be parsed as a flag.
  */
 export const isValidReleaseName = (name: string): boolean => name.length <= 53 && releaseNamePattern.test(name);
+
+/** Namespace names are DNS labels. */
+export const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);
 
 export const hasControlCharacters = (text: string): boolean => /\p{Control}/v.test(text);
 

@@ -25,6 +25,3 @@ export const getLiveObjectName = (live: unknown): ObjectName => {
 /** Names a resource in a message, such as `ConfigMap web in shop`. */
 export const describeObjectName = ({kind, namespace, name}: ObjectName): string =>
 	`${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;
-
-/** Namespace names are DNS labels. */
-export const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/v.test(name);

@@ -1,8 +1,8 @@
+import {isValidNamespaceName} from '../../helm/command.ts';
 import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
-import {isValidNamespaceName} from '../resource-name.ts';
 import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
 import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-connection.ts';
 import {

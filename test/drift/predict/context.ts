@@ -1,6 +1,6 @@
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import type {ApplyContext, PlannedApply} from '../../../source/drift/predict/apply-method.ts';
-import type {ApplyPredictions} from '../../../source/drift/predict/next-operation.ts';
+import {createApplyPredictor, type ApplyPredictions} from '../../../source/drift/predict/next-operation.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
