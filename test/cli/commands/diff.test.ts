@@ -113,7 +113,7 @@ describe('recorded releases', () => {
 		const {
 			code,
 			report: {chart},
-		} = await diffScenario('chart-changed-helm3');
+		} = await diffScenario('chart-changed-helm4');
 		expect(chart).toEqual({
 			before: {name: 'web', version: '1.0.0', appVersion: '1.8.0'},
 			after: {name: 'web', version: '1.1.0', appVersion: '1.8.0'},
