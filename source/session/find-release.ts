@@ -65,6 +65,16 @@ const filterToSingleDriver = (
 
 const maxSuggestedNamespaces = 5;
 
+export const suggestNamespaces = (name: string, namespaces: readonly string[]): string => {
+	const hidden = namespaces.length - maxSuggestedNamespaces;
+	const listed = joinWithAnd([
+		...namespaces.slice(0, maxSuggestedNamespaces),
+		...(hidden > 0 ? [`${hidden} more`] : []),
+	]);
+	const subject = namespaces.length === 1 ? `Namespace ${listed} has` : `Namespaces ${listed} have`;
+	return `${subject} a release with this name. Use ${namespaces[0]}/${name}.`;
+};
+
 const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], namespace: string): string =>
 	backend === 'folder'
 		? 'Run helm-triage list to see the releases in this input. ' +
@@ -82,16 +92,10 @@ const failReleaseNotFound = (
 	namespaces: readonly string[],
 ): ReturnType<typeof fail> => {
 	if (namespaces.length > 0) {
-		const listedNamespaces =
-			namespaces.length > maxSuggestedNamespaces
-				? [...namespaces.slice(0, maxSuggestedNamespaces), `${namespaces.length - maxSuggestedNamespaces} more`]
-				: namespaces;
 		return fail(
 			'not-found',
 			`Release ${name} not found in namespace ${namespace}.`,
-			`${namespaces.length === 1 ? 'Namespace' : 'Namespaces'} ${joinWithAnd(listedNamespaces)} ` +
-				`${namespaces.length === 1 ? 'has' : 'have'} a release with this name. ` +
-				`Use ${namespaces[0]}/${name}.`,
+			suggestNamespaces(name, namespaces),
 		);
 	}
 

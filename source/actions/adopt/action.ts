@@ -1,50 +1,23 @@
 import {isResourceAddress} from '../../manifest/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {createCachedSession} from '../../session/cache.ts';
-import type {ReleaseQuery} from '../../session/find-release.ts';
+import {findSameNameReleases, suggestNamespaces} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, createEmptyHistory, type ReleaseFacts} from '../../triage/collect/facts.ts';
+import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
+import {collectReleaseFacts, createEmptyHistory} from '../../triage/collect/facts.ts';
 import {describeToggle, type Action, type PlanTarget} from '../action.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
 import {buildAdoptPlan} from './plan.ts';
 import {readAdoptionResources} from './read-objects.ts';
 import {readAdoptSources, type AdoptSourceOptions, type AdoptSources} from './sources.ts';
-import type {AdoptFacts, AdoptOptions, AdoptPlan} from './types.ts';
+import type {AdoptOptions, AdoptPlan} from './types.ts';
 
 /** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
 type AdoptInput = PlanTarget & AdoptOptions & {readonly sources: AdoptSources};
-
-type AdoptingRelease = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
-
-/** A missing release is not an error, because resources can be adopted before the first install. */
-const resolveAdoptingRelease = (
-	read: Result<ReleaseFacts>,
-	session: Session,
-	query: ReleaseQuery,
-): Result<AdoptingRelease> => {
-	if (read.ok) {
-		const {facts, history} = read.value;
-		return ok({history, owners: facts.owners, lock: facts.lock, hint: null});
-	}
-
-	return read.problem.code === 'not-found'
-		? ok({
-				history: createEmptyHistory(session, query).history,
-				owners: [],
-				lock: null,
-				hint: getOtherNamespaceHint(read.problem),
-			})
-		: read;
-};
-
-/** Returns the `not-found` hint only if it points to a release in another namespace. */
-const getOtherNamespaceHint = ({hint}: AppError): string | null =>
-	hint?.startsWith('Namespace') === true ? hint : null;
 
 /**
  * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
@@ -52,33 +25,39 @@ const getOtherNamespaceHint = ({hint}: AppError): string | null =>
 export async function* planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
 	const {namespace, name, direction, keep, sources, acknowledge} = input;
 	const cachedSession = createCachedSession(session);
-	const read = resolveAdoptingRelease(
-		yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession)),
-		session,
-		{namespace, name},
+	const read = yield* forwardProgress(
+		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
 	);
-	if (!read.ok) {
+	// A missing release is not an error, because resources can be adopted before the first install.
+	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
 
-	const {hint, ...release} = read.value;
-	const targetRelease = {namespace: getTargetNamespace(release.history.release) ?? session.location.namespace, name};
+	const {history, owners, lock} = read.ok
+		? read.value.facts
+		: {...createEmptyHistory(session, input), owners: [], lock: null};
+	const elsewhere =
+		history.revisions.length === 0 ? yield* findSameNameReleases(session, history.release, signal) : notRequested;
+	const otherNamespaces = elsewhere.known ? elsewhere.value.flatMap(other => other.namespace ?? []).toSorted() : [];
+	const targetRelease = {namespace: getTargetNamespace(history.release) ?? session.location.namespace, name};
 	yield createProgressStep('checking resource ownership');
 	const objects = await readAdoptionResources(
 		cachedSession,
 		sources.wanted,
-		{history: release.history, ownRelease: targetRelease},
+		{history, ownRelease: targetRelease},
 		signal,
 	);
 	const {clientDead, connectionFlags} = session;
 	const facts = {
-		...release,
+		history,
+		owners,
+		lock,
 		direction,
 		keep,
 		objects: objects.objects,
 		uncheckedNamespaces: objects.uncheckedNamespaces,
 		remarks: [
-			...(hint === null ? [] : [hint]),
+			...(otherNamespaces.length === 0 ? [] : [suggestNamespaces(name, otherNamespaces)]),
 			...(objects.missing === 0
 				? []
 				: [
