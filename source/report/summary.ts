@@ -7,6 +7,7 @@ import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
 import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
 import type {TriagedRelease} from '../triage/collect/facts.ts';
+import {isSeenReady} from '../triage/render/view.ts';
 import {
 	listOutcomeDetails,
 	type ComparisonRow,
@@ -123,12 +124,7 @@ function describeResult(facts: IncidentFacts, hadProblem: boolean): Pick<Inciden
 	const readiness =
 		live === null ? 'Live resources were not checked.' : `Ready resources: ${live.ready} of ${live.objects}.`;
 	return {
-		status:
-			open !== null || live === null || live.ready < live.objects
-				? 'unverified'
-				: hadProblem
-					? 'resolved'
-					: 'healthy',
+		status: open !== null || !isSeenReady(current.triage) ? 'unverified' : hadProblem ? 'resolved' : 'healthy',
 		result: `Triage finds nothing that needs attention. ${state} ${readiness}${open === null ? '' : ` The check after the last action said: ${open}`}`,
 	};
 }
@@ -258,7 +254,10 @@ function describeState(state: TriagedRelease | null): ReadonlyMap<string, string
 		['Status', latest?.status ?? null],
 		['Chart', latest?.chart ? `${latest.chart} ${latest.chartVersion ?? ''}` : null],
 		['Ready resources', live === null ? 'not checked' : `${live.ready} of ${live.objects}`],
-		['Drifted resources', live === null ? 'not checked' : String(live.differs)],
+		[
+			'Drifted resources',
+			live === null ? 'not checked' : `${live.differs}${live.unread === 0 ? '' : ` (${live.unread} not read)`}`,
+		],
 		...(match[0]?.images ?? []).map(
 			({address, container, running}) =>
 				[

@@ -278,6 +278,7 @@ export type Triage = {
 	readonly live: {
 		readonly objects: number;
 		readonly ready: number;
+		readonly unread: number;
 		readonly differs: number;
 		readonly folded: number;
 		readonly added: number;

@@ -1,6 +1,7 @@
 import type {ForegroundColorName} from 'chalk';
 import {createContext, useContext} from 'react';
 import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
+import {fitToWidth} from '../shared/text-layout.ts';
 import type {Tone} from './state/model.ts';
 
 /** A status icon, always displayed next to a text label. */
@@ -171,3 +172,7 @@ const PaletteContext = createContext(darkPalette);
 export const PaletteProvider = PaletteContext.Provider;
 
 export const usePalette = (): Palette => useContext(PaletteContext);
+
+/** Null means that nothing is known to be wrong, but no workload was seen to be ready. */
+export const getStatusGlyph = (glyph: StatusGlyph | null, {status, statusWidth, separator}: Glyphs): SafeText =>
+	glyph === null ? fitToWidth(separator, statusWidth) : status[glyph];

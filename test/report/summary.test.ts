@@ -4,6 +4,7 @@ import {formatReportMarkdown} from '../../source/report/markdown.ts';
 import {takeSnapshot} from '../../source/report/snapshot/collect.ts';
 import {replaySnapshot} from '../../source/report/snapshot/replay.ts';
 import type {Session} from '../../source/session/types.ts';
+import {fail} from '../../source/shared/result.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {unwrapResult} from '../actions/writes/setup.ts';
 import {cli, previewPlan} from '../cli/command-line.ts';
@@ -49,6 +50,16 @@ describe('incident summary', () => {
 		const markdown = formatReportMarkdown(after, session.redactor);
 		expect(markdown).toContain('Why revision 1: ');
 		expect(markdown).toMatch(/```sh\n.*helm rollback api 1/v);
+	});
+
+	it('does not call an incident resolved if the pods cannot be read', async () => {
+		const {session} = await open();
+		await rollBack(session);
+		const cluster = session.cluster!;
+		const list: typeof cluster.list = async query =>
+			query.kind === 'Pod' ? fail('forbidden', 'Denied.') : cluster.list(query, signal);
+		const {summary} = await report({...session, cluster: {...cluster, list}});
+		expect(summary.status).toBe('unverified');
 	});
 
 	it('does not blame a new problem on an incident that was resolved', async () => {

@@ -1,6 +1,9 @@
 import {describe, expect, it} from 'vitest';
+import {triage} from '../../source/triage/evaluate.ts';
 import {describeChanges, describeChecks, getHealthVerdict} from '../../source/triage/render/view.ts';
 import type {Change} from '../../source/triage/types.ts';
+import {buildTestHistory} from '../actions/plan/release.ts';
+import {buildFacts} from '../support/builders/facts.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {runCli} from '../cli/host.ts';
 import {diagnose, run, waiting} from './causes/situation.ts';
@@ -24,6 +27,13 @@ describe('the healthy verdict', () => {
 			denied: 'StatefulSet',
 		});
 		expect(getHealthVerdict(result)).toBe('No problem found so far');
+		expect(describeChecks(result)).toContain('1 of 2 resources ready, 1 not read, no known drift');
+	});
+
+	it.each(['failed', 'forbidden', 'not-asked'] as const)('is tentative if the live read is %s', why => {
+		const history = buildTestHistory({revision: 1, status: 'deployed'});
+		const facts = buildFacts(history, {drift: {known: false, why}, health: {known: false, why}});
+		expect(getHealthVerdict(triage(facts))).toBe('No problem found so far');
 	});
 });
 

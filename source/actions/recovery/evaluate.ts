@@ -1,6 +1,6 @@
 /** Decides from one diagnosis whether a release has recovered. */
 import {findErrorTrend} from '../../health/logs/trends.ts';
-import {isBatchKind} from '../../health/owned-pods.ts';
+import {isBatchKind, mayHavePods} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
 import {
 	getContainerStatuses,
@@ -26,12 +26,13 @@ import {
 	getWorkloadReadErrors,
 	getWorkloads,
 	isSameResource,
+	listLiveResources,
 } from '../../triage/detect/pods/workloads.ts';
 import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 
 export type Sample = {
-	readonly facts: Pick<Facts, 'history' | 'health' | 'now' | 'redactor'>;
+	readonly facts: Pick<Facts, 'history' | 'drift' | 'health' | 'now' | 'redactor'>;
 	readonly triage: Pick<Triage, 'findings'>;
 	readonly pods: PodProgress | null;
 };
@@ -299,6 +300,17 @@ function findDoubt(sample: Sample, expectation: Expectation): Assessment | null 
 	const {health} = sample.facts;
 	if (!health.known || listLongRunning(sample.facts).some(({pods}) => pods === null)) {
 		return notConfirmed('unknown', 'failing', `${health.known ? 'pods' : 'live resources'} could not be read.`);
+	}
+
+	// Triage finds no problem in a resource that it could not read.
+	const unseen = listLiveResources(sample.facts).find(
+		resource =>
+			resource.state === 'unknown' &&
+			(mayHavePods(resource) ||
+				expectation.symptoms.findings.some(({cause}) => cause && isSameResource(cause.resource, resource))),
+	);
+	if (unseen !== undefined) {
+		return notConfirmed('unknown', 'failing', `${formatResource(unseen)} could not be read.`);
 	}
 
 	const unread = listLongRunning(sample.facts).find(({logs = []}) => logs.length === 0);

@@ -23,7 +23,9 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
 	return {
 		objects: newest?.objects ?? 0,
 		ready: newest?.ready ?? 0,
-		differs: objects.filter(object => object.state !== 'equal' && !isResourceIgnored(object)).length,
+		unread: summary.unknown,
+		differs: objects.filter(object => !['equal', 'unknown'].includes(object.state) && !isResourceIgnored(object))
+			.length,
 		folded: summary.folded,
 		added: summary.extras,
 	};

@@ -12,11 +12,12 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 		return null;
 	}
 
-	const {objects, ready, differs, folded, added} = live;
+	const {objects, ready, unread, differs, folded, added} = live;
 	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
 	return (
 		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
-		(differs === 0 ? `no drift${defaults}` : `${differs} drifted`) +
+		(unread === 0 ? '' : `${unread} not read, `) +
+		(differs === 0 ? `no ${unread === 0 ? '' : 'known '}drift${defaults}` : `${differs} drifted`) +
 		(added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`)
 	);
 };
@@ -26,14 +27,17 @@ export function describeChecks(triage: Triage): string | null {
 	return summary === null ? null : [summary, ...triage.checked].join(', ');
 }
 
+/** Whether every resource was seen to be ready, with its pods, events and logs. Only then is a release called healthy. */
+export const isSeenReady = ({live, hasUnreadWorkloads}: Triage): boolean =>
+	live !== null && live.ready === live.objects && !hasUnreadWorkloads;
+
 /** Returns null if a finding deserves the headline. */
-export function getHealthVerdict({findings, live, hasUnreadWorkloads}: Triage): string | null {
-	if (findings.some(({isNote}) => !isNote)) {
+export function getHealthVerdict(triage: Triage): string | null {
+	if (triage.findings.some(({isNote}) => !isNote)) {
 		return null;
 	}
 
-	const isReady = live === null || live.ready === live.objects;
-	return isReady && !hasUnreadWorkloads ? 'Nothing to do' : 'No problem found so far';
+	return isSeenReady(triage) ? 'Nothing to do' : 'No problem found so far';
 }
 
 export const formatUnchecked = ({unknown}: Triage): readonly string[] =>

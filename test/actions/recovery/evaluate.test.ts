@@ -84,3 +84,19 @@ it.each([
 	const sample = {facts, triage: {findings: []}, pods: null} as unknown as Sample;
 	expect(assessRecovery(sample, expectation).verdict).toBe(verdict);
 });
+
+it.each([
+	['Deployment', 'not-confirmed'],
+	['Service', 'not-confirmed'],
+	['ServiceAccount', 'recovered'],
+])('a release that had a broken Service and whose %s cannot be read is %s', (kind, verdict) => {
+	const base = buildFacts(buildTestHistory({revision: 1, status: 'deployed'}));
+	const apiVersion = kind === 'Deployment' ? 'apps/v1' : 'v1';
+	const objects = [{apiVersion, kind, namespace: 'shop', name: 'web', state: 'unknown'}];
+	const facts = {...base, drift: toKnown({report: {objects}}), health: toKnown({hooks: [], workloads: []})};
+	const cause = {code: 'service-no-endpoints', resource: {kind: 'Service', namespace: 'shop', name: 'web'}};
+	const symptoms = {findings: [{row: 'not-ready' as const, cause}], survivedSeconds: {}, podUids: []};
+	const expectation = {symptoms, action: 'rollback', from: 1, revision: 1, settleSeconds: 10};
+	const sample = {facts, triage: {findings: []}, pods: null} as unknown as Sample;
+	expect(assessRecovery(sample, expectation).verdict).toBe(verdict);
+});

@@ -17,7 +17,7 @@ import {
 	type ViewProperties,
 } from '../../components/span.ts';
 import {clamp} from '../../state/scroll.ts';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
+import {getStatusGlyph, useGlyphs, type Glyphs} from '../../theme.ts';
 import type {ReleasesModel} from './model.ts';
 
 const previewWidth = 46;
@@ -135,10 +135,7 @@ const renderReleaseRow = (
 			gap(1),
 			row.current ? piece(glyphs.cursor) : gap(1),
 			row.marked ? piece(safeLiteral('*'), 'accent') : gap(1),
-			piece(
-				row.glyph === null ? fitToWidth(glyphs.separator, glyphs.statusWidth) : glyphs.status[row.glyph],
-				row.tone,
-			),
+			piece(getStatusGlyph(row.glyph, glyphs), row.tone),
 			gap(1),
 			piece(fitQualifiedName(row.namespace, row.name, widths.release), isMuted ? 'plain' : 'strong'),
 			columnGap,

@@ -7,6 +7,7 @@ import {
 	describeChecks,
 	describeOption,
 	getHealthVerdict,
+	isSeenReady,
 } from '../../../../triage/render/view.ts';
 import type {Evidence, Finding} from '../../../../triage/types.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
@@ -19,7 +20,8 @@ type ItemModel = {readonly text: string; readonly source: string; readonly tone:
 
 export type TriageModel = {
 	readonly kind: 'decision';
-	readonly glyph: Glyph;
+	/** Null if nothing is known to be wrong, but the release was not seen to be ready. */
+	readonly glyph: Glyph | null;
 	readonly tone: Tone;
 	readonly title: string;
 	/** The position of a finding other than the first, and the confidence. */
@@ -55,17 +57,24 @@ function toEvidenceItem({what, where, seen, kind}: Evidence, current: boolean): 
 		: {text: seen ? what : `Not checked: ${what}`, source: where, tone: seen ? 'plain' : 'quiet', current};
 }
 
+const getHealthyGlyph = ({triage}: LoadedRelease): Glyph | null => (isSeenReady(triage) ? 'fine' : null);
+
+const withGlyphTone = (glyph: Glyph | null): Pick<TriageModel, 'glyph' | 'tone'> => ({
+	glyph,
+	tone: glyph === null ? 'quiet' : tonesByGlyph[glyph],
+});
+
 /** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
-function getFindingGlyph({severity, confidence}: Finding, {triage, history}: LoadedRelease): Glyph {
+function getFindingGlyph({severity, confidence}: Finding, release: LoadedRelease): Glyph | null {
 	if (severity !== 'info') {
 		return confidence === 'cannot-tell' ? 'attention' : severityGlyphs[severity];
 	}
 
-	if (triage.verdict === 'held') {
+	if (release.triage.verdict === 'held') {
 		return 'progress';
 	}
 
-	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : 'fine';
+	return release.history.revisions[0]?.status === 'uninstalled' ? 'gone' : getHealthyGlyph(release);
 }
 
 function describeLastChange({history, serverTime}: LoadedRelease): readonly string[] {
@@ -88,8 +97,7 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 		release.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
 		kind: 'decision',
-		glyph: 'fine',
-		tone: 'fine',
+		...withGlyphTone(getHealthyGlyph(release)),
 		title:
 			last !== null && last === deployed
 				? `${verdict}. Revision ${last} is deployed and ${records}.`
@@ -120,14 +128,12 @@ export function selectTriage(state: ReleaseState, {notes}: Pick<ScreenContext, '
 	const lines = listTriageLines(state);
 	const selected = lines[getTriageCursor(state)];
 	const option = selected?.kind === 'option' ? selected.option : null;
-	const glyph = getFindingGlyph(finding, release);
 	const note = notes.get(finding.row);
 	const healthy = getHealthVerdict(release.triage) === null ? null : selectHealthy(state, release);
 	const position = state.finding === 0 ? [] : [`${state.finding + 1} of ${release.triage.findings.length}`];
 	return {
 		kind: 'decision',
-		glyph,
-		tone: tonesByGlyph[glyph],
+		...withGlyphTone(getFindingGlyph(finding, release)),
 		title: finding.title,
 		aside: [...position, confidenceLabels[finding.confidence]].join(', '),
 		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,

@@ -21,7 +21,7 @@ import {
 	type ViewProperties,
 } from '../../../components/span.ts';
 import {clamp} from '../../../state/scroll.ts';
-import {useGlyphs, type Glyphs} from '../../../theme.ts';
+import {getStatusGlyph, useGlyphs, type Glyphs} from '../../../theme.ts';
 import type {TriageModel} from './select.ts';
 
 type Model = SafeModel<TriageModel>;
@@ -32,12 +32,16 @@ const narrowColumns = 60;
 const minColumnsForSources = 100;
 
 function renderTitle({glyph, tone, title, aside, watch}: Model, {columns, glyphs}: Layout): LineSpec[] {
-	const {status, statusWidth} = glyphs;
+	const {statusWidth} = glyphs;
 	const right = aside === '' ? [] : [piece(aside, 'quiet'), gap(1)];
 	return [
 		...wrapText(title, Math.max(columns - statusWidth - 4 - measurePieces(right), 16)).map((text, index) =>
 			index === 0
-				? justifyLine([gap(1), piece(status[glyph], tone), gap(1), piece(text, 'strong')], right, columns)
+				? justifyLine(
+						[gap(1), piece(getStatusGlyph(glyph, glyphs), tone), gap(1), piece(text, 'strong')],
+						right,
+						columns,
+					)
 				: {pieces: [gap(statusWidth + 2), piece(text, 'strong')]},
 		),
 		...(watch === null ? [] : renderParagraph(watch, columns, {indent: statusWidth + 2, tone: 'accent'})),
