@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {AdoptPlan} from '../../../source/actions/adopt/types.ts';
+import {runCli} from '../../cli/host.ts';
 import {buildManifestDocument, configMaps} from '../plan/release.ts';
 import {
 	buildManagedFields,
@@ -460,4 +461,9 @@ describe('adopt --let-go', () => {
 		).toEqual(['not-ours']);
 		expect(getBlockerCodes(await planSingleAdoption(unowned, {letGo: true}))).toEqual(['nothing-to-adopt']);
 	});
+});
+
+it('points to a release of the same name in another namespace', async () => {
+	const {stdout} = await runCli(['adopt', 'shop/fraud', 'deployment/web', '--demo', '--dry-run']);
+	expect(stdout).toContain('Namespace payments has a release with this name. Use payments/fraud.');
 });
