@@ -1,4 +1,5 @@
 /* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
+import {readFile} from 'node:fs/promises';
 import type {Plugin} from 'esbuild';
 
 /**
@@ -14,7 +15,13 @@ export const lazyImports: Plugin = {
 		);
 		onLoad({filter: /./, namespace: 'required'}, ({path}) => ({contents: `module.exports = require('${path}');`}));
 
-		// Each exports one function and first builds large tables, for Unicode segmentation or licence names.
+		// meow builds tables of licence names for its `pkg` property, which we never read.
+		onLoad({filter: /[\\/]meow[\\/]build[\\/]dependencies\.js$/}, async ({path}) => {
+			const source = await readFile(path, 'utf8');
+			return {contents: source.replace('= requireNormalize();', '= (...args) => requireNormalize()(...args);')};
+		});
+
+		// Each exports one function and is slow to load.
 		onResolve({filter: /^(?:meow|string-width|wrap-ansi)$/}, ({path, importer, kind, resolveDir}) =>
 			kind === 'import-statement' && !importer.includes('node_modules')
 				? {path, namespace: 'on-first-call', sideEffects: false, pluginData: resolveDir}
