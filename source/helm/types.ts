@@ -56,6 +56,11 @@ export type Release = {
 	readonly sequenced: boolean;
 	readonly chart: ChartIdentity;
 	readonly manifest: string;
+	/**
+	 * The manifest, cut at document markers into strings that revisions share. It is not enumerable, so a copy of the
+	 * release, which may have another manifest, lacks it.
+	 */
+	readonly manifestChunks?: readonly string[];
 	readonly notes: string | null;
 	readonly hooks: readonly Hook[];
 	/** The user-supplied values. */

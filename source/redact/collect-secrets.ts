@@ -146,13 +146,15 @@ const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gv, ' 
 const listYamlScalars = (yaml: string) =>
 	parseYamlTree(yaml).documents.flatMap(tree => [...walkScalars(tree, createRootLocation())]);
 
+/** The documents of the manifest and the hooks. */
+export const listRenderedDocuments = ({manifest, manifestChunks = [manifest], hooks}: Release): readonly string[] =>
+	[...manifestChunks, ...hooks.map(hook => hook.manifest)].flatMap(text => splitAtDocumentMarkers(text));
+
 /** Separates the decoded data of a release's Secrets from everything else that it renders. */
-const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; otherText: string[]} => {
+const splitRenderedText = (release: Release): {secretData: string[]; otherText: string[]} => {
 	const secretData: string[] = [];
 	const otherText: string[] = [];
-	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text =>
-		splitAtDocumentMarkers(text),
-	)) {
+	for (const document of listRenderedDocuments(release)) {
 		if (!document.includes('Secret') || !secretKindFieldPattern.test(document)) {
 			otherText.push(document);
 			continue;

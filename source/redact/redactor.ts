@@ -7,6 +7,7 @@ import {
 	collectSecretsAndNames,
 	extractNestedSecrets,
 	findSecretOnlyValues,
+	listRenderedDocuments,
 	type SecretsAndNames,
 } from './collect-secrets.ts';
 import {condenseCrdJson, condenseCrdYaml} from './crd-schemas.ts';
@@ -196,15 +197,6 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 	}
 
-	function learnYaml(text: string): void {
-		for (const document of splitAtDocumentMarkers(text)) {
-			if (!scannedDocuments.has(document)) {
-				learnDocument(document);
-				scannedDocuments.add(document);
-			}
-		}
-	}
-
 	function learnJson(value: JsonValue): void {
 		const part = typeof value === 'object' ? value : null;
 		if (part !== null && scannedObjects.has(part)) {
@@ -218,16 +210,22 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 	}
 
 	function learnRelease(release: Release): void {
-		for (const name of [release.name, release.namespace, release.chart.name]) {
+		for (const name of [
+			release.name,
+			release.namespace,
+			release.chart.name,
+			...release.hooks.map(hook => hook.name),
+		]) {
 			if (name !== null) {
 				keep(name);
 			}
 		}
 
-		learnYaml(release.manifest);
-		for (const hook of release.hooks) {
-			keep(hook.name);
-			learnYaml(hook.manifest);
+		for (const document of listRenderedDocuments(release)) {
+			if (!scannedDocuments.has(document)) {
+				learnDocument(document);
+				scannedDocuments.add(document);
+			}
 		}
 
 		learnJson(release.config);

@@ -71,12 +71,21 @@ const unmergedFieldPaths = [
 	'chart.metadata.name',
 	'chart.metadata.version',
 	'chart.metadata.appVersion',
-	'manifest',
 	'info.notes',
 	'hooks',
 ] as const;
 
 type UnmergedFieldPath = (typeof unmergedFieldPaths)[number];
+
+/** Unlike `join`, `+` copies nothing until the result is read. */
+const concatenate = (chunks: readonly string[]): string => {
+	let text = '';
+	for (const chunk of chunks) {
+		text += chunk;
+	}
+
+	return text;
+};
 
 /** Earlier builds of HIP-0025 wrote `sequencing_info`. Go matches keys case-insensitively. */
 const isSequenced = (json: string): boolean =>
@@ -98,7 +107,7 @@ function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'jso
 	}
 
 	function parse(span: ByteSpan): JsonValue {
-		const value = scan.strings.get(span.start) ?? parseJsonSpan(bytes, span);
+		const value = parseJsonSpan(bytes, span);
 		return scan.depth > maxDisplayDepth ? truncateToDepth(value, maxDisplayDepth) : value;
 	}
 
@@ -153,7 +162,7 @@ function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'jso
 			version: readStringField('chart.metadata.version'),
 			appVersion: readStringField('chart.metadata.appVersion'),
 		},
-		manifest: readStringField('manifest') ?? '',
+		manifest: concatenate(scan.manifestChunks),
 		notes: readStringField('info.notes'),
 		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
 		config: readMergedMapField('config'),
@@ -336,6 +345,10 @@ function decodeJsonLayer(
 	const scan = scanReleaseJson(bytes);
 	const fields = toRelease(bytes, scan);
 	const release = fields === null ? null : withLazyJson(fields, stored);
+	if (release !== null) {
+		Object.defineProperty(release, 'manifestChunks', {value: scan.manifestChunks});
+	}
+
 	const fault = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
 	const isJson = scan.syntax === null;
 	const isRelease = release !== null && scan.field === null;

@@ -1,4 +1,3 @@
-import {Buffer} from 'node:buffer';
 import {
 	createJsonCursor,
 	forEachJsonElement,
@@ -12,8 +11,8 @@ import {
 	type JsonCursor,
 	type JsonSyntaxError,
 } from '../../shared/go-json/reader.ts';
-import {parseJson} from '../../shared/json.ts';
-import {decodeBase64, decodePlainBase64} from './base64.ts';
+import {decodeBase64} from './base64.ts';
+import {readManifestChunks, skipPlainBase64, toBuffer} from './large-strings.ts';
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
 const goTimePattern =
@@ -73,44 +72,8 @@ const goTypesByJsonKind: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArra
 	boolean: ['boolean'],
 };
 
-const toBuffer = ({buffer, byteOffset, length}: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, length);
-
 const readRawToken = ({bytes, position}: JsonCursor, start: number): string =>
 	toBuffer(bytes).toString('latin1', start, position);
-
-/** Fast path for chart templates: skips a base64 string without escapes. Otherwise returns false without advancing. */
-const skipPlainBase64 = (cursor: JsonCursor): boolean => {
-	const bytes = toBuffer(cursor.bytes);
-	const end = bytes.indexOf(jsonBytes.quote, cursor.position + 1);
-	const isPlain = end !== -1 && decodePlainBase64(bytes.toString('latin1', cursor.position + 1, end)) !== null;
-	cursor.position = isPlain ? end + 1 : cursor.position;
-	return isPlain;
-};
-
-/**
- * Fast path for the manifest: `JSON.parse` accepts the same strings as Go, so it validates and decodes in one pass.
- * Returns null without advancing if the string is invalid.
- */
-const readValidString = (cursor: JsonCursor): string | null => {
-	const bytes = toBuffer(cursor.bytes);
-	let end = cursor.position;
-	let backslashes: number;
-	do {
-		end = bytes.indexOf(jsonBytes.quote, end + 1);
-		backslashes = 0;
-		while (bytes[end - backslashes - 1] === jsonBytes.backslash) {
-			backslashes++;
-		}
-	} while (backslashes % 2 === 1);
-
-	const text = parseJson(bytes.toString('utf8', cursor.position, end + 1));
-	if (typeof text !== 'string') {
-		return null;
-	}
-
-	cursor.position = end + 1;
-	return text;
-};
 
 /** Checks whether the string between `start` and the cursor decodes into the given Go type. */
 const isValidStringField = (goType: GoType, cursor: JsonCursor, start: number): boolean => {
@@ -168,8 +131,8 @@ export type ReleaseJsonScan = {
 	readonly spans: ReadonlyMap<string, ByteSpan>;
 	/** Earlier occurrences of a repeated map field. Go merges later occurrences into them. */
 	readonly earlier: ReadonlyMap<string, readonly ByteSpan[]>;
-	/** Strings that the scan has already decoded, by their offset. */
-	readonly strings: ReadonlyMap<number, string>;
+	/** The chunks of the last manifest that is a string. */
+	readonly manifestChunks: readonly string[];
 	/** The maximum nesting depth. */
 	readonly depth: number;
 	/** Top-level keys that no released Helm version defines. */
@@ -180,7 +143,7 @@ type ReleaseScanState = {
 	readonly cursor: JsonCursor;
 	readonly spans: Map<string, ByteSpan>;
 	readonly earlier: Map<string, readonly ByteSpan[]>;
-	readonly strings: Map<number, string>;
+	manifestChunks: readonly string[];
 	readonly unknownKeys: string[];
 	/** The first error per Helm major version. Helm 3 ignores fields that were added in Helm 4. */
 	readonly faults: {3: FieldTypeError | null; 4: FieldTypeError | null};
@@ -271,9 +234,9 @@ function scanScalarField(state: ReleaseScanState, goType: GoType, context: GoFie
 		return true;
 	}
 
-	const manifest = context.path === 'manifest' ? readValidString(cursor) : null;
+	const manifest = context.path === 'manifest' ? readManifestChunks(cursor) : null;
 	if (manifest !== null) {
-		state.strings.set(start, manifest);
+		state.manifestChunks = manifest;
 		return true;
 	}
 
@@ -381,7 +344,7 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		cursor,
 		spans: new Map(),
 		earlier: new Map(),
-		strings: new Map(),
+		manifestChunks: [],
 		unknownKeys: [],
 		faults: {3: null, 4: null},
 	};
@@ -404,7 +367,7 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		top,
 		spans: state.spans,
 		earlier: state.earlier,
-		strings: state.strings,
+		manifestChunks: state.manifestChunks,
 		depth: cursor.deepest,
 		unknownKeys: state.unknownKeys,
 	};
