@@ -3,18 +3,17 @@
  * nearly all of them, and comparing bytes is far cheaper than decoding them again.
  */
 import {Buffer} from 'node:buffer';
-import QuickLRU from 'quick-lru';
+import {LRUCache} from 'lru-cache';
 import {jsonBytes, type JsonCursor} from '../../shared/go-json/reader.ts';
 import {parseJson} from '../../shared/json.ts';
 import {decodePlainBase64} from './base64.ts';
 
-/** With the number of entries, these bound the memory that a cache holds. */
-const cachedSizes = {min: 8 * 1024, max: 2 * 1024 * 1024};
-const maxCachedEntries = 64;
+const minCachedBytes = 8 * 1024;
+const cacheBytes = 8 * 1024 * 1024;
 
 /** Large inputs rarely have the same length, so it serves as their key. */
 const memoizeByContent = <T>(decode: (bytes: Buffer) => T): ((bytes: Buffer) => T) => {
-	const cache = new QuickLRU<number, {readonly bytes: Buffer; readonly result: T}>({maxSize: maxCachedEntries});
+	const cache = new LRUCache<number, {readonly bytes: Buffer; readonly result: T}>({maxSize: cacheBytes});
 	return bytes => {
 		const cached = cache.get(bytes.length);
 		if (cached?.bytes.equals(bytes) === true) {
@@ -22,8 +21,8 @@ const memoizeByContent = <T>(decode: (bytes: Buffer) => T): ((bytes: Buffer) => 
 		}
 
 		const result = decode(bytes);
-		if (bytes.length >= cachedSizes.min && bytes.length <= cachedSizes.max) {
-			cache.set(bytes.length, {bytes: Buffer.from(bytes), result});
+		if (bytes.length >= minCachedBytes) {
+			cache.set(bytes.length, {bytes: Buffer.from(bytes), result}, {size: bytes.length});
 		}
 
 		return result;
