@@ -7,6 +7,7 @@ import {
 	getLabelStatus,
 	getRecordReleaseName,
 	getRevisionFromMetadata,
+	sortByRevision,
 } from '../release/history/identity.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {ReleaseRecordListing} from '../release/storage/types.ts';
@@ -66,11 +67,7 @@ const filterToSingleDriver = (
 const maxSuggestedNamespaces = 5;
 
 export const suggestNamespaces = (name: string, namespaces: readonly string[]): string => {
-	const hidden = namespaces.length - maxSuggestedNamespaces;
-	const listed = joinWithAnd([
-		...namespaces.slice(0, maxSuggestedNamespaces),
-		...(hidden > 0 ? [`${hidden} more`] : []),
-	]);
+	const listed = joinWithAnd(namespaces, maxSuggestedNamespaces);
 	const subject = namespaces.length === 1 ? `Namespace ${listed} has` : `Namespaces ${listed} have`;
 	return `${subject} a release with this name. Use ${namespaces[0]}/${name}.`;
 };
@@ -256,9 +253,7 @@ const findSimilarReleases = (
 
 const listLatestByNamespaceAndDriver = (objects: readonly StoredObject[]): readonly SameNameRelease[] =>
 	Object.values(Object.groupBy(objects, ({namespace, driver}) => `${driver} ${namespace ?? ''}`)).map(group => {
-		const [newest] = group!.toSorted(
-			(a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0),
-		);
+		const [newest] = sortByRevision(group!);
 		const {namespace, driver} = newest!;
 		return {namespace, driver, revision: getRevisionFromMetadata(newest!), status: getLabelStatus(newest!)};
 	});

@@ -41,10 +41,6 @@ export const formatNumberRanges = (numbers: readonly number[]): string => {
 	return joinWithAnd(parts);
 };
 
-/** Joins items as `a`, `a and b` or `a, b and c`. */
-export const joinWithAnd = (parts: readonly string[]): string =>
-	parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-
 /** Returns `revision 2` or `revisions 2 and 3`. */
 export const formatRevisionList = (numbers: readonly number[]): string =>
 	`${new Set(numbers).size === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(numbers)}`;
@@ -142,4 +138,10 @@ export const countLineBreaks = (text: string, end = text.length, start = 0): num
 	}
 
 	return count;
+};
+
+/** Example: `a, b and c`, or with a limit of two, `a, b and 1 more`. */
+export const joinWithAnd = (items: readonly string[], limit = Infinity): string => {
+	const parts = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
+	return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 };

@@ -33,12 +33,10 @@ import type {AdoptFacts, AdoptPlan, AdoptTarget} from './types.ts';
 type AdoptCandidate = {readonly object: AdoptTarget; readonly address: string; readonly isWritten: boolean};
 
 const formatAddressList = (objects: readonly AdoptCandidate[]): string =>
-	objects.length <= 3
-		? joinWithAnd(objects.map(({address}) => address))
-		: `${objects
-				.slice(0, 3)
-				.map(({address}) => address)
-				.join(', ')} and ${objects.length - 3} more`;
+	joinWithAnd(
+		objects.map(({address}) => address),
+		3,
+	);
 
 /** Warns that Helm can delete a resource once it is adopted. */
 const describeDeletionRisk = (facts: AdoptFacts, written: readonly AdoptCandidate[]): readonly string[] => {

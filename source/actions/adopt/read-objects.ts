@@ -9,7 +9,7 @@ import {
 	type KindScope,
 	type ResolvableKind,
 } from '../../manifest/address.ts';
-import {findSeparateTargetNamespace, getLabelStatus, getRevisionFromMetadata} from '../../release/history/identity.ts';
+import {findSeparateTargetNamespace, getLabelStatus, sortByRevision} from '../../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {groupRecordsByRelease} from '../../release/history/summaries.ts';
 import type {History} from '../../release/history/types.ts';
@@ -51,9 +51,7 @@ const otherNamespacesLabel = 'other namespaces';
 const getStoredRecordKey = ({kind, namespace, name}: StoredObject): string => `${kind}/${namespace ?? ''}/${name}`;
 
 const selectLatestAndDeployed = (objects: readonly StoredObject[]): readonly StoredObject[] => {
-	const newest = objects.toSorted(
-		(a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0),
-	)[0]!;
+	const newest = sortByRevision(objects)[0]!;
 	return [newest, ...objects.filter(object => object !== newest && getLabelStatus(object) === 'deployed')];
 };
 

@@ -370,5 +370,4 @@ export const buildHelmSteps = (
 	];
 };
 
-export const formatTruncatedList = (items: readonly string[]): string =>
-	joinWithAnd(items.length <= 4 ? items : [...items.slice(0, 3), `${items.length - 3} more`]);
+export const formatTruncatedList = (items: readonly string[]): string => joinWithAnd(items, items.length === 4 ? 4 : 3);

@@ -62,13 +62,9 @@ const describeUntrackedResources = ({drift}: Facts): readonly string[] => {
 		return ['All live resources owned by this release are in the manifest that Helm will use.'];
 	}
 
-	const more =
-		unlisted.length > maxListedUntrackedResources
-			? ` and ${unlisted.length - maxListedUntrackedResources} more`
-			: '';
 	return [
 		'Owned by this release but not in the manifest that Helm will use: ' +
-			`${joinWithAnd(unlisted.slice(0, maxListedUntrackedResources))}${more}. ` +
+			`${joinWithAnd(unlisted, maxListedUntrackedResources)}. ` +
 			'They remain untracked until a chart includes them again.',
 	];
 };

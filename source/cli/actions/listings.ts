@@ -3,7 +3,7 @@ import {listBackupSummaries, type BackupSummary} from '../../actions/undo/backup
 import type {RuleId} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {formatSafeNumber, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {triageRelease} from '../../triage/collect/facts.ts';
 import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
@@ -78,8 +78,6 @@ const backupColumns = [
 	{title: safeLiteral('RESTORABLE'), align: 'left', least: 20},
 ] as const;
 
-const unknownPlaceholder = safeLiteral('·');
-
 const describeRestorability = ({plan}: BackupSummary): SafeText =>
 	plan === null
 		? safeLiteral('manually: the saved plan is unreadable')
@@ -93,12 +91,10 @@ const formatBackupTable = async (backups: readonly BackupSummary[], output: Outp
 				backups.map(backup => [
 					createTableCell(output.command(backup.id), 'strong'),
 					createTableCell(
-						backup.plan === null
-							? unknownPlaceholder
-							: output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
+						backup.plan && output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
 					),
-					createTableCell(formatSafeNumber(backup.records)),
-					createTableCell(backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action)),
+					createTableCell(backup.records),
+					createTableCell(backup.plan && output.name(backup.plan.action)),
 					createTableCell(describeRestorability(backup)),
 				]),
 				output,

@@ -13,11 +13,11 @@ import {
 import type {History, Revision} from '../../release/history/types.ts';
 import {createProgressStep, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import type {Result} from '../../shared/result.ts';
-import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import type {CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import type {Output} from '../output/output.ts';
-import {createTableCell, formatTerminalTable, unknownMarker} from '../output/table.ts';
+import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import {joinBlocks, wrapPlanText} from './plan-text.ts';
 
 const newline = safeLiteral('\n');
@@ -29,9 +29,9 @@ const recentHistoryColumns = [
 ] as const;
 
 const buildRecentHistoryRow = ({revision, status, description}: Revision, output: Output) => [
-	createTableCell(revision === null ? unknownMarker : formatSafeNumber(revision), 'strong'),
-	createTableCell(sanitizeReleaseStatus(status, output) ?? unknownMarker, getStatusTone(status)),
-	createTableCell(description === null ? unknownMarker : output.line(description)),
+	createTableCell(revision, 'strong'),
+	createTableCell(sanitizeReleaseStatus(status, output), getStatusTone(status)),
+	createTableCell(output.line(description)),
 ];
 
 const maxListedRevisions = 8;

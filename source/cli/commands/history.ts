@@ -15,7 +15,7 @@ import type {Command, CommandContext} from '../command.ts';
 import {formatHistoryOutput, serializeHistory} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable, unknownMarker} from '../output/table.ts';
+import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
 
 const journalColumns = [
@@ -38,11 +38,11 @@ const formatJournalTable = async (entries: readonly JournalEntry[], output: Outp
 				await formatTerminalTable(
 					journalColumns,
 					auditEntries.map(entry => [
-						createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
-						createTableCell(output.line(entry.person) ?? unknownMarker),
+						createTableCell(toUtcTimestamp(entry.began)),
+						createTableCell(output.line(entry.person)),
 						createTableCell(output.line(entry.action)),
 						createTableCell(output.line(formatAuditResult(entry))),
-						createTableCell(output.command(entry.backupId) ?? unknownMarker),
+						createTableCell(output.command(entry.backupId)),
 					]),
 					output,
 				),

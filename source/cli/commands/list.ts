@@ -11,6 +11,7 @@ import {
 	type ListStatus,
 	type RowWithHealth,
 } from '../../health/releases/rows.ts';
+import {formatChartWithVersion} from '../../release/history/revisions.ts';
 import {sortByUrgency} from '../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
@@ -25,7 +26,7 @@ import type {Command, CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable, unknownMarker, type Cell, type Column} from '../output/table.ts';
+import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): SafeJson => ({
@@ -188,12 +189,14 @@ const formatReleaseTable = async (
 		],
 		rows.map(row => [
 			...buildBaseCells(row, today, output),
-			...(isWide ? buildChartCells(row, output) : []),
+			...(isWide
+				? [formatChartWithVersion(row), row.appVersion].map(text => createTableCell(output.line(text)))
+				: []),
 			...(hasHealth
 				? [createTableCell(output.line(formatReadyPods(row.health)), isUnhealthy(row.health) ? 'bad' : 'plain')]
 				: []),
 			buildDetailsCell(row, now, output),
-			...(isWide ? [buildDescriptionCell(row, output)] : []),
+			...(isWide ? [createTableCell(output.line(row.description))] : []),
 		]),
 		output,
 	);
@@ -204,16 +207,15 @@ const buildBaseCells = (
 	output: Output,
 ): readonly Cell[] => {
 	const time = toUtcTimestamp(updated);
-	const age = time === null ? unknownMarker : formatAge(Date.parse(time), today);
 	return [
-		createTableCell(namespace === null ? unknownMarker : output.name(namespace)),
+		createTableCell(output.name(namespace)),
 		createTableCell(output.name(name), 'strong'),
-		createTableCell(revision === null ? unknownMarker : safeText`${revision}`),
+		createTableCell(revision),
 		createTableCell(
-			sanitizeReleaseStatus(status, output) ?? (newest === null ? safeLiteral('no record') : unknownMarker),
+			sanitizeReleaseStatus(status, output) ?? (newest === null ? safeLiteral('no record') : null),
 			getStatusTone(status),
 		),
-		createTableCell(output.isTerminal ? age : (time ?? unknownMarker)),
+		createTableCell(time !== null && output.isTerminal ? formatAge(Date.parse(time), today) : time),
 	];
 };
 
@@ -230,17 +232,6 @@ const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output):
 		),
 		row.faults.length > 0 || row.fluxProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
 	);
-
-const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseSummary, {line}: Output): readonly Cell[] => {
-	const parts = [name, chartVersion].filter(part => part !== null);
-	return [
-		createTableCell(parts.length === 0 ? unknownMarker : joinSafeText(parts.map(line), safeLiteral('-'))),
-		createTableCell(appVersion === null ? unknownMarker : line(appVersion)),
-	];
-};
-
-const buildDescriptionCell = (row: ReleaseSummary, {line}: Output): Cell =>
-	createTableCell(row.description === null ? unknownMarker : line(row.description));
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 

@@ -5,7 +5,7 @@ import {groupByRule, scanCluster, scanContexts, type ClusterScan, type RuleGroup
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {groupVictims, type Incident} from '../../scan/victims.ts';
 import {defineBooleanFlag, defineChoiceFlag, defineValueFlag} from '../../shared/flags.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {createGlob, matchesGlob} from '../../shared/glob.ts';
 import {createMarkdownWriter} from '../../shared/markdown.ts';
 import {getErrorExitCode} from '../../shared/result.ts';
@@ -135,8 +135,7 @@ function groupFindings(scans: readonly ClusterScan[]): readonly FindingGroup[] {
 
 function listGaps(scans: readonly ClusterScan[]): ReadonlyArray<{title: string; items: readonly string[]}> {
 	const describe = (context: string | null, message: string, releases: readonly string[]): string => {
-		const more = releases.length > maxNamedReleases ? ` and ${releases.length - maxNamedReleases} more` : '';
-		const names = releases.length === 0 ? '' : ` (${releases.slice(0, maxNamedReleases).join(', ')}${more})`;
+		const names = releases.length === 0 ? '' : ` (${joinWithAnd(releases, maxNamedReleases)})`;
 		return `${scans.length > 1 ? `[${context}] ` : ''}${message}${names}`;
 	};
 

@@ -1,5 +1,6 @@
+import {formatChartWithVersion} from '../../release/history/revisions.ts';
 import type {Anomaly, History, Lock, Revision} from '../../release/history/types.ts';
-import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatDuration} from '../../shared/time.ts';
 import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
 import {
@@ -57,12 +58,6 @@ const serializeHistoryRevision = (revision: Revision, output: Output): SafeJson 
 	fault: serializeDecodeError(revision.fault, output),
 });
 
-/** Joins the chart name and version like `helm history`. Returns null if the record has neither. */
-const formatChartWithVersion = ({chart, chartVersion}: Pick<Revision, 'chart' | 'chartVersion'>): string | null => {
-	const parts = [chart, chartVersion].filter(part => part !== null);
-	return parts.length === 0 ? null : parts.join('-');
-};
-
 const historyColumns = [
 	{title: safeLiteral('REV'), align: 'right', least: null},
 	{title: safeLiteral('STATUS'), align: 'left', least: null},
@@ -103,18 +98,13 @@ const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): re
 	const created = toUtcTimestamp(revision.created);
 	const chart = formatChartWithVersion(revision);
 	return [
-		createTableCell(revision.revision === null ? unknownMarker : formatSafeNumber(revision.revision), 'strong'),
-		createTableCell(
-			sanitizeReleaseStatus(revision.status, output) ?? unknownMarker,
-			getStatusTone(revision.status),
-		),
-		createTableCell(
-			created === null ? unknownMarker : output.isTerminal ? formatAge(Date.parse(created), nowMs) : created,
-		),
+		createTableCell(revision.revision, 'strong'),
+		createTableCell(sanitizeReleaseStatus(revision.status, output), getStatusTone(revision.status)),
+		createTableCell(created !== null && output.isTerminal ? formatAge(Date.parse(created), nowMs) : created),
 		createTableCell(formatDuration(revision.took)),
-		createTableCell(output.line(chart) ?? unknownMarker),
-		createTableCell(output.line(revision.appVersion) ?? unknownMarker),
-		createTableCell(output.line(revision.writer) ?? unknownMarker),
+		createTableCell(output.line(chart)),
+		createTableCell(output.line(revision.appVersion)),
+		createTableCell(output.line(revision.writer)),
 		buildDescriptionCell(revision, output),
 	];
 };

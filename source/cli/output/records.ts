@@ -1,6 +1,7 @@
 import type {Release} from '../../helm/types.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import type {Redactor} from '../../redact/types.ts';
+import {formatChartWithVersion} from '../../release/history/revisions.ts';
 import type {DecodedRecord, Helm2Metadata, LayerReport, RecordMismatch} from '../../release/record/types.ts';
 import {formatBytes} from '../../shared/format.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
@@ -8,7 +9,7 @@ import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/s
 import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
 import {describeHelmReaction, formatDecodeErrorCell, serializeDecodeError, toUtcTimestamp} from './json.ts';
 import {toSafeJson, type Output, type SafeJson} from './output.ts';
-import {createTableCell, formatTerminalTable, unknownMarker, type Cell} from './table.ts';
+import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
 
 /** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
 export const serializeDecodedRecords = (
@@ -146,24 +147,17 @@ const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] 
 	const revision = release?.version ?? helm2?.version ?? null;
 	return [
 		createTableCell(formatStorageObjectName(record, output)),
-		createTableCell(formatOptionalName(release?.namespace ?? null, output)),
-		createTableCell(formatOptionalName(name, output), 'strong'),
-		createTableCell(revision === null ? unknownMarker : safeText`${revision}`),
-		createTableCell(sanitizeReleaseStatus(status, output) ?? unknownMarker, getStatusTone(status)),
-		createTableCell(release === null ? unknownMarker : formatRecordChart(release.chart, output)),
+		createTableCell(output.name(release?.namespace ?? null)),
+		createTableCell(output.name(name === '' ? null : name), 'strong'),
+		createTableCell(revision),
+		createTableCell(sanitizeReleaseStatus(status, output), getStatusTone(status)),
+		createTableCell(
+			output.name(
+				release && formatChartWithVersion({chart: release.chart.name, chartVersion: release.chart.version}),
+			),
+		),
 		fault === null ? buildResultCell(record) : createTableCell(formatDecodeErrorCell(fault), 'bad'),
 	];
-};
-
-const formatOptionalName = (data: string | null, {name}: Output): SafeText =>
-	data === null || data === '' ? unknownMarker : name(data);
-
-const formatRecordChart = (
-	{name, version}: {readonly name: string | null; readonly version: string | null},
-	output: Output,
-): SafeText => {
-	const parts = [name, version].filter(part => part !== null);
-	return parts.length === 0 ? unknownMarker : output.name(parts.join('-'));
 };
 
 const buildResultCell = ({helm2, mismatches}: DecodedRecord): Cell => {

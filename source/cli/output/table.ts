@@ -1,4 +1,4 @@
-import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {formatSafeNumber, joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../shared/text-layout.ts';
 import {colorize, type Tone} from './color.ts';
 
@@ -11,7 +11,13 @@ export type Column = {
 
 export type Cell = {readonly text: SafeText; readonly tone: Tone};
 
-export const createTableCell = (text: SafeText, tone: Tone = 'plain'): Cell => ({text, tone});
+/** Stands in for a value that is not known. */
+export const unknownMarker = safeLiteral('·');
+
+export const createTableCell = (value: SafeText | number | null, tone: Tone = 'plain'): Cell => ({
+	text: typeof value === 'number' ? formatSafeNumber(value) : (value ?? unknownMarker),
+	tone,
+});
 
 const columnGap = safeLiteral('  ');
 
@@ -80,6 +86,3 @@ export const formatTerminalTable = async (
 		).trimEnd() as SafeText;
 	return joinSafeText(lines.map(formatRow), safeLiteral('\n'));
 };
-
-/** Stands in for a value that is not known. */
-export const unknownMarker = safeLiteral('·');

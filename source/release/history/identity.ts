@@ -78,3 +78,7 @@ export const filterLocationMismatches = (mismatches: readonly RecordMismatch[]):
 /** Checks whether a record was moved, copied or restored to a namespace or name that does not match its body. */
 export const isMisplacedRecord = ({mismatches}: Pick<Revision, 'mismatches'>): boolean =>
 	filterLocationMismatches(mismatches).length > 0;
+
+/** Sorts records newest first, by their metadata. */
+export const sortByRevision = (objects: readonly StoredObject[]): readonly StoredObject[] =>
+	objects.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));

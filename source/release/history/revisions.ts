@@ -133,3 +133,12 @@ export const findRecordToRemove = (history: History): Revision | null =>
 
 export const getRevisionManifest = (revision: Revision | null): string | null =>
 	revision?.record.decoded?.release?.manifest ?? null;
+
+/** Joins the chart name and version like `helm history`. Returns null if the record has neither. */
+export const formatChartWithVersion = ({
+	chart,
+	chartVersion,
+}: Pick<Revision, 'chart' | 'chartVersion'>): string | null => {
+	const parts = [chart, chartVersion].filter(part => part !== null);
+	return parts.length === 0 ? null : parts.join('-');
+};

@@ -1,6 +1,6 @@
 /** The one reader behind `decode` and `--from`: finds the release records and other objects in the bytes of a file. */
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {countLineBreaks, formatBytes} from '../../shared/format.ts';
+import {countLineBreaks, formatBytes, joinWithAnd} from '../../shared/format.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {fail, type AppError} from '../../shared/result.ts';
 import {diagnoseInvalidJson} from '../record/decode-errors.ts';
@@ -48,12 +48,10 @@ type InputParseContext = {
 
 export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
 
-export const describeSkippedFiles = (names: readonly string[]): readonly string[] => {
-	const more = names.length > maxListedFiles ? ` and ${names.length - maxListedFiles} more` : '';
-	return names.length === 0
+export const describeSkippedFiles = (names: readonly string[]): readonly string[] =>
+	names.length === 0
 		? []
-		: [`Skipped (no Helm records or Kubernetes objects): ${names.slice(0, maxListedFiles).join(', ')}${more}.`];
-};
+		: [`Skipped (no Helm records or Kubernetes objects): ${joinWithAnd(names, maxListedFiles)}.`];
 
 export const hasContent = ({kind}: ParsedInput): boolean => kind === 'objects' || kind === 'payload';
 

@@ -25,11 +25,8 @@ export const formatLabels = (labels: Labels): string =>
 
 const maxListedNames = 3;
 
-export function formatNames(names: Iterable<string>): string {
-	const unique = [...new Set(names)];
-	const rest = unique.length > maxListedNames ? [`${unique.length - maxListedNames} more`] : [];
-	return unique.length === 0 ? 'none' : joinWithAnd([...unique.slice(0, maxListedNames), ...rest]);
-}
+export const formatNames = (names: Iterable<string>): string =>
+	joinWithAnd([...new Set(names)], maxListedNames) || 'none';
 
 /** Causes are serialized, so they must not carry the live object that came with a reference. */
 export const toReference = ({kind, namespace, name}: ResourceReference): ResourceReference => ({kind, namespace, name});

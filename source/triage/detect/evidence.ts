@@ -108,11 +108,7 @@ export const getSameNameReleases = ({elsewhere}: Pick<Facts, 'elsewhere'>): read
 /** Example: `namespace staging and namespace shop as ConfigMaps`. */
 export const formatSameNameLocations = (facts: Pick<Facts, 'elsewhere'>): string => {
 	const locations = getSameNameReleases(facts).map(found => formatReleaseLocation(found));
-	return joinWithAnd(
-		locations.length > maxListedLocations
-			? [...locations.slice(0, maxListedLocations), `${locations.length - maxListedLocations} more`]
-			: locations,
-	);
+	return joinWithAnd(locations, maxListedLocations);
 };
 
 /** Reports where else the release name exists, or which permission is missing to check that. */

@@ -7,7 +7,7 @@ import {getName, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
-import {belongsToRelease, getRevisionFromMetadata, getTargetNamespace} from '../../release/history/identity.ts';
+import {belongsToRelease, getTargetNamespace, sortByRevision} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {readRecords} from '../../session/load-history.ts';
 import {listCandidateRevisions} from '../../session/served-apis.ts';
@@ -75,9 +75,7 @@ const readLatestRelease = async (
 	}
 
 	const {objects, readErrors} = listed.value;
-	const [newest] = objects
-		.filter(object => belongsToRelease(object, name))
-		.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
+	const [newest] = sortByRevision(objects.filter(object => belongsToRelease(object, name)));
 	if (newest === undefined) {
 		return readErrors.length + reader.notChecked.length === 0 ? 'no-release' : 'unknown';
 	}

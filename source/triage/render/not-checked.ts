@@ -1,3 +1,4 @@
+import {joinWithAnd} from '../../shared/format.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {filterDeniedPermissions} from '../detect/cluster/rbac.ts';
 import {formatResourceList} from '../detect/foreign-resources.ts';
@@ -41,14 +42,7 @@ const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly
 			})),
 		...(writes.length === 0
 			? []
-			: [
-					{
-						what:
-							`whether you can complete a rollback: you cannot ${writes.slice(0, 6).join(', ')}` +
-							(writes.length > 6 ? ` and ${writes.length - 6} more` : ''),
-						verb: writes[0]!,
-					},
-				]),
+			: [{what: `whether you can complete a rollback: you cannot ${joinWithAnd(writes, 6)}`, verb: writes[0]!}]),
 	];
 };
 

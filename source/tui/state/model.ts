@@ -27,3 +27,5 @@ export const tonesByStatus: Readonly<Record<string, Tone>> = {
 	superseded: 'quiet',
 	unreadable: 'odd',
 };
+
+export const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;

@@ -151,7 +151,7 @@ describe('reading a directory', () => {
 			notes: [
 				'Skipped hidden folder .git/.',
 				'Skipped hidden file .hidden.yaml.',
-				'Skipped (no Helm records or Kubernetes objects): program, readme.',
+				'Skipped (no Helm records or Kubernetes objects): program and readme.',
 			],
 		});
 	});

@@ -1,6 +1,7 @@
 import {listGroupActions} from '../../../actions/registry.ts';
 import {formatReadyPods, isUnhealthy} from '../../../health/releases/evaluate.ts';
 import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
+import {formatChartWithVersion} from '../../../release/history/revisions.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {Revision} from '../../../release/history/types.ts';
@@ -110,9 +111,10 @@ const formatChartSummary = (newest: Revision | undefined): string | null => {
 		return null;
 	}
 
-	const {chart, chartVersion, appVersion, writer} = newest;
+	const {appVersion, writer} = newest;
+	const chart = formatChartWithVersion(newest);
 	const parts = [
-		...(chart === null ? [] : [`chart ${chart}${chartVersion === null ? '' : `-${chartVersion}`}`]),
+		...(chart === null ? [] : [`chart ${chart}`]),
 		...(appVersion === null ? [] : [`app ${appVersion}`]),
 		...(writer === null ? [] : [`written by ${writer}`]),
 	];
@@ -227,7 +229,7 @@ const toReleaseRowModel = (
 		name: row.name,
 		revision: row.revision === null ? '·' : String(row.revision),
 		age: clock.floor && age !== null ? `${formatShortDuration(age)}+` : formatShortDuration(age),
-		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
+		chart: formatChartWithVersion(row) ?? '·',
 		app: row.appVersion ?? '·',
 		writer: row.writer ?? '·',
 		what: verdict.what,

@@ -7,7 +7,7 @@ import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {Intent, LockOverride} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
-import type {Tone} from '../../state/model.ts';
+import {riskTones, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
@@ -85,14 +85,12 @@ export type RepairListModel = {
 
 type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
 
-const repairRiskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
-
 const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel => {
 	const {title, risk, evidence, effect, needs} = repair;
 	return {
 		title,
 		risk,
-		tone: repairRiskTones[risk],
+		tone: riskTones[risk],
 		detail: [
 			...evidence.map(text => `evidence: ${text}`),
 			effect,

@@ -1,4 +1,5 @@
 import {formatAuditResult, type AuditEntry} from '../../../../audit/entries.ts';
+import {formatChartWithVersion} from '../../../../release/history/revisions.ts';
 import {parseDescription} from '../../../../release/history/status.ts';
 import type {Revision} from '../../../../release/history/types.ts';
 import {formatAge, formatDuration} from '../../../../shared/time.ts';
@@ -261,10 +262,7 @@ const toRevisionRow = (
 		tone: revision.fault === null ? (isAbandoned ? 'quiet' : (tonesByStatus[status] ?? 'plain')) : 'odd',
 		when: now === null || Number.isNaN(created) ? '·' : formatAge(created, now, 'sentence'),
 		took: formatDuration(revision.took),
-		chart:
-			revision.chart === null
-				? '·'
-				: `${revision.chart}${revision.chartVersion === null ? '' : `-${revision.chartVersion}`}`,
+		chart: formatChartWithVersion(revision) ?? '·',
 		app: revision.appVersion ?? '·',
 		writer: revision.writer ?? '·',
 		what: summarizeRevision(revision, changes),

@@ -12,7 +12,7 @@ import {
 import type {Evidence, Finding} from '../../../../triage/types.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
-import {tonesByGlyph, type Glyph, type Tone} from '../../../state/model.ts';
+import {riskTones, tonesByGlyph, type Glyph, type Tone} from '../../../state/model.ts';
 import {isWatchingLock, type ReleaseState} from '../state.ts';
 import {getSelectedFinding, getTriageCursor, listMissingEvidence, listTriageLines} from './model.ts';
 
@@ -48,7 +48,6 @@ export type TriageModel = {
 };
 
 const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
-const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
 function toEvidenceItem({what, where, seen, kind}: Evidence, current: boolean): ItemModel {
 	// Sources are hidden when space is short, but the user's own statement must not pass for an observation.
