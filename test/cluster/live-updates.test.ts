@@ -185,7 +185,7 @@ it(
 		const interrupted = scan(`--trace=${trace}`);
 		await expect
 			.poll(async () => readFile(trace, 'utf8'), {timeout: timeoutMs})
-			.toMatch(/(?:\/pods.*no response[\s\S]*){3}/v);
+			.toMatch(/\/pods.*no response(?:[\s\S]*?\/readyz.*no response){3}/v);
 		await proxy.start();
 		expect(await interrupted).toMatchObject(complete);
 
