@@ -46,6 +46,7 @@ function findDifferingFields({write: {desired}, live, managers}: FieldPrediction
 		desired,
 		live,
 		managers,
+		// A rollback also resets fields that another manager legitimately owns.
 		normalizers: equivalenceNormalizers,
 		clusterContext: emptyDriftClusterContext,
 	});
