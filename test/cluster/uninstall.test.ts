@@ -269,8 +269,13 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			const again = await plan(command);
 			expect(again.reasons.map(({code}) => code).toSorted()).toEqual(['hook-failed-before', 'uninstall-may-run']);
 			const triaged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-			expect((JSON.parse(triaged.stdout) as {recommended: {command: string}}).recommended.command).toMatch(
-				`helm-triage uninstall ${release} --bring-back `,
+			const {recommended, findings} = JSON.parse(triaged.stdout) as {
+				recommended: {command: string};
+				findings: Array<{options: Array<{command: string | null}>}>;
+			};
+			expect(recommended.command).toMatch(`kubectl logs job/${release}-pre-delete `);
+			expect(findings[0]!.options.map(({command: offered}) => offered)).toContainEqual(
+				expect.stringContaining(`helm-triage uninstall ${release} --bring-back `),
 			);
 			const bringing = ['uninstall', release, '--bring-back', '--client-dead=this test ended it'];
 			const restorePlan = await plan(bringing);
