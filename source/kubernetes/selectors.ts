@@ -155,6 +155,6 @@ export const buildListQuery = (
 	filters: Partial<Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>> = {},
 ): ListQuery => ({apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: null, ...filters});
 
-/** Matches a list in an RBAC or webhook rule. */
+/** Whether a list in an RBAC or webhook rule, such as `verbs`, has the value or `*`. */
 export const includesOrWildcard = (list: readonly string[], value: string): boolean =>
 	list.includes('*') || list.includes(value);

@@ -60,7 +60,7 @@ const findClosingQuote = (bytes: Buffer, start: number): number => {
 	return end;
 };
 
-/** In a valid JSON string, this never starts inside an escape or a multi-byte character. */
+/** How Helm starts each document, as written in JSON. Cutting before it never splits an escape or a character. */
 const documentStart = String.raw`---\n# Source: `;
 
 /**

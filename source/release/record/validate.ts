@@ -131,7 +131,7 @@ export type ReleaseJsonScan = {
 	readonly spans: ReadonlyMap<string, ByteSpan>;
 	/** Earlier occurrences of a repeated map field. Go merges later occurrences into them. */
 	readonly earlier: ReadonlyMap<string, readonly ByteSpan[]>;
-	/** The chunks of the last manifest that is a string. */
+	/** The decoded manifest, cut at YAML document markers. If the key is repeated, the last string wins. */
 	readonly manifestChunks: readonly string[];
 	/** The maximum nesting depth. */
 	readonly depth: number;
