@@ -64,7 +64,12 @@ export async function* followLines(file: FileHandle, hasEnded: () => boolean): A
 }
 
 /** The file that receives Helm's unredacted output while it runs. */
-export type OutputFile = {readonly file: string; readonly handle: FileHandle};
+export type OutputFile = {
+	readonly file: string;
+	readonly handle: FileHandle;
+	/** Closes the handle. From then on, `redactOrphanedOutputs` may remove the file once Helm has exited. */
+	readonly close: () => Promise<void>;
+};
 
 /**
  * `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent.
@@ -73,6 +78,9 @@ const outputNamePattern = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(
 
 /** Keeps the logs of runs in the same second apart. */
 let runCount = 0;
+
+/** The runs, without their PID suffix, that any session of this process is still reading and will redact itself. */
+const openRuns = new Set<string>();
 
 const stripPidSuffix = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
@@ -87,7 +95,16 @@ export const openOutput = async (folder: string): Promise<OutputFile> => {
 	for (let attempt = 0; ; attempt++) {
 		const file = path.join(folder, `${formatFileTimestamp()}-${runCount++}-p${process.pid}-${process.pid}.raw`);
 		try {
-			return {file, handle: await open(file, 'wx+', 0o600)};
+			const handle = await open(file, 'wx+', 0o600);
+			openRuns.add(stripPidSuffix(file));
+			return {
+				file,
+				handle,
+				async close() {
+					openRuns.delete(stripPidSuffix(file));
+					await handle.close();
+				},
+			};
 		} catch (error) {
 			if ((error as NodeJS.ErrnoException).code !== 'EEXIST' || attempt === 99) {
 				throw error;
@@ -191,7 +208,7 @@ const isHelmRunning = async ({file, pid}: OutputFileInfo): Promise<boolean> => {
 export const redactOrphanedOutputs = async (folder: string, redact: (text: string) => string): Promise<void> => {
 	for (const output of await listOutputs(folder)) {
 		const {file, pid, parentPid, started} = output;
-		if (pid === null || (await isHelmRunning(output))) {
+		if (pid === null || openRuns.has(stripPidSuffix(file)) || (await isHelmRunning(output))) {
 			continue;
 		}
 

@@ -152,10 +152,10 @@ async function* runHelm(
 		return output;
 	}
 
-	const {handle} = output.value;
+	const {handle, close} = output.value;
 	const written = await writePrivateKubeconfig(output.value.file, connection.value);
 	if (!written.ok) {
-		await handle.close();
+		await close();
 		await rm(output.value.file, {force: true});
 		return written;
 	}
@@ -223,7 +223,7 @@ async function* runHelm(
 		// Helm keeps running if the caller stops reading. Only the abort signal interrupts it.
 		child.nodeChildProcess.unref();
 		kubeconfig.lease?.destroy();
-		await handle.close();
+		await close();
 	}
 }
 

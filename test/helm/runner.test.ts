@@ -376,6 +376,20 @@ describe('running Helm', () => {
 		expect(readFileSync(path.join(options.outputFolder, file!), 'utf8')).toBe(`started ${pid} ⟨#3fa9⟩\n`);
 	});
 
+	it('keeps the output of an unfinished run when another session of the same process starts', async () => {
+		writeScript('[ "$1" = version ] && { printf v4.3.1; exit; }; echo "$$ hunter2secret"');
+		const steps = createHelmRunner(defaultOptions()).run([], neverAborted);
+		const first = await steps.next();
+		const pid = Number((first.value as string).split(' ')[0]);
+		await waitUntil(() => hasExited(pid));
+		// The other session does not know this release's secrets.
+		await find({...defaultOptions(), redact: text => text});
+		const last = await steps.next();
+		const {exitCode, outputFile} = unwrapExit(last.value as Result<HelmExit>);
+		expect(exitCode).toBe(0);
+		expect(readFileSync(outputFile!, 'utf8')).toBe(`${pid} ⟨#3fa9⟩\n`);
+	});
+
 	it('keeps Helm running when its parent is killed and still removes the kubeconfig', async () => {
 		writeScript(
 			`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`,
