@@ -5,7 +5,7 @@ import {getRecordReleaseName} from '../../release/history/identity.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {createProgressStep, drainSteps, forwardProgress, type ProgressStep} from '../../shared/progress.ts';
+import {createProgressStep, drainSteps, type ProgressStep} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown} from '../../shared/result.ts';
 import {dryRunExistingHooks, readResourcesByAddress} from '../preflight/collect.ts';
 import {listThirdPartyFinalizers, type ControllerSearchResult} from '../preflight/finalizer-controller.ts';
@@ -38,15 +38,19 @@ const emptyUninstallClusterFacts = {
 	denied: [],
 } satisfies Partial<UninstallFacts>;
 
-/** Lists the releases in a namespace, except the one being uninstalled. */
+/** Lists the releases in a namespace, except the one being uninstalled. Null if they cannot be listed. */
 const listOtherReleasesInNamespace = async (
 	{store}: CachedSession,
 	namespace: string,
 	{history: {release}}: BaseUninstallFacts,
 	signal: AbortSignal,
-): Promise<readonly string[]> => {
-	const listed = await drainSteps(forwardProgress(store.list({namespace, name: null}, signal)));
-	const names = listed.ok ? [...new Set(listed.value.objects.map(object => getRecordReleaseName(object)))] : [];
+): Promise<readonly string[] | null> => {
+	const listed = await drainSteps(store.list({namespace, name: null}, signal));
+	if (!listed.ok) {
+		return null;
+	}
+
+	const names = [...new Set(listed.value.objects.map(object => getRecordReleaseName(object)))];
 	return names.filter(name => name !== release.name || namespace !== release.namespace).toSorted();
 };
 
@@ -93,7 +97,7 @@ const readCascadeFacts = async (
 ): Promise<CascadeFacts> => {
 	const cluster = cachedSession.cluster!;
 	const objects = planUninstallResources(facts);
-	const releasesByNamespace = new Map<string, readonly string[]>();
+	const releasesByNamespace = new Map<string, readonly string[] | null>();
 	const namespaces = resourcesToDelete.filter(({kind, apiVersion}) => kind === 'Namespace' && apiVersion === 'v1');
 	for (const {name} of namespaces) {
 		releasesByNamespace.set(name, await listOtherReleasesInNamespace(cachedSession, name, facts, signal));

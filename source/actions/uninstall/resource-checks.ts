@@ -12,8 +12,9 @@ const storedKeepPolicyHint =
 	'an uninstall ignores the live annotation.';
 
 const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: string): string => {
+	const others = releasesIn.get(namespace);
 	const lost = [
-		...(releasesIn.get(namespace) ?? []).map(name => `release ${name}`),
+		...(others?.map(name => `release ${name}`) ?? ['any other releases in it (they could not be listed)']),
 		...(namespace === cluster.namespace ? ['the records of this release'] : []),
 	];
 	return lost.length === 0 ? '' : ` That includes ${joinWithAnd(lost)}.`;

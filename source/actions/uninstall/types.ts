@@ -25,8 +25,8 @@ export type UninstallFacts = HelmFacts & {
 	 * apply.
 	 */
 	readonly hookDryRuns: ReadonlyMap<string, DryRunResult>;
-	/** Other releases in each namespace to be deleted, keyed by namespace. */
-	readonly releasesIn: ReadonlyMap<string, readonly string[]>;
+	/** Other releases in each namespace to be deleted, keyed by namespace. Null if they cannot be listed. */
+	readonly releasesIn: ReadonlyMap<string, readonly string[] | null>;
 	/** Likely controllers for the third-party finalizers on resources to be deleted, keyed by `getFinalizerKey`. */
 	readonly controllers: ReadonlyMap<string, ControllerSearchResult>;
 	/** The release namespace, or null if it does not exist. */

@@ -179,6 +179,25 @@ describe('planUninstall', () => {
 		expect(plan.reasons[1]?.message).toContain('includes release cart');
 	});
 
+	it('says so when the releases in a deleted namespace cannot be listed', async () => {
+		const session = createTestSession(
+			[{revision: 1, status: 'deployed', manifest: buildManifestDocument('v1', 'Namespace', 'side')}],
+			[{apiVersion: 'v1', kind: 'Namespace', name: 'side', namespace: null, metadata: owned}],
+		);
+		const plan = await getPlan({
+			...session,
+			store: {
+				...session.store,
+				async *list(query, signal) {
+					return query.namespace === 'side'
+						? fail('forbidden', 'no', 'list secrets')
+						: yield* session.store.list(query, signal);
+				},
+			},
+		});
+		expect(plan.reasons[0]?.message).toContain('any other releases in it (they could not be listed)');
+	});
+
 	it("searches all namespaces for a finalizer's controller", async () => {
 		const manifest = buildManifestDocument('v1', 'ConfigMap', 'web');
 		const withFinalizer: LiveResourceSpec = {
