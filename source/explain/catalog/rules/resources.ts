@@ -91,13 +91,15 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'resource-misconfigured': {
-		title: 'A policy or schedule does not work as intended',
+		title: 'A value, policy or schedule does not work as intended',
 		severity: 'warning',
 		meaning:
 			'A NetworkPolicy or PodDisruptionBudget selects no pods, a budget allows no evictions, a CronJob was ' +
 			'suspended, or the chart ignores a misspelled value.',
-		impact: 'Pods are unprotected, node drains hang or Jobs do not run.',
-		evidence: 'Compare the selector with the pod labels, and check the status of the resource.',
+		impact: "Pods are unprotected, node drains hang, Jobs do not run or the chart's default applies.",
+		evidence:
+			'Compare the selector with the pod labels, and check the status of the resource. For a value, render ' +
+			'the chart with and without it.',
 		safe: 'Correct the chart or values, or resume the CronJob.',
 		dangerous: 'Resuming a CronJob without asking why it was suspended: a missed Job can start at once.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
