@@ -6,11 +6,11 @@ import type {StoredRecord} from '../source/kubernetes/object-metadata.ts';
 import {decodeRecord} from '../source/release/record/decode-record.ts';
 import {encodeRelease, maxPayloadBytes} from '../source/release/record/encode.ts';
 
-const runs = 60;
+const runs = 20;
 
 /** Generates a deterministic manifest that compresses about as well as a real one. */
-const generateManifest = (documents: number): string => {
-	let state = 42;
+const generateManifest = (documents: number, seed: number): string => {
+	let state = seed;
 	const nextWord = (): string => {
 		state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
 		return state.toString(36);
@@ -39,8 +39,8 @@ spec:
 	).join('');
 };
 
-const generateReleaseJson = (documents: number): string => {
-	const manifest = generateManifest(documents);
+const generateReleaseJson = (documents: number, seed: number): string => {
+	const manifest = generateManifest(documents, seed);
 	return JSON.stringify({
 		name: 'web',
 		info: {
@@ -70,13 +70,13 @@ const generateReleaseJson = (documents: number): string => {
 };
 
 /** Uses binary search to find a payload just below the size limit. */
-const findLargestPayload = (): string => {
+const findLargestPayload = (seed: number): string => {
 	let low = 100;
 	let high = 20_000;
 	let best = '';
 	while (high - low > 50) {
 		const middle = Math.floor((low + high) / 2);
-		const encoded = encodeRelease(generateReleaseJson(middle));
+		const encoded = encodeRelease(generateReleaseJson(middle, seed));
 		if (encoded.ok) {
 			best = encoded.payload;
 			low = middle;
@@ -88,20 +88,7 @@ const findLargestPayload = (): string => {
 	return best;
 };
 
-const measureMedianMs = (work: () => void): number => {
-	const times: number[] = [];
-	for (let run = 0; run < runs; run++) {
-		const start = performance.now();
-		work();
-		times.push(performance.now() - start);
-	}
-
-	return times.toSorted((a, b) => a - b)[runs / 2]!;
-};
-
-const payload = findLargestPayload();
-const secretData = Buffer.from(payload).toString('base64');
-const record: StoredRecord = {
+const buildRecord = (payload: string): StoredRecord & {readonly payload: string} => ({
 	object: {
 		driver: 'secret',
 		kind: 'Secret',
@@ -116,26 +103,34 @@ const record: StoredRecord = {
 		writers: [],
 		origin: null,
 	},
-	payload: secretData,
+	payload: Buffer.from(payload).toString('base64'),
 	raw: '',
+});
+
+// Each run decodes a different record, because the decoder reuses content that it has seen before.
+const payloads = Array.from({length: runs}, (_, index) => findLargestPayload(index + 1));
+const records = payloads.map(payload => buildRecord(payload));
+
+const measureMedianMs = (decode: (record: (typeof records)[number]) => void): number => {
+	const times = records.map(record => {
+		const start = performance.now();
+		decode(record);
+		return performance.now() - start;
+	});
+	return times.toSorted((a, b) => a - b)[runs / 2]!;
 };
 
-const runBaseline = (): void => {
-	JSON.parse(gunzipSync(Buffer.from(Buffer.from(secretData, 'base64').toString(), 'base64')).toString());
-};
-
-const runDecodeRecord = (): void => {
+const baselineMs = measureMedianMs(({payload}) => {
+	JSON.parse(gunzipSync(Buffer.from(Buffer.from(payload, 'base64').toString(), 'base64')).toString());
+});
+const decodeRecordMs = measureMedianMs(record => {
 	const {fault: decodeError} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
 	if (decodeError !== null) {
 		throw new Error(decodeError.message);
 	}
-};
-
-const baselineMs = measureMedianMs(runBaseline);
-const decodeRecordMs = measureMedianMs(runDecodeRecord);
-const {sizes} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
+});
 process.stdout
-	.write(`decode of a ${payload.length} byte payload (limit ${maxPayloadBytes}), ${sizes.json ?? 0} bytes of JSON, median of ${runs}
+	.write(`decode of payloads of about ${payloads[0]!.length} bytes (limit ${maxPayloadBytes}), median of ${runs}
   node:zlib and JSON.parse  ${baselineMs.toFixed(1)} ms
   decodeRecord              ${decodeRecordMs.toFixed(1)} ms  (base64, gzip checksum and length, types of all fields)
   ratio                     ${(decodeRecordMs / baselineMs).toFixed(2)}  (goal: within 4)
