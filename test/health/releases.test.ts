@@ -84,6 +84,19 @@ describe('release health', () => {
 		).toBe('degraded 4/5 CrashLoopBackOff');
 	});
 
+	it("reports a failing pod of a CronJob's latest run", () => {
+		const cronJob = {...deployment(0), spec: {}, status: {active: [{uid: 'earlier'}, {uid: 'latest'}]}};
+		const evaluateRun = (uid: string, status: object) =>
+			evaluate(
+				[cronJob],
+				[pod(status, {labels: {'batch.kubernetes.io/controller-uid': uid}, ownerReferences: [{kind: 'Job'}]})],
+				{kind: 'CronJob'},
+			);
+		expect(evaluateRun('latest', waiting('ImagePullBackOff'))).toBe('degraded 0/0 ImagePullBackOff');
+		expect(evaluateRun('latest', waiting('ContainerCreating'))).toBe('none 0/0');
+		expect(evaluateRun('earlier', waiting('ImagePullBackOff'))).toBe('none 0/0');
+	});
+
 	it('needs a timer only until the last grace period ends', () => {
 		const facts = {
 			workloads: [

@@ -144,7 +144,8 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 				podsByNamespace
 					.get(namespace)
 					?.filter(
-						({labels, isJobPod}) => isJobPod === (kind === 'Job') && labelSelectorMatches(selector, labels),
+						({labels, isJobPod}) =>
+							isJobPod === isBatchKind(kind) && labelSelectorMatches(selector, labels),
 					)) ??
 			[];
 		const evaluated = selected.map(({live}) => evaluatePod(live, findWarnings(toEventTarget(live)), now));

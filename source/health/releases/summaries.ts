@@ -60,7 +60,15 @@ function mayBeBetweenCrashes(object: ApiObject, changedAt: number, now: number):
 	return writes.length === 0 || (changedAt >= settledAt + minCrashLoopMs && now - changedAt < maxCrashIntervalMs);
 }
 
-type WorkloadState = Pick<WorkloadSummary, 'ready' | 'desired' | 'status' | 'failure'> & {readonly needsPods: boolean};
+type WorkloadState = Pick<WorkloadSummary, 'ready' | 'desired' | 'status' | 'failure' | 'selector'>;
+
+/** A CronJob has no selector, but its status names the Jobs that are running, oldest first. */
+function selectBatchPods(object: ApiObject): ApiObject | null {
+	const uid = textAt(listAt(object, 'status.active').at(-1), 'uid');
+	return uid === null
+		? objectAt(object, 'spec.selector')
+		: {matchLabels: {'batch.kubernetes.io/controller-uid': uid}};
+}
 
 function getBatchState(object: ApiObject, kind: string): WorkloadState {
 	const isActive = listAt(object, 'status.active').length > 0 || Number(textAt(object, 'status.active')) > 0;
@@ -75,7 +83,7 @@ function getBatchState(object: ApiObject, kind: string): WorkloadState {
 		desired: 0,
 		status: reason === null ? 'ready' : 'failed',
 		failure: reason === null ? null : `${kind}/${getName(object)} failed (${reason})`,
-		needsPods: isActive && kind === 'Job',
+		selector: isActive ? selectBatchPods(object) : null,
 	};
 }
 
@@ -84,6 +92,7 @@ function getRolloutState(object: ApiObject, kind: string, changedAt: number, now
 	// The items of a list have no kind.
 	const workload = {apiVersion: 'apps/v1', kind, ...object};
 	const {status} = evaluateResourceHealth(workload);
+	const needsPods = status === 'ready' ? mayBeBetweenCrashes(object, changedAt, now) : status !== 'unknown';
 	const findFailure = (): string | null =>
 		findConditionWithStatus(object, 'ReplicaFailure', 'True')?.reason ??
 		findConditionWithStatus(object, 'Progressing', 'False')?.reason ??
@@ -93,7 +102,7 @@ function getRolloutState(object: ApiObject, kind: string, changedAt: number, now
 		desired: getDesiredPods(workload),
 		status,
 		failure: status === 'ready' ? null : findFailure(),
-		needsPods: status === 'ready' ? mayBeBetweenCrashes(object, changedAt, now) : status !== 'unknown',
+		selector: needsPods ? objectAt(object, 'spec.selector') : null,
 	};
 }
 
@@ -105,7 +114,7 @@ export function summarizeWorkload(object: ApiObject, kind: string, now: number):
 		timeAt(object, 'metadata.creationTimestamp') ?? 0,
 		...listAt(object, 'metadata.managedFields').map(entry => timeAt(entry, 'time') ?? 0),
 	);
-	const {needsPods, ...state} = isBatchKind(kind)
+	const {selector, ...state} = isBatchKind(kind)
 		? getBatchState(object, kind)
 		: getRolloutState(object, kind, changedAt, now);
 	return {
@@ -116,7 +125,7 @@ export function summarizeWorkload(object: ApiObject, kind: string, now: number):
 			name === undefined
 				? null
 				: `${annotations['meta.helm.sh/release-namespace'] ?? resource.namespace}/${name}`,
-		selector: needsPods && name !== undefined ? objectAt(object, 'spec.selector') : null,
+		selector: name === undefined ? null : selector,
 		changedAt,
 	};
 }
