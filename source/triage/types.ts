@@ -287,5 +287,7 @@ export type Triage = {
 	readonly checked: readonly string[];
 	/** Some pods, events or logs could not be read, so finding nothing does not prove health. */
 	readonly hasUnreadWorkloads: boolean;
+	/** Sentences about workloads that count as ready, but have not been seen to work. */
+	readonly unproven: readonly string[];
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -95,7 +95,7 @@ export function formatConclusionMarkdown(
 	}
 
 	if (current !== null) {
-		const {findings, recommended, unknown} = current;
+		const {findings, recommended, unproven, unknown} = current;
 		page.heading(3, 'Current diagnosis');
 		page.paragraph(findings.length === 0 ? 'No findings.' : null);
 		for (const finding of findings) {
@@ -105,7 +105,7 @@ export function formatConclusionMarkdown(
 
 		page.paragraph(recommended && `Recommended: ${recommended.title}`);
 		page.commands(typeof recommended?.command === 'string' ? [recommended.command] : []);
-		page.list(unknown.map(({what}) => `Not checked: ${what}`));
+		page.list([...unproven, ...unknown.map(({what}) => `Not checked: ${what}`)]);
 	}
 
 	return page.toText();

@@ -145,6 +145,7 @@ describe('triage', () => {
 				'target',
 				'match',
 				'checked',
+				'unproven',
 				'resolved',
 			]);
 			expectIn(listKeySets(list(result['match'])), [

@@ -82,7 +82,7 @@ it.each(sample(majors.toReversed()))(
 
 			// An open release follows changes too.
 			ui.press('open');
-			await ui.see('Nothing to do');
+			await ui.see('is deployed and the release record');
 			await deploy(trial, major, 'web', 'crash');
 			await ui.see('1 Triage', 'CrashLoopBackOff');
 		})(),
@@ -117,7 +117,7 @@ describe('the UI under faults', () => {
 			const ui = await openProxiedUi();
 			await ui.see('1 healthy', '● live');
 			ui.press('open');
-			await ui.see('Nothing to do');
+			await ui.see('is deployed and the release record');
 
 			await proxy.stop();
 			await ui.see('offline since', 'current health is unknown');

@@ -85,3 +85,29 @@ it.each(majors)('diagnoses failing workloads, also while they are ready, with He
 		expect(stdout).not.toContain(externalSecret);
 	})(),
 );
+
+it.each(majors)('is tentative until a CronJob has run, and then lists its failure, with Helm %i', async major =>
+	inTrial(async trial => {
+		const pod = {restartPolicy: 'Never', containers: [{name: 'backup', image: 'registry.test/apps:gone'}]};
+		await install(trial, major, [
+			...toDeployment({name: 'web', script: 'exec sleep 9999'}),
+			{
+				apiVersion: 'batch/v1',
+				kind: 'CronJob',
+				metadata: {name: 'backup'},
+				spec: {schedule: '@yearly', jobTemplate: {spec: {template: {spec: pod}}}},
+			},
+		]);
+		await waitForReady(trial, ['web']);
+		const flags = [`--namespace=${trial.namespace}`, `--kubeconfig=${trial.kubeconfig}`];
+		const {code, stdout} = await runCli(['triage', 'shop', ...flags]);
+		expect(code).toBe(0);
+		expect(stdout).toMatch(/No problem found so far.*minute ago: Deployment\/web.*template: CronJob\/backup/sv);
+
+		await trial.kubectl(['patch', 'cronjob/backup', '--patch={"spec":{"schedule":"* * * * *"}}']);
+		await eventually('the failed pull in the list', async () => {
+			const list = await runCli(['list', ...flags]);
+			return /ErrImagePull|ImagePullBackOff/v.test(list.stdout);
+		});
+	})(),
+);

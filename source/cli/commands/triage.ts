@@ -110,11 +110,12 @@ const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson 
 		output.name,
 	);
 
-const formatResourceVerdict = ({release, live, unknown}: Triage): string =>
+const formatResourceVerdict = ({release, live, unproven, unknown}: Triage): string =>
 	[
 		live?.ready === 1
 			? `${release.name} is ready. No problem was found in what was checked.`
 			: `No cause was found, but ${release.name} is not known to be ready.`,
+		...unproven,
 		...unknown.map(({what}) => `Not checked: ${what}`),
 	].join('\n');
 

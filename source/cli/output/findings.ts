@@ -99,7 +99,7 @@ export const formatTeamNote = ({note, links, commands}: TeamNote, output: Output
  * compares recent revisions with live resources, and is empty if those were not read.
  */
 export const serializeTriage = (
-	{release, verdict, lock, findings, recommended, target, match, checked, unknown}: Triage,
+	{release, verdict, lock, findings, recommended, target, match, checked, unproven, unknown}: Triage,
 	output: Output,
 	notes: TeamNotes,
 ): SafeJson => ({
@@ -112,6 +112,7 @@ export const serializeTriage = (
 	target: serializeRollbackTarget(target, output),
 	match: serializeRevisionMatches(match, output),
 	checked: checked.map(text => output.text(text)),
+	unproven: unproven.map(text => output.text(text)),
 });
 
 const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
@@ -196,7 +197,7 @@ export const formatSection = (label: string, lines: readonly string[], output: O
 export function formatHealth(triage: Triage, output: Output): Lines {
 	const [verdict, checks] = [getHealthVerdict(triage), describeChecks(triage)];
 	const basis = checks === null ? ', based on the release records' : `: ${checks}`;
-	return verdict === null ? [] : wrapLine(`${verdict}${basis}.`, output);
+	return verdict === null ? [] : [`${verdict}${basis}.`, ...triage.unproven].flatMap(line => wrapLine(line, output));
 }
 
 export function formatFindingHeading({row, severity, confidence, title}: Finding, output: Output): Lines {

@@ -1,6 +1,7 @@
 import {isResourceIgnored} from '../../drift/ignore.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {recommendTarget} from '../../release/history/rollback-target.ts';
+import {describeUnprovenWorkloads} from '../detect/pods/unproven.ts';
 import {getWorkloadReadErrors, listRunningImages} from '../detect/pods/workloads.ts';
 import {subjects} from '../detect/registry.ts';
 import type {Diagnosis} from '../link/types.ts';
@@ -59,6 +60,7 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		live: countLiveResources(facts),
 		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
 		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
+		unproven: describeUnprovenWorkloads(facts),
 		unknown: [...new Map(unknown.map(item => [item.what, item])).values()],
 	};
 }

@@ -104,7 +104,7 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 		aside: '',
 		watch: null,
 		impactLabel: 'Health',
-		impact: liveSummary === null ? [] : [liveSummary],
+		impact: liveSummary === null ? [] : [liveSummary, ...release.triage.unproven],
 		changes: describeLastChange(release),
 		evidence: listMissingEvidence(state).map(item => toEvidenceItem(item, false)),
 		notes: [],
