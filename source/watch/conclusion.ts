@@ -28,10 +28,14 @@ export type Conclusion = {
 	readonly readError: AppError | null;
 };
 
-function describeState({added, readError}: ReleaseFollower, current: Result<TriagedRelease>, name: string): string {
+function describeState(
+	{added, readError, hasSeenOperation}: ReleaseFollower,
+	current: Result<TriagedRelease>,
+	name: string,
+): string {
 	if (!current.ok) {
 		return current.problem.code === 'not-found'
-			? `${name} is not installed.`
+			? `${name} is not installed.${hasSeenOperation ? '' : ' If you expected a deploy, check the name and namespace.'}`
 			: `The state of ${name} is unknown. ${readError?.code === 'interrupted' ? 'The cluster did not answer in time.' : (readError ?? current.problem).message}`;
 	}
 

@@ -59,6 +59,12 @@ describe('watch with a command', () => {
 		expect(stderr).toContain('Internal error; the command is not affected');
 	});
 
+	it('points to the release name if the command did not touch that release', async () => {
+		const {code, stderr} = await cli(['watch', 'payments/wbe', ...node('0')], await openSlowCrash());
+		expect(code).toBe(0);
+		expect(stderr).toContain('payments/wbe is not installed. If you expected a deploy, check the name');
+	});
+
 	it('keeps the exit code if its files cannot be written', async () => {
 		const file = path.join(bundle.folder, 'missing/file');
 		const {code, stderr} = await cli(
