@@ -102,7 +102,7 @@ it.each(majors)('is tentative until a CronJob has run, and then lists its failur
 		const flags = [`--namespace=${trial.namespace}`, `--kubeconfig=${trial.kubeconfig}`];
 		const {code, stdout} = await runCli(['triage', 'shop', ...flags]);
 		expect(code).toBe(0);
-		expect(stdout).toMatch(/No problem found so far.*minute ago: Deployment\/web.*template: CronJob\/backup/sv);
+		expect(stdout).toMatch(/No problem found so far.*when checked: Deployment\/web.*template: CronJob\/backup/sv);
 
 		await trial.kubectl(['patch', 'cronjob/backup', '--patch={"spec":{"schedule":"* * * * *"}}']);
 		await eventually('the failed pull in the list', async () => {

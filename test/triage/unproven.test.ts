@@ -26,7 +26,9 @@ const startedAgo = (seconds: number, name = 'web-0'): readonly Manifest[] =>
 
 describe('a workload that has just started', () => {
 	it('is unproven for a minute', async () => {
-		expect(await listUnproven(...startedAgo(59))).toEqual(['Started less than a minute ago: Deployment/web.']);
+		expect(await listUnproven(...startedAgo(59))).toEqual([
+			'Up for less than a minute when checked: Deployment/web.',
+		]);
 		expect(await listUnproven(...startedAgo(60))).toEqual([]);
 	});
 

@@ -47,7 +47,7 @@ function hasUntestedJobTemplate({history}: Facts, {kind, live, podOwners}: Workl
 }
 
 const checks = [
-	['Started less than a minute ago', hasJustStarted],
+	['Up for less than a minute when checked', hasJustStarted],
 	['No completed run with the current template', hasUntestedJobTemplate],
 	['No replicas', (_facts: Facts, {live}: Workload): boolean => getDesiredPods(live) === 0],
 ] as const;
