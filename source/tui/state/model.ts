@@ -16,6 +16,11 @@ export const tonesByGlyph: Readonly<Record<Glyph, Tone>> = {
 	gone: 'gone',
 };
 
+export const withGlyphTone = (glyph: Glyph | null): {readonly glyph: Glyph | null; readonly tone: Tone} => ({
+	glyph,
+	tone: glyph === null ? 'quiet' : tonesByGlyph[glyph],
+});
+
 export const tonesByStatus: Readonly<Record<string, Tone>> = {
 	deployed: 'fine',
 	failed: 'bad',

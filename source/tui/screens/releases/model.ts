@@ -9,7 +9,7 @@ import {formatInteger, pluralize} from '../../../shared/format.ts';
 import {formatLocalTime, formatShortDuration} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {getServerAgeSeconds, toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
-import {tonesByGlyph, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
+import {tonesByGlyph, withGlyphTone, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory} from './row-status.ts';
@@ -221,8 +221,7 @@ const toReleaseRowModel = (
 	const glyph = verdict.glyph === 'fine' && isOffline ? null : verdict.glyph;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
-		glyph,
-		tone: glyph === null ? 'quiet' : tonesByGlyph[glyph],
+		...withGlyphTone(glyph),
 		ready: formatReadyPods(row.health),
 		status: verdict.status,
 		namespace: row.namespace,

@@ -12,7 +12,7 @@ import {
 import type {Evidence, Finding} from '../../../../triage/types.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
-import {riskTones, tonesByGlyph, type Glyph, type Tone} from '../../../state/model.ts';
+import {riskTones, withGlyphTone, type Glyph, type Tone} from '../../../state/model.ts';
 import {isWatchingLock, type ReleaseState} from '../state.ts';
 import {getSelectedFinding, getTriageCursor, listMissingEvidence, listTriageLines} from './model.ts';
 
@@ -57,11 +57,6 @@ function toEvidenceItem({what, where, seen, kind}: Evidence, current: boolean): 
 }
 
 const getHealthyGlyph = ({triage}: LoadedRelease): Glyph | null => (isSeenReady(triage) ? 'fine' : null);
-
-const withGlyphTone = (glyph: Glyph | null): Pick<TriageModel, 'glyph' | 'tone'> => ({
-	glyph,
-	tone: glyph === null ? 'quiet' : tonesByGlyph[glyph],
-});
 
 /** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
 function getFindingGlyph({severity, confidence}: Finding, release: LoadedRelease): Glyph | null {
