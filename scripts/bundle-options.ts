@@ -10,8 +10,6 @@ export const bundleOptions = {
 	format: 'esm',
 	platform: 'node',
 	target: 'node20',
-	// Node 20 has the `v` flag, but esbuild would turn each such literal into a `new RegExp` call.
-	supported: {'regexp-set-notation': true},
 	minify: true,
 	jsx: 'automatic',
 	external: ['react-devtools-core', 'pg-native'],

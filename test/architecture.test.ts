@@ -125,3 +125,27 @@ describe('purity', () => {
 		expect(files.filter(file => decisions.test(file) && /\bawait\b/v.test(readCode(file)))).toEqual([]);
 	});
 });
+
+describe('Node 20', () => {
+	// Node 20 inverts a negated class inside a repeated group under the `v` flag: `/(?:[^a]b)+/v` does not match `xb`.
+	it('uses no regular expression with the v flag, or with flags that are computed', () => {
+		const hasUnsafeFlags = (node: ts.Node): boolean => {
+			if (ts.isRegularExpressionLiteral(node)) {
+				return /\/[a-z]*v[a-z]*$/v.test(node.text);
+			}
+
+			const isConstructor =
+				(ts.isNewExpression(node) || ts.isCallExpression(node)) &&
+				ts.isIdentifier(node.expression) &&
+				node.expression.text === 'RegExp';
+			const flags = isConstructor ? node.arguments?.[1] : undefined;
+			return flags === undefined
+				? (ts.forEachChild(node, hasUnsafeFlags) ?? false)
+				: !ts.isStringLiteral(flags) || flags.text.includes('v');
+		};
+
+		expect(
+			files.filter(file => hasUnsafeFlags(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest))),
+		).toEqual([]);
+	});
+});

@@ -76,7 +76,7 @@ export const definePolicyFlags = (operation: PolicyOperation): readonly Flag[] =
 const switches = ['waitForJobs', 'noHooks', 'cleanupOnFail', 'forceConflicts', 'skipCrds'] as const;
 
 const parseHistoryMax = (text: string): Result<number> =>
-	/^\d{1,6}$/v.test(text)
+	/^\d{1,6}$/u.test(text)
 		? ok(Number(text))
 		: fail(
 				'usage',

@@ -46,7 +46,7 @@ export const extractHelmError = (output: string): string | null => {
 	const error = (errorIndex === -1 ? lines.slice(-5) : lines.slice(errorIndex))
 		.slice(0, maxHelmErrorLines)
 		.join('\n')
-		.replace(/^Error: /v, '')
+		.replace(/^Error: /u, '')
 		.trim();
 	return error === '' ? null : error;
 };
@@ -129,7 +129,7 @@ export const commitReminder = 'Commit this to your repository, or the next pipel
 export const overwriteReminder = 'Review the lost changes with';
 
 /** The backup ID is the last segment of a POSIX or Windows path. */
-const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
+const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/u).at(-1) ?? null;
 
 const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry =>
 	step === null

@@ -109,7 +109,7 @@ export const openRelease = async (
 		signal: new AbortController().signal,
 	});
 	if (!found.ok) {
-		const mayBeCommand = /^[\w\-]+$/v.test(name) && (resemblesCommand || found.problem.code === 'not-found');
+		const mayBeCommand = /^[\w\-]+$/u.test(name) && (resemblesCommand || found.problem.code === 'not-found');
 		return output.problem(mayBeCommand ? createUnknownCommandError(name, commands, found.problem) : found.problem);
 	}
 

@@ -27,7 +27,7 @@ const readDirectory = async (root: string, parents: readonly string[] = []): Pro
 	const files: ChartFile[] = [];
 	const listsSubcharts = parents.length % 2 === 1;
 	for (const name of await readdir(path.join(root, ...parents))) {
-		if (listsSubcharts ? /^[._]/v.test(name) : ![...metadataFiles, 'charts'].includes(name)) {
+		if (listsSubcharts ? /^[._]/u.test(name) : ![...metadataFiles, 'charts'].includes(name)) {
 			continue;
 		}
 

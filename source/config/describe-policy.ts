@@ -5,7 +5,7 @@ import {formatGoDuration} from '../shared/time.ts';
 import {settingsByOperation, type Policy, type PolicySource} from './policy.ts';
 
 /** Handles both POSIX and Windows paths. */
-const getBaseName = (file: string): string => file.split(/[\/\\]/v).at(-1) ?? file;
+const getBaseName = (file: string): string => file.split(/[\/\\]/u).at(-1) ?? file;
 
 /** Returns a short location such as `config.yaml:12`. */
 const formatConfigLocation = (file: string, line: number): string => `${getBaseName(file)}:${line}`;
@@ -109,7 +109,7 @@ export const buildUpgradePolicyFlags = (policy: Policy, helm: HelmBinary | null)
 };
 
 /** Matches a `net/http` request timeout, which is unrelated to Helm's `--timeout`. */
-const httpTimeoutPattern = /client\.timeout/iv;
+const httpTimeoutPattern = /client\.timeout/iu;
 
 /** Names the responsible setting if Helm's output shows that a wait or hook timed out. Otherwise returns null. */
 export const describeExpiredTimeout = ({timeout}: Pick<Policy, 'timeout'>, helmOutput: string): string | null => {

@@ -22,7 +22,7 @@ const rejectPattern = (why: string): FieldPatternResult => ({ok: false, why});
 
 /** In RFC 6901, `~0` escapes a tilde and `~1` a slash. Any other use of `~` is invalid. */
 const parseJsonPointer = (text: string): FieldPatternResult => {
-	const invalidEscape = /~(?![01])/v.exec(text);
+	const invalidEscape = /~(?![01])/u.exec(text);
 	return invalidEscape === null
 		? {
 				ok: true,
@@ -41,7 +41,7 @@ const parseJsonPointer = (text: string): FieldPatternResult => {
 
 /** Matches the first segment of a dotted field path. */
 const pathSegmentPattern =
-	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
+	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/u;
 
 const parseQuotedKey = (text: string): string | null => {
 	try {
@@ -54,13 +54,13 @@ const parseQuotedKey = (text: string): string | null => {
 const parseKeySelector = (text: string): PatternSegment => ({
 	kind: 'keys',
 	keys: text
-		.split(/,(?=[^,=]+=)/v)
+		.split(/,(?=[^,=]+=)/u)
 		.map(pair => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)] as const),
 });
 
 /** Parses a path in the format of the drift output: `spec.template.spec.containers[name=api].image`. */
 const parseDottedPath = (text: string): FieldPatternResult => {
-	if (/^\$[.\[]/v.test(text)) {
+	if (/^\$[.\[]/u.test(text)) {
 		return rejectPattern(
 			'looks like JSONPath, which is not supported; ' +
 				'use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)',
@@ -111,7 +111,7 @@ const findIndexByPattern = (list: readonly JsonValue[], step: PatternSegment): n
 		return list.findIndex(item => matchesItemSelector(item, step));
 	}
 
-	return /^(?:0|[1-9]\d*)$/v.test(step.text) && Number(step.text) < list.length ? Number(step.text) : -1;
+	return /^(?:0|[1-9]\d*)$/u.test(step.text) && Number(step.text) < list.length ? Number(step.text) : -1;
 };
 
 /** The stored and live values of one field. A side is null if the field is missing there. */

@@ -208,7 +208,7 @@ export type ParsedReleasesSection = {
 export const emptyPoliciesSection: ParsedPoliciesSection = {named: new Map(), keys: new Set(), inherited: new Map()};
 export const emptyReleasesSection: ParsedReleasesSection = {entries: [], chosen: []};
 
-const policyNamePattern = /^[0-9A-Za-z][\w\-]{0,62}$/v;
+const policyNamePattern = /^[0-9A-Za-z][\w\-]{0,62}$/u;
 
 const hasAnySetting = (tree: PolicyTree): boolean =>
 	Object.values(tree).some(section => Object.values(section).some(setting => setting !== null));
@@ -333,7 +333,7 @@ const readPolicyEntry: ConfigReader<ParsedPolicyEntry> = (field, source) => {
  * context.
  */
 const normalizeMatchPattern = (part: keyof PolicyMatch, pattern: PolicyMatch[keyof PolicyMatch]): string | null =>
-	pattern === null || (part !== 'context' && /^\*+$/v.test(pattern.text)) ? null : pattern.text;
+	pattern === null || (part !== 'context' && /^\*+$/u.test(pattern.text)) ? null : pattern.text;
 
 const toMatchKey = (parts: ReadonlyArray<string | null>): string => JSON.stringify(parts);
 

@@ -9,9 +9,9 @@ const productionKeywords = ['prod', 'prd', 'live'];
  */
 export const looksLikeProduction = (name: string): boolean =>
 	name
-		.replaceAll(/(?<=\p{Lowercase_Letter})(?=\p{Uppercase_Letter})/gv, ' ')
+		.replaceAll(/(?<=\p{Lowercase_Letter})(?=\p{Uppercase_Letter})/gu, ' ')
 		.toLowerCase()
-		.split(/\P{Letter}+/v)
+		.split(/\P{Letter}+/u)
 		.some(word => productionKeywords.some(keyword => word.startsWith(keyword) || word.endsWith(keyword)));
 
 export type NamePatterns = {readonly contexts: readonly Glob[]; readonly namespaces: readonly Glob[]};

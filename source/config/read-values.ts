@@ -46,7 +46,7 @@ type ConfigSectionPath = keyof typeof configKeysBySection;
 
 type ConfigSectionKey<S extends ConfigSectionPath> = (typeof configKeysBySection)[S][number];
 
-const policyTreeRootPattern = /^(?:release|policies\.[^.\[]+|releases\[\d+\])(?=$|[.\[])/v;
+const policyTreeRootPattern = /^(?:release|policies\.[^.\[]+|releases\[\d+\])(?=$|[.\[])/u;
 
 const hasKey =
 	(key: string) =>
@@ -63,8 +63,8 @@ const findSectionsForKey = (key: string, path: string): readonly string[] => {
 		.map(([section]) => section);
 	const treeRoot = policyTreeRootPattern.exec(path)?.[0] ?? null;
 	const sectionsInTree = allSections
-		.filter(section => /^release(?:$|\.)/v.test(section))
-		.map(section => section.replace(/^release/v, () => treeRoot ?? 'release'));
+		.filter(section => /^release(?:$|\.)/u.test(section))
+		.map(section => section.replace(/^release/u, () => treeRoot ?? 'release'));
 	return (treeRoot === null || sectionsInTree.length === 0 ? allSections : sectionsInTree).map(section =>
 		section === '' ? 'the top level of the file' : section,
 	);
@@ -240,13 +240,13 @@ export const readNonEmptyString: ConfigReader<string> = (field, source) => {
 
 export const readSingleLineString: ConfigReader<string> = (field, source) => {
 	const text = readNonEmptyString(field, source);
-	return text !== null && /[\n\r]/v.test(text)
+	return text !== null && /[\n\r]/u.test(text)
 		? source.fault(field.at, `${formatConfigFieldName(field)} must be a single line`)
 		: text;
 };
 
 /** Flux uses regular expressions for these fields. As a glob, one would silently match nothing. */
-const regexSyntaxPattern = /[$\(\)\[\\\]^\{\|\}]|\.[*+]/v;
+const regexSyntaxPattern = /[$\(\)\[\\\]^\{\|\}]|\.[*+]/u;
 
 export const readConfigGlob: ConfigReader<Glob> = (field, source) => {
 	const text = readConfigString(field, source);

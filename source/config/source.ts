@@ -61,8 +61,8 @@ const formatYamlError = (message: string): string =>
 		? nestedTooDeeplyMessage
 		: `invalid YAML: ${message
 				.split('\n', 1)[0]!
-				.replace(/ at line \d.*$/v, '')
-				.replace(/[.:]$/v, '')}`;
+				.replace(/ at line \d.*$/u, '')
+				.replace(/[.:]$/u, '')}`;
 
 type ConfigSyntaxError = {readonly at: number; readonly message: string};
 
@@ -138,7 +138,7 @@ export const createConfigSource = (text: string, ruleIds: readonly string[]): Co
 	 */
 	const getPosition = (at: number): {readonly line: number; readonly column: number} => {
 		let offset = Math.min(Math.max(at, 0), end);
-		while (offset > 0 && /[\n\r]/v.test(text[offset]!) && text[offset - 1] !== '\n') {
+		while (offset > 0 && /[\n\r]/u.test(text[offset]!) && text[offset - 1] !== '\n') {
 			offset--;
 		}
 

@@ -15,7 +15,7 @@ const minRepetitions = 3;
 const maxLineLength = 200;
 
 /** Turns `Deployment.apps/shop/web` into `Deployment/web`. */
-export const shortenAddress = (address: string): string => address.replace(/[.\/](?:.*\/)?/v, '/');
+export const shortenAddress = (address: string): string => address.replace(/[.\/](?:.*\/)?/u, '/');
 
 export const limitItems = (items: readonly string[], limit: number): readonly string[] =>
 	items.length <= limit + 1 ? items : [...items.slice(0, limit), `and ${items.length - limit} more`];

@@ -15,7 +15,7 @@ type ImageChange = {readonly before: string; readonly after: string};
 const maxValueLength = 40;
 
 const splitDocuments = ({manifest, hooks}: RevisionContent): ReadonlySet<string> =>
-	new Set([...manifest.split(/^---/mv), ...hooks.map(hook => hook.manifest)].map(text => text.trim()));
+	new Set([...manifest.split(/^---/mu), ...hooks.map(hook => hook.manifest)].map(text => text.trim()));
 
 function* walkImages(value: JsonValue, path: string): Generator<readonly [path: string, image: string]> {
 	for (const [key, child] of typeof value === 'object' && value !== null ? Object.entries(value) : []) {
@@ -40,8 +40,8 @@ const indexImages = (documents: ReadonlySet<string>): ReadonlyMap<string, string
 
 /** Drops the repository if it did not change, and abbreviates digests. */
 function shortenImages(before: string, after: string): ImageChange {
-	const [oldParts, newParts] = [before, after].map(image => /^(.+?)[:@]([^\/]+)$/v.exec(image));
-	const abbreviate = (text: string): string => text.replace(/(sha256:[\da-f]{12})[\da-f]+/v, '$1');
+	const [oldParts, newParts] = [before, after].map(image => /^(.+?)[:@]([^\/]+)$/u.exec(image));
+	const abbreviate = (text: string): string => text.replace(/(sha256:[\da-f]{12})[\da-f]+/u, '$1');
 	return oldParts && newParts && oldParts[1] === newParts[1]
 		? {before: abbreviate(oldParts[2]!), after: abbreviate(newParts[2]!)}
 		: {before: abbreviate(before), after: abbreviate(after)};
@@ -72,7 +72,7 @@ function splitChange(change: DiffChange): readonly DiffChange[] {
 }
 
 const formatValue = (value: JsonValue): string =>
-	typeof value === 'string' && /^\S+$/v.test(value) ? value : JSON.stringify(value);
+	typeof value === 'string' && /^\S+$/u.test(value) ? value : JSON.stringify(value);
 
 function describeValue({path, change, before, after}: DiffChange): string {
 	const name = formatFieldPath(path);
@@ -87,7 +87,7 @@ function describeValue({path, change, before, after}: DiffChange): string {
 }
 
 const repeatsImageChange = ({path, after}: DiffChange, images: readonly ImageChange[]): boolean =>
-	/image|tag$/iv.test(formatFieldPath(path)) &&
+	/image|tag$/iu.test(formatFieldPath(path)) &&
 	images.some(image => image.after.includes(formatValue(after)) && !image.before.endsWith(formatValue(after)));
 
 function describeValues(

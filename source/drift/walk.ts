@@ -105,7 +105,7 @@ export const classifyExtraField = (
 /** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */
 const referencesEnvVariable = (item: JsonValue): boolean => {
 	const value = getOwnField(item, 'value');
-	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/v.test(value);
+	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/u.test(value);
 };
 
 /**

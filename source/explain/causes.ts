@@ -10,27 +10,27 @@ const knownCauses: readonly ErrorCause[] = Object.values(causeCatalog).flatMap(e
 );
 
 /** A connection error inside an admission error concerns the webhook, not the API server. */
-const admissionPattern = /(?:call(?:ing)?|admission|conversion) webhook|denied request/v;
+const admissionPattern = /(?:call(?:ing)?|admission|conversion) webhook|denied request/u;
 
 /** Finds a repeated name in one of the lists that a failed strategic merge patch prints. */
 const findRepeatedName = (text: string): string | undefined =>
 	text
 		.split('$setElementOrder')
 		.flatMap(list =>
-			Array.from(list.matchAll(/(?<!:)map\[name:(?<name>[\w\-.]+)/gv), ({groups}) => groups!['name']!).filter(
+			Array.from(list.matchAll(/(?<!:)map\[name:(?<name>[\w\-.]+)/gu), ({groups}) => groups!['name']!).filter(
 				(name, index, names) => names.indexOf(name) !== index,
 			),
-		)[0] ?? /duplicate entries for key \[name="(?<name>[\w\-.]+)"/v.exec(text)?.groups?.['name'];
+		)[0] ?? /duplicate entries for key \[name="(?<name>[\w\-.]+)"/u.exec(text)?.groups?.['name'];
 
 /** Returns null if the runbook rule is already the best description of the error. */
 export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>): ErrorCause | null {
-	const message = text.replaceAll(/\s+/gv, ' ');
+	const message = text.replaceAll(/\s+/gu, ' ');
 	const cause = knownCauses.find(({rules = [], pattern}) => rules.includes(row) && pattern?.test(message));
 	if (cause === undefined || admissionPattern.test(message)) {
 		return null;
 	}
 
-	const [, parent, key] = /at <\$?\.Values\.([\w.]+?)\.(\w+)[\w.]*>: can't evaluate field \2 /v.exec(message) ?? [];
+	const [, parent, key] = /at <\$?\.Values\.([\w.]+?)\.(\w+)[\w.]*>: can't evaluate field \2 /u.exec(message) ?? [];
 	if (cause.code === 'template-error' && parent !== undefined) {
 		return {
 			...cause,
@@ -40,7 +40,7 @@ export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>
 	}
 
 	const unset =
-		cause.code === 'template-value-missing' ? /at <\$?\.Values\.([\w.]+)>/v.exec(message)?.[1] : undefined;
+		cause.code === 'template-value-missing' ? /at <\$?\.Values\.([\w.]+)>/u.exec(message)?.[1] : undefined;
 	const subject =
 		cause.code === 'duplicate-key'
 			? findRepeatedName(message)

@@ -6,21 +6,21 @@ const meaning = 'Helm stopped before it changed the release.';
 const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'chart-dependency-missing',
-		pattern: /missing in charts\/ directory|Chart\.lock\) is out of sync|no repository definition for/v,
+		pattern: /missing in charts\/ directory|Chart\.lock\) is out of sync|no repository definition for/u,
 		title: 'The dependencies of the chart are missing or outdated',
 		meaning,
 		fix: 'Run helm dependency update in the chart directory',
 	},
 	{
 		code: 'chart-access-denied',
-		pattern: /(?:FetchReference|\.tgz|index\.yaml).*(?:credential not found|\b40[13]\b|[uU]nauthorized|denied)/v,
+		pattern: /(?:FetchReference|\.tgz|index\.yaml).*(?:credential not found|\b40[13]\b|[uU]nauthorized|denied)/u,
 		title: 'The chart repository denied access',
 		meaning,
 		fix: 'Check the chart reference, and log in with helm registry login or helm repo add --username',
 	},
 	{
 		code: 'chart-archive-missing',
-		pattern: /failed to fetch \S+\.tgz ?: 404/v,
+		pattern: /failed to fetch \S+\.tgz ?: 404/u,
 		title: 'The chart repository lists an archive that is not there',
 		meaning,
 		fix: 'Run helm repo update; if the index still lists this version, choose another or have it published again',
@@ -28,7 +28,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'chart-unavailable',
 		pattern:
-			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart "[^"]+" .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"/v,
+			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart "[^"]+" .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"/u,
 		title: 'Helm cannot find or download the chart',
 		meaning,
 		fix: 'Run helm repo update, then check the chart name or path, its version and access to the repository',
@@ -36,7 +36,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'not-a-chart',
 		pattern:
-			/Chart\.yaml file is missing|does not appear to be a (?:gzipped archive|valid chart)|chart\.metadata\S* is required|cannot load Chart\.yaml/v,
+			/Chart\.yaml file is missing|does not appear to be a (?:gzipped archive|valid chart)|chart\.metadata\S* is required|cannot load Chart\.yaml/u,
 		title: 'The chart reference points to something that is not a valid chart',
 		meaning: `A local folder takes precedence over a repository chart with the same name. ${meaning}`,
 		fix: 'Run Helm from another directory, or check the path, Chart.yaml and .helmignore',
@@ -44,7 +44,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'values-unreadable',
 		pattern:
-			/(?:Error|FAILED): (?:open \S+\.ya?ml: |failed to parse \S+: .*(?:YAML|unmarshal))|failed parsing --set|cannot load values\.yaml/v,
+			/(?:Error|FAILED): (?:open \S+\.ya?ml: |failed to parse \S+: .*(?:YAML|unmarshal))|failed parsing --set|cannot load values\.yaml/u,
 		title: 'Helm cannot read the values',
 		meaning,
 		fix: 'Check the path and syntax of the file; in --set, escape commas and dots with a backslash',
@@ -52,14 +52,14 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'command-line',
 		pattern:
-			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:unknown (?:shorthand )?flag|flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|could not convert revision|release name is invalid|invalid release name/v,
+			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:unknown (?:shorthand )?flag|flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|could not convert revision|release name is invalid|invalid release name/u,
 		title: 'The Helm command line is wrong',
 		meaning: 'Helm rejected its arguments, so nothing changed.',
 		fix: 'Correct the command; in a pipeline, look for an empty or unquoted variable',
 	},
 	{
 		code: 'argo-dependency-failed',
-		pattern: /`helm (?:dependency build|pull|repo add)[^`]*` failed/v,
+		pattern: /`helm (?:dependency build|pull|repo add)[^`]*` failed/u,
 		title: 'Argo CD failed or timed out fetching the chart or its dependencies',
 		meaning: 'Nothing was applied. Argo CD caches this error, so it can outlast its cause.',
 		fix: 'Check that argocd-repo-server reaches the repositories within ARGOCD_EXEC_TIMEOUT, then hard-refresh the Application',
@@ -67,14 +67,14 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'argo-render-timeout',
 		pattern:
-			/(?:ComparisonError|failed to generate manifest|Manifest generation error).*(?:DeadlineExceeded|failed timeout after)/v,
+			/(?:ComparisonError|failed to generate manifest|Manifest generation error).*(?:DeadlineExceeded|failed timeout after)/u,
 		title: 'Argo CD timed out generating the manifests',
 		meaning: 'This is not a Helm wait, and nothing was applied.',
 		fix: 'Check the load and logs of argocd-repo-server, or raise its timeouts, then hard-refresh the Application',
 	},
 	{
 		code: 'helmfile-needs',
-		pattern: /depend\(s\) on an undefined release|depends on \S+ which does not match the selectors/v,
+		pattern: /depend\(s\) on an undefined release|depends on \S+ which does not match the selectors/u,
 		title: 'A helmfile release needs one that is not defined or not selected',
 		meaning: 'helmfile stopped before it ran Helm, so nothing changed.',
 		fix: 'Correct the entry in needs, written as [KUBECONTEXT/][NAMESPACE/]NAME, or select it with --include-needs',

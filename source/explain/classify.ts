@@ -11,8 +11,8 @@ import type {ErrorSignature, ExtractedNames, RuleId} from './types.ts';
  * Conflicts list their fields as `- .spec.selector` or `: .roleRef` (verified on Helm 4.3.1).
  */
 const findImmutableConflictField = (object: string | null, text: string): string | null => {
-	const {plain, deep} = getImmutableFields(/^\w+/v.exec(object ?? '')?.[0] ?? '');
-	const conflictingFields = Array.from(text.matchAll(/[\s:]\.(?<field>[\w.]+)/gv), ({groups}) => groups!['field']!);
+	const {plain, deep} = getImmutableFields(/^\w+/u.exec(object ?? '')?.[0] ?? '');
+	const conflictingFields = Array.from(text.matchAll(/[\s:]\.(?<field>[\w.]+)/gu), ({groups}) => groups!['field']!);
 	return (
 		[...plain, ...deep].find(field =>
 			conflictingFields.some(name => name === field || name.startsWith(`${field}.`)),
@@ -25,7 +25,7 @@ type ManagerConflictText = {readonly manager: string; readonly text: string};
 
 const maxConflictsPerResource = 50;
 
-const conflictManagerPattern = /\bconflicts?\s+with\s+"(?<manager>[^"]{1,253})"/gv;
+const conflictManagerPattern = /\bconflicts?\s+with\s+"(?<manager>[^"]{1,253})"/gu;
 
 /** Splits a server-side apply conflict error by field manager. */
 const splitConflictsByManager = (text: string): readonly ManagerConflictText[] => {
@@ -37,7 +37,7 @@ const splitConflictsByManager = (text: string): readonly ManagerConflictText[] =
 };
 
 const managedByErrorPattern =
-	/app\.kubernetes\.io\/managed-by"?\s+must\s+equal\s+"Helm":\s+current\s+value\s+is\s+"(?<manager>[^"]{1,253})"/v;
+	/app\.kubernetes\.io\/managed-by"?\s+must\s+equal\s+"Helm":\s+current\s+value\s+is\s+"(?<manager>[^"]{1,253})"/u;
 
 /** Extracts the current `app.kubernetes.io/managed-by` value from an ownership error, if it has one. */
 const extractManagedByLabel = (text: string): string | null =>
@@ -63,15 +63,15 @@ const rulesWithFieldPath: ReadonlySet<RuleId> = new Set([
 /** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
 const normalizeQuotes = (text: string): string =>
 	text
-		.replaceAll(/[\u{2018}-\u{201D}]/gv, '"')
-		.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gv, match =>
-			match.replaceAll("''", ' "').replaceAll("'", '"').replace(/ "$/v, '" '),
+		.replaceAll(/[\u{2018}-\u{201D}]/gu, '"')
+		.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gu, match =>
+			match.replaceAll("''", ' "').replaceAll("'", '"').replace(/ "$/u, '" '),
 		)
 		.replaceAll('`', '"');
 
 /** Separates the clauses of a message that each report their own error. */
 const clauseSeparatorPattern =
-	/\s&&\s|\n(?=resource\s+\S{1,400}\s+(?:not\s+ready|still\s+exists))|,\s{1,4}(?=resource\s+mapping\s+not)|\s(?=original\s+(?:upgrade|install|rollback|update)\s+error:)/gv;
+	/\s&&\s|\n(?=resource\s+\S{1,400}\s+(?:not\s+ready|still\s+exists))|,\s{1,4}(?=resource\s+mapping\s+not)|\s(?=original\s+(?:upgrade|install|rollback|update)\s+error:)/gu;
 
 type MessageClause = {readonly from: number; readonly text: string};
 
@@ -245,7 +245,7 @@ const classifyClause = (
 	return errors;
 };
 
-const failedInstallPattern = /\bINSTALLATION\s+FAILED|\b[Hh]elm\s+install\s+failed/v;
+const failedInstallPattern = /\bINSTALLATION\s+FAILED|\b[Hh]elm\s+install\s+failed/u;
 
 /** A first install has no earlier values to lose. */
 const adjustForFirstInstall = (signature: ErrorSignature, text: string): ErrorSignature =>

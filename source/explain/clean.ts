@@ -5,11 +5,11 @@ import type {LogEntryMarker, LogSegment, ReleaseHint} from './types.ts';
 
 const namedEscapes: Readonly<Record<string, string>> = {n: '\n', t: '\t', r: '', 0: ''};
 
-const escapedQuoteOrNewlinePattern = /\\["n]/v;
+const escapedQuoteOrNewlinePattern = /\\["n]/u;
 
 const decodeBackslashEscapes = (text: string): string =>
 	text.replaceAll(
-		/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gv,
+		/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gu,
 		(_match, unit: string | undefined, byte: string | undefined, character: string | undefined) => {
 			const code = unit ?? byte;
 			return code === undefined
@@ -41,20 +41,20 @@ const htmlEntities: Readonly<Record<string, string>> = {
 /** Logs copied from the web page of a CI server can contain HTML entities. */
 const decodeHtmlEntities = (text: string): string =>
 	text.includes('&')
-		? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gv, (_match, name: string) => htmlEntities[name]!)
+		? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gu, (_match, name: string) => htmlEntities[name]!)
 		: text;
 
 /** ANSI color codes whose escape character was dropped or spelled out: `\u001b[31m`, `^[[31m`, `[0m`. */
 const escapedColorPattern =
-	/(?:\\u001[Bb]|\\x1[Bb]|\\033|\\e|\^\[|\u{241B})\[\d{0,3}(?:;\d{1,3}){0,6}m|\[(?:0|0?[1-4]|22|[349]\d)(?:;\d{1,3}){0,6}m(?!\])/gv;
+	/(?:\\u001[Bb]|\\x1[Bb]|\\033|\\e|\^\[|\u{241B})\[\d{0,3}(?:;\d{1,3}){0,6}m|\[(?:0|0?[1-4]|22|[349]\d)(?:;\d{1,3}){0,6}m(?!\])/gu;
 
 /** A YAML or JSON key that precedes a message, including the opening quote or block scalar indicator. */
 const messageKeyPattern =
-	/^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>\|][+\-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>\|][+\-]?$))/v;
+	/^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>\|][+\-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>\|][+\-]?$))/u;
 
 /** Removes the closing quote and any JSON punctuation after it. */
 const stripClosingQuote = (text: string, quote: string): string => {
-	const trimmed = text.replace(/[\s,\]\}]{0,20}$/v, '');
+	const trimmed = text.replace(/[\s,\]\}]{0,20}$/u, '');
 	return trimmed.endsWith(quote) ? trimmed.slice(0, -1) : text;
 };
 
@@ -77,7 +77,7 @@ const stripMessageKey = (text: string): string => {
  * A double-quoted YAML string that continues on the next line ends with a backslash, and the next line escapes its
  * leading space.
  */
-const stripLineContinuation = (text: string): string => text.replace(/^\\(?= )/v, '').replace(/(?<!\\)\\$/v, '');
+const stripLineContinuation = (text: string): string => text.replace(/^\\(?= )/u, '').replace(/(?<!\\)\\$/u, '');
 
 type LineOrigin = {readonly line: number; readonly width: number; readonly lead: number};
 

@@ -12,10 +12,10 @@ import {explainUnrecognized} from './fallbacks.ts';
  * reasons instead.
  */
 const rejectedSecretValuePattern =
-	/\bSecret(?:\.v1)? "[^"]{1,253}" is invalid: (?:data|stringData)[^\s:]{0,300}: (?:Invalid value: )?(?!Forbidden|Too long|Required value|Not found|field is immutable)(?<value>[^\n]{8,2000})/gv;
+	/\bSecret(?:\.v1)? "[^"]{1,253}" is invalid: (?:data|stringData)[^\s:]{0,300}: (?:Invalid value: )?(?!Forbidden|Too long|Required value|Not found|field is immutable)(?<value>[^\n]{8,2000})/gu;
 
 const stripRejectionReason = (value: string): string =>
-	value.replace(/: (?:field is immutable|json: [^\n]*)$/v, '').replaceAll(/^"|"$/gv, '');
+	value.replace(/: (?:field is immutable|json: [^\n]*)$/u, '').replaceAll(/^"|"$/gu, '');
 
 /**
  * Finds Secret values leaked by resource dumps and validation errors, so that they can be redacted throughout the log.

@@ -3,7 +3,7 @@ const maxReasonLines = 8;
 /** Helm and the API server often introduce an error on one line and give its reason on the following ones. */
 export function summarizeError(text: string | null): string {
 	const [first = '', ...rest] = (text ?? '').split('\n').map(line => line.trim());
-	if (!/:(?:\d+)?$/v.test(first)) {
+	if (!/:(?:\d+)?$/u.test(first)) {
 		return first;
 	}
 
@@ -13,19 +13,19 @@ export function summarizeError(text: string | null): string {
 }
 
 const rejectionPatterns: readonly RegExp[] = [
-	/denied (?:the )?request: (?<reason>.+)/v,
-	/Invalid value: (?:"(?:[^"\\]|\\.)*"|[\w\-.]+|.*[\)\]\}]): (?<reason>.+)/v,
-	/Unsupported value: "[^"]*": (?<reason>.+)/v,
-	/: (?<reason>(?:Required value|Forbidden|Duplicate value|Not found|Too long|Too many)\b.*)/v,
-	/(?<reason>unknown field "[^"]+"|missing required field "[^"]+"|field not declared in schema)/v,
-	/(?<reason>cannot unmarshal \w+ into .+|expected (?:string|numeric|boolean|list|map)\b)/v,
+	/denied (?:the )?request: (?<reason>.+)/u,
+	/Invalid value: (?:"(?:[^"\\]|\\.)*"|[\w\-.]+|.*[\)\]\}]): (?<reason>.+)/u,
+	/Unsupported value: "[^"]*": (?<reason>.+)/u,
+	/: (?<reason>(?:Required value|Forbidden|Duplicate value|Not found|Too long|Too many)\b.*)/u,
+	/(?<reason>unknown field "[^"]+"|missing required field "[^"]+"|field not declared in schema)/u,
+	/(?<reason>cannot unmarshal \w+ into .+|expected (?:string|numeric|boolean|list|map)\b)/u,
 ];
 
 /** Extracts the API server's reason for rejecting a resource. */
 export function extractRejectionReason(text: string): string | null {
 	const clause = summarizeError(text).split(' && ', 1)[0]!;
 	const reason = rejectionPatterns.map(pattern => pattern.exec(clause)?.groups?.['reason']).find(Boolean);
-	return reason?.split(/ \(e\.g\. |, (?:spec|metadata)\./v, 1)[0]!.replace(/\.$/v, '') ?? null;
+	return reason?.split(/ \(e\.g\. |, (?:spec|metadata)\./u, 1)[0]!.replace(/\.$/u, '') ?? null;
 }
 
 /** What Helm did about a failure under `--atomic` or `--rollback-on-failure`. */
@@ -34,23 +34,23 @@ type FailureOutcome = {readonly code: string; readonly summary: string};
 const outcomes: ReadonlyArray<FailureOutcome & {readonly pattern: RegExp}> = [
 	{
 		code: 'rollback-failed',
-		pattern: /error\s+occurred\s+while\s+rolling\s+back/v,
+		pattern: /error\s+occurred\s+while\s+rolling\s+back/u,
 		summary:
 			'The automatic rollback failed too, so resources may be a mix of two revisions. Run triage before retrying.',
 	},
 	{
 		code: 'uninstall-failed',
-		pattern: /error\s+occurred\s+while\s+uninstalling/v,
+		pattern: /error\s+occurred\s+while\s+uninstalling/u,
 		summary: 'The automatic uninstall failed too, so records and resources may remain.',
 	},
 	{
 		code: 'rolled-back',
-		pattern: /has\s+been\s+rolled\s+back\s+due/v,
+		pattern: /has\s+been\s+rolled\s+back\s+due/u,
 		summary: 'Helm rolled the release back, so the change is not live.',
 	},
 	{
 		code: 'uninstalled',
-		pattern: /has\s+been\s+uninstalled\s+due/v,
+		pattern: /has\s+been\s+uninstalled\s+due/u,
 		summary: 'Helm uninstalled the release. Install it again once the cause is gone.',
 	},
 ];

@@ -50,7 +50,7 @@ const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] 
 
 /** Removes the random suffix that changes when a controller recreates a pod. */
 const stripPodSuffix = (object: string | null): string | null =>
-	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
+	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/u, '') : object;
 
 /** Pod events share one rule, so their cause tells them apart. */
 const getEventCode = (draft: Pick<ExplainFinding, 'row' | 'text'>): string | null =>
@@ -156,7 +156,7 @@ const isPositionBefore = (a: LogPosition, b: LogPosition): boolean =>
 const trimFindingText = (text: string): string => {
 	const end = text
 		.trim()
-		.replace(/"[\s,\]\}]{0,20}$/v, match => ((text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match));
+		.replace(/"[\s,\]\}]{0,20}$/u, match => ((text.match(/"/gu)?.length ?? 0) % 2 === 1 ? '' : match));
 	return end.length > maxFindingTextLength ? `${end.slice(0, maxFindingTextLength)}…` : end;
 };
 

@@ -16,20 +16,20 @@ const dottedKeyMaps: ReadonlySet<string> = new Set([
 	'requests',
 ]);
 
-const fieldNamePattern = /\.?([^.\[\]]{1,300})/vy;
-const listIndexPattern = /\[(\d{1,9})\]/vy;
-const listKeysPattern = /\[((?:[\w\-.]{1,100}=(?:"(?:[^"\\]|\\.){0,300}"|[^,\]]{0,300}),?){1,8})\]/vy;
-const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^\[\]]{1,300})\]/vy;
+const fieldNamePattern = /\.?([^.\[\]]{1,300})/uy;
+const listIndexPattern = /\[(\d{1,9})\]/uy;
+const listKeysPattern = /\[((?:[\w\-.]{1,100}=(?:"(?:[^"\\]|\\.){0,300}"|[^,\]]{0,300}),?){1,8})\]/uy;
+const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^\[\]]{1,300})\]/uy;
 
 const stripDoubleQuotes = (text: string): string =>
 	text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text;
 
 const parseListKeyValue = (text: string): JsonValue =>
-	/^-?\d{1,15}$/v.test(text) ? Number(text) : stripDoubleQuotes(text);
+	/^-?\d{1,15}$/u.test(text) ? Number(text) : stripDoubleQuotes(text);
 
 const parseListKeys = (selector: string): ReadonlyArray<readonly [string, JsonValue]> =>
 	selector
-		.matchAll(/([\w\-.]{1,100})=("(?:[^"\\]|\\.){0,300}"|[^,]{0,300})/gv)
+		.matchAll(/([\w\-.]{1,100})=("(?:[^"\\]|\\.){0,300}"|[^,]{0,300})/gu)
 		.map(match => [match[1]!, parseListKeyValue(match[2]!)] as const)
 		.toArray();
 
@@ -44,7 +44,7 @@ const execAtOffset = (pattern: RegExp, text: string, offset: number): RegExpExec
  * `.metadata.annotations.example.com/key`. Returns null if it is invalid.
  */
 const parseErrorFieldPath = (rawPath: string): FieldPath | null => {
-	const text = rawPath.replace(/^\./v, '');
+	const text = rawPath.replace(/^\./u, '');
 	const path: FieldPathSegment[] = [];
 	for (let offset = 0; offset < text.length;) {
 		const last = path.at(-1);
@@ -88,22 +88,22 @@ const fieldErrorPatterns: readonly RegExp[] = [
 	// Validation errors: `is invalid: spec.selector: Invalid value`. Takes the first field of a bracketed list.
 	new RegExp(
 		String.raw`(?:is\s+invalid:|Invalid\s+object:|errors?:)\s*(?:\[\s*)?${fieldPathPattern}:\s*${validationReasonPattern}`,
-		'v',
+		'u',
 	),
 	// Server-side apply: conflicting, undeclared and duplicate fields.
-	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/v,
-	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPathPattern}:`, 'v'),
-	/(?:errors:\s*)?(?<=\s|^)(?<path>\.[$A-Z_a-z][^\s:]{0,400}):\s*(?:duplicate\s+entries|field\s+not\s+declared|expected\s)/v,
-	/\bunknown\s+field\s+"(?<path>[$A-Z_a-z][^\s"]{0,400}\.[^\s"]{1,300})"/v,
-	/ValidationError\(\w{1,63}\.(?<path>[^\s\)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/v,
+	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/u,
+	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPathPattern}:`, 'u'),
+	/(?:errors:\s*)?(?<=\s|^)(?<path>\.[$A-Z_a-z][^\s:]{0,400}):\s*(?:duplicate\s+entries|field\s+not\s+declared|expected\s)/u,
+	/\bunknown\s+field\s+"(?<path>[$A-Z_a-z][^\s"]{0,400}\.[^\s"]{1,300})"/u,
+	/ValidationError\(\w{1,63}\.(?<path>[^\s\)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/u,
 	// Policy engine messages that include a path.
-	new RegExp(String.raw`\bpath:\s*${fieldPathPattern}:`, 'v'),
+	new RegExp(String.raw`\bpath:\s*${fieldPathPattern}:`, 'u'),
 	// The values key in a template or schema error.
-	/<[^<>]{0,300}\.Values\.(?<path>[\w\-.]{1,300})[^<>]{0,300}>/v,
-	/schema\(?s?\)?\s+in\s+the\s+following\s+chart\(?s?\)?:\s*[^\n:]{1,253}:\s*(?:-\s*)?(?:at\s+"(?<pointer>\/[^\s"]{0,300})"|(?<path>[\w\-.]{1,300})):/v,
+	/<[^<>]{0,300}\.Values\.(?<path>[\w\-.]{1,300})[^<>]{0,300}>/u,
+	/schema\(?s?\)?\s+in\s+the\s+following\s+chart\(?s?\)?:\s*[^\n:]{1,253}:\s*(?:-\s*)?(?:at\s+"(?<pointer>\/[^\s"]{0,300})"|(?<path>[\w\-.]{1,300})):/u,
 	new RegExp(
 		String.raw`(?<=^|\s)${fieldPathPattern}:\s*(?:(?:Invalid\s+value|Forbidden):|Duplicate\s+value|Required\s+value)`,
-		'v',
+		'u',
 	),
 ];
 
@@ -129,37 +129,37 @@ export const extractFieldPath = (text: string): string | null => {
 
 /** Ordered from most to least reliable. The input must have its quotes normalized to double quotes. */
 const releaseNamePatterns: readonly RegExp[] = [
-	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/v,
-	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/v,
-	/\brelease\s+"?(?<release>[^\s"]{1,253})"?\s+failed(?:,\s+and\s+has|:\s)/v,
-	/\bfailed\s+for\s+(?:the\s+)?release\s+"?(?<namespace>[^\s"\/]{1,63})\/(?<release>[^\s"\/]{1,253}?)(?:\.v\d{1,9})?"?\s+with\s+chart/v,
-	/\b[Rr]elease\s+"?(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)(?:\.v\d{1,9})?"?(?=[\s,:]|$)/v,
-	/"(?<release>[^\s"]{1,253})"\s+has\s+no\s+deployed\s+releases/v,
-	/\bfailed\s+release\s+"(?<release>[^\s"]{1,253})"\s+\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/v,
-	/\b[Hh]elm\s+[Cc]hart\s+"?(?<release>[^\s":]{1,253})"?\s+in\s+namespace\s+"?(?<namespace>[^\s":]{1,63})"?/v,
-	/\bsh\.helm\.release\.v1\.(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)\.v\d{1,9}\b/v,
-	/\bnot\s+loaded:\s+(?<release>[^\s":]{1,253}):/v,
-	/\bfailed\s+to\s+delete\s+release:\s+"?(?<release>[^\s":]{1,253})/v,
-	/\b(?:the\s+)?release\s+(?:named\s+)?"(?<release>[^\s"]{1,253})"/iv,
-	/\bno\s+revision\s+for\s+release\s+"?(?<release>[^\s"]{1,253})/v,
-	/\b(?:releaseName|release_name|release-name|release)=(?<release>[^\s",;]{1,253})/v,
-	/\b(?:upgrade|install|rollback|uninstall)(?:ation)?\s+failed"?\s+name="?(?<release>[^\s",;]{1,253})/v,
-	/"?HelmRelease"?:\s*\{\s*"?name"?:\s*"(?<release>[^\s"]{1,253})",\s*"?namespace"?:\s*"(?<namespace>[^\s"]{1,63})"/v,
-	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iv,
+	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/u,
+	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/u,
+	/\brelease\s+"?(?<release>[^\s"]{1,253})"?\s+failed(?:,\s+and\s+has|:\s)/u,
+	/\bfailed\s+for\s+(?:the\s+)?release\s+"?(?<namespace>[^\s"\/]{1,63})\/(?<release>[^\s"\/]{1,253}?)(?:\.v\d{1,9})?"?\s+with\s+chart/u,
+	/\b[Rr]elease\s+"?(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)(?:\.v\d{1,9})?"?(?=[\s,:]|$)/u,
+	/"(?<release>[^\s"]{1,253})"\s+has\s+no\s+deployed\s+releases/u,
+	/\bfailed\s+release\s+"(?<release>[^\s"]{1,253})"\s+\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/u,
+	/\b[Hh]elm\s+[Cc]hart\s+"?(?<release>[^\s":]{1,253})"?\s+in\s+namespace\s+"?(?<namespace>[^\s":]{1,63})"?/u,
+	/\bsh\.helm\.release\.v1\.(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)\.v\d{1,9}\b/u,
+	/\bnot\s+loaded:\s+(?<release>[^\s":]{1,253}):/u,
+	/\bfailed\s+to\s+delete\s+release:\s+"?(?<release>[^\s":]{1,253})/u,
+	/\b(?:the\s+)?release\s+(?:named\s+)?"(?<release>[^\s"]{1,253})"/iu,
+	/\bno\s+revision\s+for\s+release\s+"?(?<release>[^\s"]{1,253})/u,
+	/\b(?:releaseName|release_name|release-name|release)=(?<release>[^\s",;]{1,253})/u,
+	/\b(?:upgrade|install|rollback|uninstall)(?:ation)?\s+failed"?\s+name="?(?<release>[^\s",;]{1,253})/u,
+	/"?HelmRelease"?:\s*\{\s*"?name"?:\s*"(?<release>[^\s"]{1,253})",\s*"?namespace"?:\s*"(?<namespace>[^\s"]{1,63})"/u,
+	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iu,
 ];
 
 const inNamespacePattern =
-	/\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
+	/\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/u;
 
 /** Ordered from most to least reliable. */
 const namespacePatterns: readonly RegExp[] = [
-	/release-namespace"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<namespace>[^\s"]{1,63})"/v,
+	/release-namespace"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<namespace>[^\s"]{1,63})"/u,
 	inNamespacePattern,
-	/\bto\s+namespace\s+"(?<namespace>[^\s"]{1,63})"/v,
-	/\bnamespaces\s+"(?<namespace>[^\s"]{1,63})"\s+(?:not\s+found|is\s+forbidden)/v,
-	/\/namespaces\/(?<namespace>[\-0-9a-z]{1,63})\//v,
-	/\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/v,
-	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/v,
+	/\bto\s+namespace\s+"(?<namespace>[^\s"]{1,63})"/u,
+	/\bnamespaces\s+"(?<namespace>[^\s"]{1,63})"\s+(?:not\s+found|is\s+forbidden)/u,
+	/\/namespaces\/(?<namespace>[\-0-9a-z]{1,63})\//u,
+	/\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/u,
+	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/u,
 ];
 
 const toValidNamespace = (text: string | undefined): string | null =>

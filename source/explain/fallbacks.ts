@@ -13,28 +13,28 @@ const maxShortErrorLength = 1000;
  * pasted, and no other program's name precedes it, it is taken as Helm's.
  */
 const explainShortError = (text: string): readonly ExplainFinding[] => {
-	const message = helmPrefix + text.replace(/^Error: /v, '');
+	const message = helmPrefix + text.replace(/^Error: /u, '');
 	const isBare = classifyMessage(message).some(({from}) =>
-		/^(?:etcdserver: |net\/http: |(?:Get|Post|Put|Patch) "https.*|[a-z]+s(?:\.\S+)? "[^"]+" )?$/v.test(
+		/^(?:etcdserver: |net\/http: |(?:Get|Post|Put|Patch) "https.*|[a-z]+s(?:\.\S+)? "[^"]+" )?$/u.test(
 			message.slice(helmPrefix.length, from),
 		),
 	);
 	return isBare ? explainLog(message).map(finding => ({...finding, confidence: 'likely', text})) : [];
 };
 
-const helmFailurePattern = /\b(?:UPGRADE|INSTALLATION) FAILED/v;
+const helmFailurePattern = /\b(?:UPGRADE|INSTALLATION) FAILED/u;
 
 /** From the strongest sign of an error to the weakest. */
 const errorMarkers = [
 	helmFailurePattern,
-	/Error:|\b(?:error|err|fatal|panic):/v,
-	/\b(?:error|erro|fatal|fata)\b/iv,
-	/\b(?:failed|cannot|unable to|denied|invalid|not found|timed out)\b/iv,
+	/Error:|\b(?:error|err|fatal|panic):/u,
+	/\b(?:error|erro|fatal|fata)\b/iu,
+	/\b(?:failed|cannot|unable to|denied|invalid|not found|timed out)\b/iu,
 ];
 
 /** These lines report that something failed, or that nothing did, but not why. */
 const summaryPattern =
-	/exit(?:ed with)? (?:code|status):? \d+\W*$|\] Error \d+$|exited with error|\b(?:0|no) (?:\S+ )?(?:errors?|failed)|failed=0/iv;
+	/exit(?:ed with)? (?:code|status):? \d+\W*$|\] Error \d+$|exited with error|\b(?:0|no) (?:\S+ )?(?:errors?|failed)|failed=0/iu;
 
 /** A run ends soon after its error. */
 const maxSearchedLines = 5000;

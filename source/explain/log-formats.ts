@@ -31,7 +31,7 @@ const loggerMetadataFields: ReadonlySet<string> = new Set([
 
 const messageFields: ReadonlySet<string> = new Set(['msg', 'message', 'Message', '@message']);
 
-const looksLikeMessage = (value: string): boolean => value.length > 7 && /[\s:]/v.test(value);
+const looksLikeMessage = (value: string): boolean => value.length > 7 && /[\s:]/u.test(value);
 
 /** A plain `name` field identifies a release only in Flux HelmRelease entries and in Helm 4's own log lines. */
 const findReleaseInFields = (fields: readonly LogField[]): ReleaseHint | null => {
@@ -41,7 +41,7 @@ const findReleaseInFields = (fields: readonly LogField[]): ReleaseHint | null =>
 		([name, text]) =>
 			['controller', 'controllerKind', 'reconciler kind'].includes(name) && text.toLowerCase() === 'helmrelease',
 	);
-	const isHelm = /^(?:upgrade|install|uninstall|rollback)(?:ation)? failed$/v.test(value('msg') ?? '');
+	const isHelm = /^(?:upgrade|install|uninstall|rollback)(?:ation)? failed$/u.test(value('msg') ?? '');
 	const release =
 		value('HelmRelease.name', 'releaseName', 'release_name', 'helm_release', 'release', 'release.name') ??
 		(isFlux || isHelm ? value('name') : null);
@@ -66,7 +66,7 @@ const buildLogEntry = (fields: readonly LogField[]): StructuredLogEntry => {
 	// Keep the fields of a non-Helm controller's entry together, so that its error is matched in context.
 	if (
 		fields.some(([name]) => name === 'reconcileID') &&
-		!fields.some(([name, value]) => name.startsWith('controller') && /helm/iv.test(value))
+		!fields.some(([name, value]) => name.startsWith('controller') && /helm/iu.test(value))
 	) {
 		return {texts: [[message, shortFields, ...messageValues].join(' ')], about: null};
 	}
@@ -74,14 +74,14 @@ const buildLogEntry = (fields: readonly LogField[]): StructuredLogEntry => {
 	return {
 		// A simple message and its short fields form one sentence: `waiting for resource kind=Rollout`.
 		texts: [
-			...(/^\s|[\n\\\{]/v.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]),
+			...(/^\s|[\n\\\{]/u.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]),
 			...messageValues,
 		],
 		about: findReleaseInFields(fields),
 	};
 };
 
-const logfmtPairPattern = /([\w\-.@]{1,60})=(?:"((?:[^"\\]|\\.)*)(?:"|$)|((?![&\\])\S*))\s*/vy;
+const logfmtPairPattern = /([\w\-.@]{1,60})=(?:"((?:[^"\\]|\\.)*)(?:"|$)|((?![&\\])\S*))\s*/uy;
 
 /**
  * Parses `key=value` pairs as logged by Helm 4, Flux, Argo CD and Terraform tooling. Returns null if the line is not
@@ -89,7 +89,7 @@ const logfmtPairPattern = /([\w\-.@]{1,60})=(?:"((?:[^"\\]|\\.)*)(?:"|$)|((?![&\
  * An unterminated value extends to the end of the line. Escapes are not decoded.
  */
 export const parseLogfmt = (line: string): StructuredLogEntry | null => {
-	if (!/^[\w\-.@]{1,60}=/v.test(line)) {
+	if (!/^[\w\-.@]{1,60}=/u.test(line)) {
 		return null;
 	}
 
@@ -156,13 +156,13 @@ const logLevelPattern = 'ERROR|ERRO|ERR|WARNING|WARN|INFO|DEBUG|DEBU|FATAL|FATA|
 
 const logPrefixes: readonly LogPrefix[] = [
 	// Indentation, Terraform box drawing, and quoting in emails and issues.
-	{pattern: /[\s>\|─━│┃┌└├╎╭╯╰╵╷]+/vy, opens: null},
+	{pattern: /[\s>\|─━│┃┌└├╎╭╯╰╵╷]+/uy, opens: null},
 	// Timestamps from Docker, CI runners and loggers, optionally followed by a GitLab or container runtime stream
 	// marker.
 	{
 		pattern: new RegExp(
 			String.raw`[\(\[]?(?:${isoTimestampPattern}|${timeOfDayPattern})[\)\]]?(?=\s|$|[,:;\]\|]|[A-Z]{2})[,:;]?(?:\s+\d\d[EO]\+?)?(?:\s+(?:stdout|stderr) [FP](?=\s))?`,
-			'vy',
+			'uy',
 		),
 		opens: null,
 	},
@@ -170,39 +170,39 @@ const logPrefixes: readonly LogPrefix[] = [
 	{
 		pattern: new RegExp(
 			String.raw`[A-Z][a-z]{2} [\d ]\d ${timeOfDayPattern}(?: [\w\-.]{1,60} [\w\-.\/]{1,60}(?:\[\d{1,9}\])?:)?(?=\s)`,
-			'vy',
+			'uy',
 		),
 		opens: null,
 	},
 	// The klog header.
 	{
-		pattern: new RegExp(String.raw`[EFIW]\d{4} ${timeOfDayPattern}\s+\d{1,9} [\w\-.\/]{1,80}:\d{1,6}\]`, 'vy'),
+		pattern: new RegExp(String.raw`[EFIW]\d{4} ${timeOfDayPattern}\s+\d{1,9} [\w\-.\/]{1,80}:\d{1,6}\]`, 'uy'),
 		opens: 'entry',
 	},
 	// Helm --debug output.
 	{
 		pattern: new RegExp(
 			String.raw`\w{1,40}\.go:\d{1,6}: (?:${isoTimestampPattern}(?: m=[+\-]\d{1,12}\.\d{1,12})? )?(?:\[debug\])?`,
-			'vy',
+			'uy',
 		),
 		opens: 'entry',
 	},
 	// GitHub Actions, GitLab CI and Azure Pipelines markers.
 	{
 		pattern:
-			/##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/vy,
+			/##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/uy,
 		opens: 'level',
 	},
-	{pattern: new RegExp(String.raw`\[?(?:${logLevelPattern})\]?(?:[:\|]|(?=\s)|\[\d{4,8}\])`, 'vy'), opens: 'level'},
-	{pattern: /\[(?:error|warn(?:ing)?|info|debug|fatal|trace)\]:?/vy, opens: 'level'},
+	{pattern: new RegExp(String.raw`\[?(?:${logLevelPattern})\]?(?:[:\|]|(?=\s)|\[\d{4,8}\])`, 'uy'), opens: 'level'},
+	{pattern: /\[(?:error|warn(?:ing)?|info|debug|fatal|trace)\]:?/uy, opens: 'level'},
 	// A tool, pod or step name: `[deploy]`, `api-7d8f | `, `stderr: `.
-	{pattern: /\[[^\s"\[\]][^"\[\]]{0,79}\](?=\s)/vy, opens: null},
-	{pattern: /[\w\-.\/@]{1,80}\s{1,40}\|(?=\s|$)/vy, opens: null},
-	{pattern: /(?:stderr|stdout|STDERR|STDOUT)\s?[:\|](?=\s)/vy, opens: null},
+	{pattern: /\[[^\s"\[\]][^"\[\]]{0,79}\](?=\s)/uy, opens: null},
+	{pattern: /[\w\-.\/@]{1,80}\s{1,40}\|(?=\s|$)/uy, opens: null},
+	{pattern: /(?:stderr|stdout|STDERR|STDOUT)\s?[:\|](?=\s)/uy, opens: null},
 ];
 
 /** A lowercase log level, which loggers print after the timestamp and pad with whitespace. */
-const lowercaseLevelPattern = /(?:error|warn(?:ing)?|info|debug|fatal|trace)(?:\s{2,20}|\s(?=[\-\[]))/vy;
+const lowercaseLevelPattern = /(?:error|warn(?:ing)?|info|debug|fatal|trace)(?:\s{2,20}|\s(?=[\-\[]))/uy;
 
 /** Prefixes can be stacked, so they are stripped in several passes. */
 const maxPrefixPasses = 8;
@@ -214,7 +214,7 @@ const skipMatch = (pattern: RegExp, text: string, offset: number): number => {
 
 /** Fast path: most error messages start with a lowercase word that cannot be a prefix. */
 const possiblePrefixPattern =
-	/^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/v;
+	/^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/u;
 
 /** An entry header is stronger evidence of a new entry than a log level. */
 const pickStrongerMarker = (a: LogEntryMarker | null, b: LogEntryMarker | null): LogEntryMarker | null =>
@@ -249,7 +249,7 @@ export const stripLogPrefixes = (
 		entryMarker = pickStrongerMarker(entryMarker, skipped.opens);
 	}
 
-	if (offset > 0 && /\d/v.test(line.slice(0, offset))) {
+	if (offset > 0 && /\d/u.test(line.slice(0, offset))) {
 		const end = skipMatch(lowercaseLevelPattern, line, offset);
 		entryMarker = end > offset ? pickStrongerMarker(entryMarker, 'level') : entryMarker;
 		offset = end;

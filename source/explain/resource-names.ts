@@ -134,7 +134,7 @@ const resolveCapturedVersion = ({kind: kindName, version: apiVersion}: CaptureGr
 const resolveCapturedResource = ({resource}: CaptureGroups): ParsedGroupKind => resolveResourceName(resource!);
 
 const createMentionFormat = (source: string, read: MentionFormat['read']): MentionFormat => ({
-	pattern: new RegExp(source, 'gv'),
+	pattern: new RegExp(source, 'gu'),
 	read,
 });
 
@@ -240,7 +240,7 @@ const mentionFormats: readonly MentionFormat[] = [
 ];
 
 /** Argo CD's error for a missing CRD gives the kind separately from `requested resource NS/NAME`. */
-const argoMissingKindPattern = /could\s+not\s+find\s+(?<group>[\-.0-9a-z]{1,253})\/(?<kind>[A-Z]\w{1,62})\s+for/v;
+const argoMissingKindPattern = /could\s+not\s+find\s+(?<group>[\-.0-9a-z]{1,253})\/(?<kind>[A-Z]\w{1,62})\s+for/u;
 
 const fillInArgoKind = (text: string, read: ParsedGroupKind): ParsedGroupKind => {
 	const groups = read.kind === '' ? argoMissingKindPattern.exec(text)?.groups : undefined;
@@ -260,7 +260,7 @@ const matchMentions = (text: string, pattern: RegExp, read: MentionFormat['read'
 		.toArray();
 
 const matchLogField = (text: string, key: string): RegExpExecArray | null =>
-	new RegExp(String.raw`\b${key}="?(?<value>[^\s,"']{1,253})`, 'v').exec(text);
+	new RegExp(String.raw`\b${key}="?(?<value>[^\s,"']{1,253})`, 'u').exec(text);
 
 /** Matches logger fields in any order: `kind=Deployment name=x namespace=y`. */
 const findMentionInLogFields = (text: string): readonly ResourceMention[] => {
@@ -270,7 +270,7 @@ const findMentionInLogFields = (text: string): readonly ResourceMention[] => {
 		: [
 				{
 					...resolveKindName(kindField.groups!['value']!, null),
-					name: nameField.groups!['value']!.replace(/[,:]$/v, ''),
+					name: nameField.groups!['value']!.replace(/[,:]$/u, ''),
 					namespace: matchLogField(text, 'namespace')?.groups!['value'] ?? null,
 					from: Math.min(kindField.index, nameField.index),
 					to: Math.max(kindField.index, nameField.index) + 1,

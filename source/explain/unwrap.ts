@@ -14,30 +14,30 @@ const commonTerminalWidths: ReadonlySet<number> = new Set([80, 100, 120, 132, 16
 /** True if the last quote is unclosed and no whitespace follows it. */
 const endsInsideQuotedName = (before: string): boolean => {
 	const quote = before.lastIndexOf('"');
-	return quote !== -1 && before.match(/"/gv)!.length % 2 === 1 && !/\s/v.test(before.slice(quote));
+	return quote !== -1 && before.match(/"/gu)!.length % 2 === 1 && !/\s/u.test(before.slice(quote));
 };
 
 /** Punctuation that cannot start a word, and so must continue the previous line. */
-const continuationStartPattern = /^(?:[\),.:;\]]|[\-\/]\w|"(?:[\s\),.:;]|$))/v;
+const continuationStartPattern = /^(?:[\),.:;\]]|[\-\/]\w|"(?:[\s\),.:;]|$))/u;
 
 /**
  * A line that ends mid-token: after a separator, or in a field path or service account name whose colon is still to
  * come.
  */
-const unfinishedTokenPattern = /\w[\-.\/]$|\bis invalid:\s+[\w.\[\]]+$|\bservice\s+account\s+[^\s:]+$/v;
+const unfinishedTokenPattern = /\w[\-.\/]$|\bis invalid:\s+[\w.\[\]]+$|\bservice\s+account\s+[^\s:]+$/u;
 
 const isKindSplitAcrossLines = (before: string, next: string): boolean => {
-	const begin = /^\w+/v.exec(next)?.[0] ?? '';
-	const end = before.slice(-60).split(/\W/v).at(-1)!;
+	const begin = /^\w+/u.exec(next)?.[0] ?? '';
+	const end = before.slice(-60).split(/\W/u).at(-1)!;
 	return end !== '' && begin !== '' && isBuiltInKindName(end + begin) && !isBuiltInKindName(begin);
 };
 
 const isWordSplitAcrossLines = (before: string, next: string): boolean =>
 	continuationStartPattern.test(next) ||
-	(unfinishedTokenPattern.test(before) && /^[0-9A-Z\[a-z]/v.test(next)) ||
-	(/\bresource\s+[A-Z]\w*\/\S+$/v.test(before) &&
-		/^[0-9a-z]/v.test(next) &&
-		!/^(?:not\s+ready|still\s+exists)/v.test(next)) ||
+	(unfinishedTokenPattern.test(before) && /^[0-9A-Z\[a-z]/u.test(next)) ||
+	(/\bresource\s+[A-Z]\w*\/\S+$/u.test(before) &&
+		/^[0-9a-z]/u.test(next) &&
+		!/^(?:not\s+ready|still\s+exists)/u.test(next)) ||
 	isKindSplitAcrossLines(before, next);
 
 /**
@@ -74,28 +74,28 @@ type SegmentBreak = 'line' | 'wrap' | 'either' | 'cut' | 'end';
  * Helm and the API server.
  */
 const continuationLinePattern =
-	/^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|\[map\[|doesn't match \$setElementOrder|executing "[^"]{1,400}" at <)/v;
+	/^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|\[map\[|doesn't match \$setElementOrder|executing "[^"]{1,400}" at <)/u;
 
 /** Lines that continue the previous message only if they have no log level prefix. */
-const possibleContinuationPattern = /^(?:- |\+ \s|are the ways|If you intend|@@)/v;
+const possibleContinuationPattern = /^(?:- |\+ \s|are the ways|If you intend|@@)/u;
 
-const fieldErrorLinePattern = /^\.[a-z][^\s:]{0,400}: /v;
+const fieldErrorLinePattern = /^\.[a-z][^\s:]{0,400}: /u;
 
-const listIntroductionPattern = /(?:\berrors?|occurred|chart\(s\)|\busing [\w\-.\/]{1,253}):$/v;
+const listIntroductionPattern = /(?:\berrors?|occurred|chart\(s\)|\busing [\w\-.\/]{1,253}):$/u;
 
 const messageStartPattern =
-	/^(?:Error\b|FATAL|panic:|Warning\b|(?:Upgrade|Rollback|Release) "|Helm (?:install|upgrade|rollback|uninstall|test)|UPGRADE FAILED|INSTALLATION FAILED|[$+] |NAME:|STATUS:|LAST DEPLOYED|NAMESPACE:|REVISION:|TEST SUITE:|helm_release\.|with helm_release|on \S+\.tf line|make(?:\[\d+\])?:|npm |["']?(?:reason|status|type|message|lastTransitionTime|lastUpdateTime|observedGeneration|conditions|phase)["']?:(?:\s|$))/v;
+	/^(?:Error\b|FATAL|panic:|Warning\b|(?:Upgrade|Rollback|Release) "|Helm (?:install|upgrade|rollback|uninstall|test)|UPGRADE FAILED|INSTALLATION FAILED|[$+] |NAME:|STATUS:|LAST DEPLOYED|NAMESPACE:|REVISION:|TEST SUITE:|helm_release\.|with helm_release|on \S+\.tf line|make(?:\[\d+\])?:|npm |["']?(?:reason|status|type|message|lastTransitionTime|lastUpdateTime|observedGeneration|conditions|phase)["']?:(?:\s|$))/u;
 
-const keyedListItemPattern = /^- [\w.]{1,200}: /v;
+const keyedListItemPattern = /^- [\w.]{1,200}: /u;
 
 /** Lines that continue a message after a blank line. */
-const continuationAfterBlankPattern = /^(?:ensure CRDs|resource [A-Z]\w{0,62}\/)/v;
+const continuationAfterBlankPattern = /^(?:ensure CRDs|resource [A-Z]\w{0,62}\/)/u;
 
 const isContinuationLine = ({text, opens}: LogSegment, above: LogSegment): boolean =>
 	continuationLinePattern.test(text) ||
 	listIntroductionPattern.test(above.text) ||
 	(fieldErrorLinePattern.test(text) && fieldErrorLinePattern.test(above.text)) ||
-	(keyedListItemPattern.test(text) && /^- |:$/v.test(above.text)) ||
+	(keyedListItemPattern.test(text) && /^- |:$/u.test(above.text)) ||
 	(possibleContinuationPattern.test(text) && opens === null);
 
 /** A blank line ends a message unless a known continuation follows it. */

@@ -94,7 +94,7 @@ function getState(object: ApiObject, failure: Condition | null, failedAttempts: 
 	}
 
 	// The failure counts of an earlier spec remain until the controller has loaded the new chart and values.
-	if (failure.type === 'Ready' && !/^(?:Install|Upgrade|Test|Rollback|Uninstall)/v.test(failure.reason)) {
+	if (failure.type === 'Ready' && !/^(?:Install|Upgrade|Test|Rollback|Uninstall)/u.test(failure.reason)) {
 		return 'blocked';
 	}
 

@@ -77,7 +77,7 @@ function describeRun({memoryLimit}: ContainerContext, run: ContainerRun): string
  * only in an event.
  */
 const imageErrorPrefixPattern =
-	/^(?:Back-off pulling image|Failed to pull image|Failed to apply default image tag|Failed to inspect image) "[^"]*"(?:: )?|^(?:ErrImagePull|ImageInspectError|RegistryUnavailable|InvalidImageName|SignatureValidationFailed): /v;
+	/^(?:Back-off pulling image|Failed to pull image|Failed to apply default image tag|Failed to inspect image) "[^"]*"(?:: )?|^(?:ErrImagePull|ImageInspectError|RegistryUnavailable|InvalidImageName|SignatureValidationFailed): /u;
 
 const extractImagePullCause = (message: string): string => {
 	let cause = message;
@@ -93,13 +93,13 @@ const extractImagePullCause = (message: string): string => {
 const findImagePullCause = (waitingMessage: string, events: readonly EventRecord[]): string =>
 	[
 		waitingMessage,
-		...events.map(({message}) => message).filter(text => /^Failed to (?:pull|apply|inspect)/v.test(text)),
+		...events.map(({message}) => message).filter(text => /^Failed to (?:pull|apply|inspect)/u.test(text)),
 	]
 		.map(message => extractImagePullCause(message))
 		.find(cause => cause !== '') ?? '';
 
-const imagePullReasonPattern = /Image|Registry|Signature/v;
-const startFailureReasonPattern = /.Error$|CannotRun/v;
+const imagePullReasonPattern = /Image|Registry|Signature/u;
+const startFailureReasonPattern = /.Error$|CannotRun/u;
 const permanentReasons = new Set(['InvalidImageName', 'ErrImageNeverPull', 'CreateContainerConfigError']);
 
 /** A crash within this window is reported even if the container is ready again. */
@@ -139,7 +139,7 @@ function classifyLastRun(container: ContainerContext): PodProblem {
 }
 
 const describeProbeFailure = ({reason, detail = ''}: PodProblem): string | null =>
-	reason === 'Unhealthy' ? detail.replace(/^[A-Z]/v, letter => letter.toLowerCase()) : null;
+	reason === 'Unhealthy' ? detail.replace(/^[A-Z]/u, letter => letter.toLowerCase()) : null;
 
 function evaluateWaitingContainer(container: ContainerContext): PodDiagnosis {
 	const {title, spec, status, events, restarts, lastRun} = container;

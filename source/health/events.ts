@@ -59,7 +59,7 @@ export const parseEvent = (event: ApiObject): EventRecord => {
 		...getLatestEventTime(event),
 		about: target,
 		container:
-			/^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/v.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
+			/^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/u.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
 			null,
 	};
 };
@@ -101,12 +101,12 @@ const stripResourceName = (text: string, name: string): string =>
 		? text
 		: text
 				.split(name)
-				.map((part, index) => (index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')))
+				.map((part, index) => (index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/u, '')))
 				.join('');
 
 /** Omits the resource name and UID, so the same warning from several replicas has the same key. */
 const getDeduplicationKey = ({about: involvedObject, reason, message}: EventRecord): string => {
-	const baseMessage = message.replace(/^\(combined from similar events\): /v, '');
+	const baseMessage = message.replace(/^\(combined from similar events\): /u, '');
 	return JSON.stringify([
 		involvedObject.kind,
 		reason,

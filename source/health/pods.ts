@@ -135,7 +135,7 @@ const blocksInitialization = ({role, status}: ContainerContext): boolean =>
 /** Volume and network errors of a container that is waiting to be created appear only in events. */
 function applySetupWarnings(diagnosis: PodDiagnosis, events: readonly EventRecord[]): PodDiagnosis {
 	const relevant = events.filter(({reason}) =>
-		/^Failed(?:Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|^NetworkNotReady/v.test(
+		/^Failed(?:Mount|AttachVolume|MapVolume|CreatePodSandBox|PrepareDynamicResources)|^NetworkNotReady/u.test(
 			reason,
 		),
 	);
@@ -147,8 +147,8 @@ function applySetupWarnings(diagnosis: PodDiagnosis, events: readonly EventRecor
 
 	const {reason, message} = event;
 	// A missing volume source must be created by someone. Other errors may clear on retry.
-	const isMissing = reason === 'FailedMount' && /not found|non-existent|doesn't exist|does not exist/iv.test(message);
-	const volumeCode = /Multi-Attach|Waiting for detach|already (?:used by|exclusively attached)/v.test(message)
+	const isMissing = reason === 'FailedMount' && /not found|non-existent|doesn't exist|does not exist/iu.test(message);
+	const volumeCode = /Multi-Attach|Waiting for detach|already (?:used by|exclusively attached)/u.test(message)
 		? 'multi-attach'
 		: 'mount-failed';
 	const isRepeated = relevant.reduce((sum, {count}) => sum + count, 0) >= minRepeatedFailures;
@@ -158,7 +158,7 @@ function applySetupWarnings(diagnosis: PodDiagnosis, events: readonly EventRecor
 		isDefinite: isMissing,
 		reason: joinReasons(diagnosis.reason, formatStatusReason('', event)),
 		problem: {
-			code: /Mount|Volume/v.test(reason) ? volumeCode : 'pod-sandbox',
+			code: /Mount|Volume/u.test(reason) ? volumeCode : 'pod-sandbox',
 			reason,
 			detail: message,
 			...(isRepeated && {graceEndsAt: 0}),

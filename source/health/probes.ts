@@ -117,7 +117,7 @@ export function findFatalProbe(container: ContainerContext, run: ContainerRun): 
 
 /** Whether waiting cannot help, because the application answers and rejects the probe, or the probe cannot work. */
 export function isProbeMisconfigured({spec}: ContainerContext, {type, message, count}: ProbeFailure): boolean {
-	const isRejected = /statuscode: (?:40\d|500)|HTTPS client|malformed HTTP|not found|strconv/v.test(message);
+	const isRejected = /statuscode: (?:40\d|500)|HTTPS client|malformed HTTP|not found|strconv/u.test(message);
 	const isUndeclaredPort =
 		message.includes('refused') && (getProbePort(spec, type)?.declaredInstead ?? null) !== null;
 	return (isRejected || isUndeclaredPort) && count >= getProbeTiming(spec, type).threshold;

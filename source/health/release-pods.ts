@@ -180,7 +180,7 @@ export async function* listReleaseEvents(
 	const isDeletedPod = ({kind, namespace, name}: EventTarget): boolean =>
 		kind === 'Pod' &&
 		['Job', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].some(owner =>
-			keys.has(toKey({kind: owner, namespace, name: name.replace(/-(?:[\da-z]{5}|\d+)$/v, '')})),
+			keys.has(toKey({kind: owner, namespace, name: name.replace(/-(?:[\da-z]{5}|\d+)$/u, '')})),
 		);
 	const events = await listRelated(session.cluster, targets, ['events'], signal);
 	const items = events

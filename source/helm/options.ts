@@ -1,5 +1,5 @@
 /** Matches Helm's error when a wait or hook times out (`pkg/kube`; verified on 3.22.0 and 4.3.1). */
-export const helmTimeoutPattern = /timed out waiting for the condition|context deadline exceeded/v;
+export const helmTimeoutPattern = /timed out waiting for the condition|context deadline exceeded/u;
 
 /** Helm 4's wait strategies. Helm 3's `--wait` is equivalent to `legacy`. */
 export const waitStrategies = ['watcher', 'hookOnly', 'legacy', 'ordered'] as const;

@@ -74,7 +74,7 @@ export type OutputFile = {
 /**
  * `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent.
  */
-const outputNamePattern = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/v;
+const outputNamePattern = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/u;
 
 /** Keeps the logs of runs in the same second apart. */
 let runCount = 0;
@@ -84,7 +84,7 @@ const openRuns = new Set<string>();
 
 const stripPidSuffix = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
-const formatFileTimestamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gv, '');
+const formatFileTimestamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gu, '');
 
 /**
  * Creates a file for Helm's output (mode 0600, directories 0700). Its name contains our process ID until Helm's is
@@ -170,7 +170,7 @@ const listOutputs = async (folder: string): Promise<readonly OutputFileInfo[]> =
 						{
 							file: path.join(folder, name),
 							started: Date.parse(
-								time.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/v, '$1-$2-$3T$4:$5:$6Z'),
+								time.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/u, '$1-$2-$3T$4:$5:$6Z'),
 							),
 							parentPid: parent === undefined ? undefined : Number(parent),
 							pid: pid === undefined ? null : Number(pid),
@@ -192,7 +192,7 @@ const isRunning = async (pid: number, seenAt: number): Promise<boolean> => {
 	}
 
 	// In a container without an init process, an orphan that has exited stays a zombie.
-	return !/^State:\s+Z/mv.test(await readFile(`/proc/${pid}/status`, 'utf8').catch(() => ''));
+	return !/^State:\s+Z/mu.test(await readFile(`/proc/${pid}/status`, 'utf8').catch(() => ''));
 };
 
 const isHelmRunning = async ({file, pid}: OutputFileInfo): Promise<boolean> => {

@@ -18,7 +18,7 @@ type LocalHelm = {
 };
 
 const classifyHelmError = (message: string): AppErrorCode => {
-	if (/cluster unreachable/iv.test(message)) {
+	if (/cluster unreachable/iu.test(message)) {
 		return 'unreachable';
 	}
 
@@ -53,7 +53,7 @@ export const captureHelm = async (
 	}
 
 	const message =
-		/^Error: (?:(?:UPGRADE|INSTALLATION) FAILED: )?(?<text>.+)/msv.exec(result.stderr)?.groups?.['text'] ??
+		/^Error: (?:(?:UPGRADE|INSTALLATION) FAILED: )?(?<text>.+)/msu.exec(result.stderr)?.groups?.['text'] ??
 		`${result.stderr} (exit status ${result.exitCode ?? result.signal ?? result.code})`;
 	return fail(classifyHelmError(message), `Helm failed: ${message.trim()}`);
 };

@@ -23,7 +23,7 @@ export type Workspace = {
 
 /** Chart file names are untrusted: anyone who can write the release record controls them. */
 export const isSafeFileName = (name: string): boolean =>
-	!/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
+	!/[\p{Control}\\]/u.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
 
 const maxConcurrentWrites = 32;
 

@@ -167,9 +167,9 @@ const splitLogLines = (text: string): readonly string[] =>
 	text === ''
 		? []
 		: text
-				.replace(/\n$/v, '')
+				.replace(/\n$/u, '')
 				.split('\n')
-				.map(line => line.replace(/\r$/v, ''));
+				.map(line => line.replace(/\r$/u, ''));
 
 /**
  * Returns the tail of a container's log, oldest line first, or null if there is no log.

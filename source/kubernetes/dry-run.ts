@@ -15,7 +15,7 @@ type ApplyRejection = Extract<DryRunApplyResult, {readonly kind: 'refused'}>;
  * 1.37.2).
  */
 const applyConflictPattern =
-	/^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/v;
+	/^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/u;
 
 /** Go quotes strings as JSON does, except for control characters, which field manager names cannot contain. */
 const unquoteGoString = (text: string): string => {
@@ -50,7 +50,7 @@ const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readon
  * "deployments" in API group "apps" in the namespace "shop"`.
  */
 export const parseMissingPermission = (message: string): string | null => {
-	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/v.exec(
+	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/u.exec(
 		message,
 	)?.groups;
 	return groups === undefined
@@ -65,10 +65,10 @@ export const parseMissingPermission = (message: string): string | null => {
  * 400 or any status the webhook chooses, and a schema violation is 500.
  */
 const applyErrorCodesByMessage: ReadonlyArray<readonly [pattern: RegExp, code: ApplyRejection['code']]> = [
-	[/ does not support dry run/v, 'dry-run-forbidden'],
-	[/^admission webhook ".*" denied the request/v, 'forbidden'],
-	[/: ValidatingAdmissionPolicy '.*' denied request/v, 'forbidden'],
-	[/^failed to create typed patch object /v, 'invalid'],
+	[/ does not support dry run/u, 'dry-run-forbidden'],
+	[/^admission webhook ".*" denied the request/u, 'forbidden'],
+	[/: ValidatingAdmissionPolicy '.*' denied request/u, 'forbidden'],
+	[/^failed to create typed patch object /u, 'invalid'],
 ];
 
 const applyErrorCodesByStatus: ReadonlyMap<number, ApplyRejection['code']> = new Map([

@@ -3,11 +3,11 @@ import {stripControlCharacters} from '../shared/safe-text.ts';
 import type {LogQuery} from './types.ts';
 
 /** The kubelet always prints nine decimals, which sets its timestamps apart from those of most applications. */
-const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+\-]\d\d:\d\d)(?: |$)/v;
+const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+\-]\d\d:\d\d)(?: |$)/u;
 
 /** The kubelet sends status 200 before it opens the log, so its own errors arrive as the body. */
 export const kubeletLogErrorPattern =
-	/^(?:unable to retrieve container logs for |failed to (?:try resolving symlinks in path|open log file) "\/var\/log\/pods)/v;
+	/^(?:unable to retrieve container logs for |failed to (?:try resolving symlinks in path|open log file) "\/var\/log\/pods)/u;
 
 /** `time` is in milliseconds since the epoch, or null if the log was saved without timestamps. */
 export type LogLine = {readonly time: number | null; readonly text: string};

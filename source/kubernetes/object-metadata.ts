@@ -14,7 +14,7 @@ import {
  * servers number them the same way.
  */
 export const compareResourceVersions = (left: string | null, right: string | null): number | null => {
-	if (left === null || right === null || !/^\d+$/v.test(left) || !/^\d+$/v.test(right)) {
+	if (left === null || right === null || !/^\d+$/u.test(left) || !/^\d+$/u.test(right)) {
 		return null;
 	}
 

@@ -7,10 +7,10 @@ import type {ServedKind} from './types.ts';
  * (apimachinery's `ValidatePathSegmentName`).
  */
 export const isPathSegment = (name: string): boolean =>
-	name !== '' && name !== '.' && name !== '..' && !/[%\/]/v.test(name);
+	name !== '' && name !== '.' && name !== '..' && !/[%\/]/u.test(name);
 
 /** Every valid release name is also a valid label value. */
-export const isLabelValue = (value: string): boolean => /^(?:[0-9a-z](?:[\w\-.]{0,61}[0-9a-z])?)?$/iv.test(value);
+export const isLabelValue = (value: string): boolean => /^(?:[0-9a-z](?:[\w\-.]{0,61}[0-9a-z])?)?$/iu.test(value);
 
 /** A served kind and a namespace. The namespace is null for all namespaces or a cluster-scoped kind. */
 export type ResourceCollection = {readonly served: ServedKind; readonly namespace: string | null};

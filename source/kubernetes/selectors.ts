@@ -22,9 +22,9 @@ const createLabelPredicate =
 	object =>
 		matchesRequirement({key, operator, values}, getLabels(object));
 
-const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
-const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
-const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/v;
+const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/u;
+const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/u;
+const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/u;
 
 const parseLabelTerm = (term: string): ObjectPredicate | null => {
 	const setMatch = setTermPattern.exec(term)?.groups;
@@ -61,7 +61,7 @@ const getSelectorFieldValue = (object: ApiObject, keys: readonly string[]): stri
 };
 
 const parseFieldTerm = (term: string): ObjectPredicate | null => {
-	const equalityMatch = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/v.exec(term)?.groups;
+	const equalityMatch = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/u.exec(term)?.groups;
 	return equalityMatch === undefined
 		? null
 		: object =>

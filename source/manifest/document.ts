@@ -39,7 +39,7 @@ const checkInteger = allowMissing((value, path) =>
 );
 
 const rfc3339Pattern =
-	/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)$/v;
+	/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)$/u;
 const checkTimestamp = allowMissing((value, path) =>
 	typeof value === 'string' && rfc3339Pattern.test(value)
 		? []
@@ -259,7 +259,7 @@ export const flattenResourceList = (
 		: [];
 };
 
-const surrogateEscapePattern = /\\u[Dd][89A-Fa-f]/v;
+const surrogateEscapePattern = /\\u[Dd][89A-Fa-f]/u;
 
 /** A JSON reviver that replaces lone surrogates, as Go does. */
 const replaceLoneSurrogates = (_key: string, value: unknown): unknown =>
@@ -271,7 +271,7 @@ const replaceLoneSurrogates = (_key: string, value: unknown): unknown =>
  * Returns undefined for any other document and for invalid JSON.
  */
 const parseLeadingJson = ({text, isFirst}: RawDocument): JsonValue | undefined => {
-	if (!isFirst || !/^\s*\{/v.test(text)) {
+	if (!isFirst || !/^\s*\{/u.test(text)) {
 		return undefined;
 	}
 
@@ -295,5 +295,5 @@ export function parseRawDocument(rawDocument: RawDocument): HelmYamlResult {
 
 	return parsed.ok
 		? {...parsed, value: json}
-		: {ok: true, value: json, start: rawDocument.text.search(/\S/v), locations: null, rounded: [], ambiguous: []};
+		: {ok: true, value: json, start: rawDocument.text.search(/\S/u), locations: null, rounded: [], ambiguous: []};
 }

@@ -8,7 +8,7 @@ import type {RawDocument} from './types.ts';
 
 /** Whether a string needs no quotes in either block or flow context. For example, `y` needs them in Helm's YAML 1.1. */
 const isSafeUnquoted = (text: string): boolean => {
-	if (!/^[\w.][\w\-.\/]*$/v.test(text)) {
+	if (!/^[\w.][\w\-.\/]*$/u.test(text)) {
 		return false;
 	}
 
@@ -22,7 +22,7 @@ const writeScalar = (value: JsonValue, originalText: string): string => {
 		return JSON.stringify(value);
 	}
 
-	if (originalText.startsWith("'") && !/\p{Control}/v.test(value)) {
+	if (originalText.startsWith("'") && !/\p{Control}/u.test(value)) {
 		return `'${value.replaceAll("'", "''")}'`;
 	}
 
@@ -37,11 +37,11 @@ type YamlSource = {readonly text: string; readonly locations: YamlRangeMap};
 /** Returns the offset after the key's colon, or null if there is none, as with a key on its own line. */
 const findValueOffset = (text: string, {start, end}: YamlRange): number | null => {
 	const entry = text.slice(start, end);
-	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/v.exec(entry) ?? /^[^\n]*?:(?=[\s,\[\]\{\}]|$)/v.exec(entry);
+	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/u.exec(entry) ?? /^[^\n]*?:(?=[\s,\[\]\{\}]|$)/u.exec(entry);
 	return key === null ? null : start + key[0].length;
 };
 
-const isFlowMappingStart = (text: string, first: number): boolean => /\{\s*$/v.test(text.slice(0, first));
+const isFlowMappingStart = (text: string, first: number): boolean => /\{\s*$/u.test(text.slice(0, first));
 
 /** Inserts a key before the first entry of a mapping, with the same indentation. */
 const buildInsertEdit = ({text}: YamlSource, first: YamlRange, key: string, value: JsonValue): TextEdit => {
@@ -71,7 +71,7 @@ const buildRemoveEdit = (ranges: readonly YamlRange[], removed: YamlRange): Text
 
 const buildReplaceEdit = ({text}: YamlSource, {start, end}: YamlRange, desired: JsonValue): TextEdit => {
 	const old = text.slice(start, end);
-	const blank = /^\s*/v.exec(old)![0];
+	const blank = /^\s*/u.exec(old)![0];
 	const value = isMapping(desired) || isList(desired) ? JSON.stringify(desired) : writeScalar(desired, old.trim());
 	// A value that was on separate lines moves onto the line of its key.
 	return blank === '' || blank.includes('\n')

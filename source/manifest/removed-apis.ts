@@ -101,7 +101,7 @@ export const isRemovedBuiltInApi = (kind: KindVersion): boolean => replacementVe
 
 /** Orders `v1`, `v2beta1`, `v1beta2`, `v1alpha1`, as the API server prioritizes CRD versions. */
 const getVersionPriority = (apiVersion: string): readonly number[] => {
-	const found = /(?:^|\/)v(?<major>\d+)(?:(?<stage>alpha|beta)(?<minor>\d+))?$/v.exec(apiVersion)?.groups;
+	const found = /(?:^|\/)v(?<major>\d+)(?:(?<stage>alpha|beta)(?<minor>\d+))?$/u.exec(apiVersion)?.groups;
 	return found === undefined
 		? [-1, 0, 0]
 		: [

@@ -16,8 +16,8 @@ import type {ManifestDocument, ManifestError, ManifestErrorCode, RawDocument} fr
 
 // `^` with the m flag would also match after U+2028 or a lone carriage return, which Helm does not treat as line
 // breaks.
-const documentSeparatorPattern = /---(?<![^\n]---)[\t ]*/gv;
-const commentLinePattern = /^\s*#/v;
+const documentSeparatorPattern = /---(?<![^\n]---)[\t ]*/gu;
+const commentLinePattern = /^\s*#/u;
 
 const hasInlineContent = (rest: string): boolean => rest.trim() !== '' && !commentLinePattern.test(rest);
 
@@ -192,7 +192,7 @@ const listValueWarnings = (
 };
 
 const findSourceTemplate = (text: string): string | null =>
-	/^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
+	/^# Source: (?<path>.*\S)/mu.exec(text)?.groups?.['path'] ?? null;
 
 const notAResourceError: HeaderError = {
 	code: 'not-an-object',
@@ -336,7 +336,7 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 	if (!parsed.ok) {
 		const message = `This document is not valid YAML: ${parsed.message}.`;
 		return [
-			buildManifestDocument(context, rawDocument.text.search(/\S/v), {
+			buildManifestDocument(context, rawDocument.text.search(/\S/u), {
 				content: 'faulty',
 				value: null,
 				faults: [{code: 'not-yaml', message, ...context.at(parsed.offset)}],

@@ -17,11 +17,11 @@ export type KeyMatch = {readonly start: number; readonly end: number; readonly f
 /** In annotations, `checksum/NAME` holds a digest and `DOMAIN/NAME-secret` holds the name of a Secret. */
 const adjustAnnotationSensitivity = (text: string, start: number, sensitivity: KeySensitivity): KeySensitivity => {
 	const before = text[start - 1] === '/' ? text.slice(Math.max(0, start - 80), start) : '';
-	if (/checksums?\/$/v.test(before)) {
+	if (/checksums?\/$/u.test(before)) {
 		return 'none';
 	}
 
-	return sensitivity === 'ambiguous' && /[\w\-]\.[a-z]{2,}\/$/v.test(before) ? 'reference' : sensitivity;
+	return sensitivity === 'ambiguous' && /[\w\-]\.[a-z]{2,}\/$/u.test(before) ? 'reference' : sensitivity;
 };
 
 const expandKeyMatch = (text: string, index: number, length: number): KeyMatch => {
@@ -35,7 +35,7 @@ const expandKeyMatch = (text: string, index: number, length: number): KeyMatch =
 		end++;
 	}
 
-	const name = text.slice(start, end).replaceAll(/^[\-.]{1,9}|[\-.]{1,9}$/gv, '');
+	const name = text.slice(start, end).replaceAll(/^[\-.]{1,9}|[\-.]{1,9}$/gu, '');
 	return {start, end, found: adjustAnnotationSensitivity(text, start, getKeySensitivity(name))};
 };
 
@@ -91,22 +91,22 @@ export const findClosingQuote = (text: string, start: number, opener: string): n
 };
 
 /** Matches the separator in `name: value`, `"name": value`, `name = value` and `name => value`. */
-const assignmentSeparatorPattern = /\\{0,7}["'`]?\]?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/vy;
+const assignmentSeparatorPattern = /\\{0,7}["'`]?\]?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/uy;
 /** Matches the verb in `your password is hunter2`. */
-const proseSeparatorPattern = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S*\d)/vy;
+const proseSeparatorPattern = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S*\d)/uy;
 /** Matches the space in a config directive such as `password "value"`. */
-const directiveSeparatorPattern = /[\t ]{1,20}(?=["']?[^\s"']{3,200}["']?;?[\t ]{0,20}(?:\r?\n|$))/vy;
-const shellDefaultSeparatorPattern = /:?[\-=]/vy;
+const directiveSeparatorPattern = /[\t ]{1,20}(?=["']?[^\s"']{3,200}["']?;?[\t ]{0,20}(?:\r?\n|$))/uy;
+const shellDefaultSeparatorPattern = /:?[\-=]/uy;
 /** Matches the gap in `"name": "DB_PASSWORD", "value": "…"`, including its YAML, XML attribute and Go struct forms. */
-const nameValueSeparatorPattern = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/vy;
+const nameValueSeparatorPattern = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/uy;
 /** Matches the gap in `--name value`, also when they are separate list items. */
 const flagSeparatorPattern =
-	/[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/vy;
-const xmlTagEndPattern = /(?:\s[^\n<>]{0,200})?>/vy;
+	/[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/uy;
+const xmlTagEndPattern = /(?:\s[^\n<>]{0,200})?>/uy;
 /** Matches the text between a field path and the rejected value in an API validation error. */
 const fieldErrorSeparatorPattern =
-	/\]?(?:\.value)?:? (?:(?:Invalid|Unsupported|Duplicate|Forbidden) value|Required value): (?=[\d"])/vy;
-const applyErrorSeparatorPattern = /\\{0,7}["']?\]?(?:\.value)?:? expected \w+, got &?(?:value\.)?\w+\{Value:/vy;
+	/\]?(?:\.value)?:? (?:(?:Invalid|Unsupported|Duplicate|Forbidden) value|Required value): (?=[\d"])/uy;
+const applyErrorSeparatorPattern = /\\{0,7}["']?\]?(?:\.value)?:? expected \w+, got &?(?:value\.)?\w+\{Value:/uy;
 
 /** Matches a sticky pattern at `offset` and returns the end of the match, or -1. */
 export const findMatchEnd = (pattern: RegExp, text: string, offset: number): number => {
@@ -115,7 +115,7 @@ export const findMatchEnd = (pattern: RegExp, text: string, offset: number): num
 };
 
 /** Matches line prefixes that indicate a config file assignment rather than prose. */
-const assignmentLinePrefixPattern = /(?:^|\n)[\t ]*(?:(?:[#+\-;]|\/\/|export|set|ENV|ARG|declare -x)[\t ]+)*["']?$/v;
+const assignmentLinePrefixPattern = /(?:^|\n)[\t ]*(?:(?:[#+\-;]|\/\/|export|set|ENV|ARG|declare -x)[\t ]+)*["']?$/u;
 
 /** Whether only indentation, list markers or keywords such as `export` precede `start` on its line. */
 export const isAtLineStart = (text: string, start: number): boolean => {

@@ -27,34 +27,34 @@ const proseWords = parseWordSet(`
 
 /** Whether the text reads as a sentence rather than a value. */
 const isProse = (line: string): boolean =>
-	/\s/v.test(line) &&
+	/\s/u.test(line) &&
 	line
 		.toLowerCase()
-		.split(/\s+/v)
-		.some(bareWord => proseWords.has(bareWord.replace(/^\(|[\),.:;]{1,3}$/v, '')));
+		.split(/\s+/u)
+		.some(bareWord => proseWords.has(bareWord.replace(/^\(|[\),.:;]{1,3}$/u, '')));
 
 const findValueLineEnd = (text: string, start: number): number => {
 	const end = text.indexOf('\n', start);
 	return end === -1 ? text.length : end;
 };
 
-const openingQuotePattern = /\\{0,7}["'`]/vy;
-const blockIndicatorPattern = /[>\|][+\-]?\d?[\t ]*(?:#[^\n]*)?\n/vy;
-const xmlContentPattern = /[^<>]{0,4000}/vy;
+const openingQuotePattern = /\\{0,7}["'`]/uy;
+const blockIndicatorPattern = /[>\|][+\-]?\d?[\t ]*(?:#[^\n]*)?\n/uy;
+const xmlContentPattern = /[^<>]{0,4000}/uy;
 
 // Nothing follows the repeated group, so the pattern cannot backtrack into it.
 
-const bareWord = /(?:\$\([^\n\)]{0,300}\)|\$?\{[^\n\}]{0,300}\}{1,2}|<[^\n<>]{0,300}>|[^\s"\u{26}'\),;<>\\\]`\}])+/vy;
+const bareWord = /(?:\$\([^\n\)]{0,300}\)|\$?\{[^\n\}]{0,300}\}{1,2}|<[^\n<>]{0,300}>|[^\s"\u{26}'\),;<>\\\]`\}])+/uy;
 
 /** Reads a YAML block scalar: the lines indented deeper than its key. */
 const readAssignedBlock = (text: string, name: number, start: number): AssignedValue | null => {
 	const lineStart = text.lastIndexOf('\n', name - 1) + 1;
-	const indentation = /^[\t ]*(?:- +)*/v.exec(text.slice(lineStart, lineStart + 200))?.[0].length ?? 0;
+	const indentation = /^[\t ]*(?:- +)*/u.exec(text.slice(lineStart, lineStart + 200))?.[0].length ?? 0;
 	let end = start;
 	for (let offset = start; offset < text.length;) {
 		const lineEnd = findValueLineEnd(text, offset);
 		const line = text.slice(offset, lineEnd);
-		if (line.trim() !== '' && (/^\s*/v.exec(line)?.[0].length ?? 0) <= indentation) {
+		if (line.trim() !== '' && (/^\s*/u.exec(line)?.[0].length ?? 0) <= indentation) {
 			break;
 		}
 
@@ -65,7 +65,7 @@ const readAssignedBlock = (text: string, name: number, start: number): AssignedV
 		offset = lineEnd + 1;
 	}
 
-	const from = start + (/^\s*/v.exec(text.slice(start, end))?.[0].length ?? 0);
+	const from = start + (/^\s*/u.exec(text.slice(start, end))?.[0].length ?? 0);
 	return end > from ? {start: from, end, syntax: 'rest'} : null;
 };
 
@@ -73,7 +73,7 @@ const readAssignedBlock = (text: string, name: number, start: number): AssignedV
 const readRestOfLine = (text: string, start: number): AssignedValue | null => {
 	const line = text
 		.slice(start, findValueLineEnd(text, start))
-		.replace(/\s#[^\n]*$/v, '')
+		.replace(/\s#[^\n]*$/u, '')
 		.trimEnd();
 	bareWord.lastIndex = start;
 	const first = bareWord.exec(text)?.[0] ?? '';
@@ -82,13 +82,13 @@ const readRestOfLine = (text: string, start: number): AssignedValue | null => {
 		return {start, end: start + first.length, syntax: 'word'};
 	}
 
-	const hasTrailingSyntax = /^[\u{26}\),;\]\}]+$|^[\u{26},;][\w\-.]{1,80}=|\s[\w\-.]{1,80}[:=]/v.test(remainder);
-	const token = first === '' ? (/^\S*/v.exec(line)?.[0] ?? '') : first;
+	const hasTrailingSyntax = /^[\u{26}\),;\]\}]+$|^[\u{26},;][\w\-.]{1,80}=|\s[\w\-.]{1,80}[:=]/u.test(remainder);
+	const token = first === '' ? (/^\S*/u.exec(line)?.[0] ?? '') : first;
 	const {length} = hasTrailingSyntax ? token : line;
 	return length === 0 ? null : {start, end: start + length, syntax: 'rest'};
 };
 
-const afterClosingQuotePattern = /[\s#\u{26}\),:;<>\\\]\|\}]|$/vy;
+const afterClosingQuotePattern = /[\s#\u{26}\),:;<>\\\]\|\}]|$/uy;
 
 /** If text directly follows the closing quote, the quotes are part of a value that fills the line. */
 const readAssignedQuotedValue = (
@@ -112,16 +112,16 @@ const readAssignedQuotedValue = (
 const readEnclosedValue = (text: string, start: number, quote: string): AssignedValue | null => {
 	const end = findClosingQuote(text, start, quote);
 	const inside = end === -1 ? '\n' : text.slice(start, end);
-	return inside === '' || inside.includes('\n') || /[\s\u{26},;][\w\-.]{1,80}[:=]/v.test(inside)
+	return inside === '' || inside.includes('\n') || /[\s\u{26},;][\w\-.]{1,80}[:=]/u.test(inside)
 		? null
 		: {start, end, syntax: 'rest'};
 };
 
 /** Matches the start of a list or map in any notation. */
-const collectionStartPattern = /[\[\{](?:[\s"'\[\\\]\{\}]|[\w\-.]+\s*[,:=]|$)|\[[^\n\]]*\]/vy;
+const collectionStartPattern = /[\[\{](?:[\s"'\[\\\]\{\}]|[\w\-.]+\s*[,:=]|$)|\[[^\n\]]*\]/uy;
 
 /** A stricter version for use directly after `=`, where a scalar may start with a bracket. */
-const strictCollectionStartPattern = /[\[\{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/vy;
+const strictCollectionStartPattern = /[\[\{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/uy;
 
 type AssignmentContext = {
 	/** The offset of the name. */
@@ -166,7 +166,7 @@ const readAssignedValue = (
 
 	const collectionPattern = text[start - 1] === '=' ? strictCollectionStartPattern : collectionStartPattern;
 	collectionPattern.lastIndex = start;
-	if (collectionPattern.test(text) && !/^\{[.\{]/v.test(text.slice(start, start + 2))) {
+	if (collectionPattern.test(text) && !/^\{[.\{]/u.test(text.slice(start, start + 2))) {
 		return null;
 	}
 
@@ -175,7 +175,7 @@ const readAssignedValue = (
 	}
 
 	bareWord.lastIndex = start;
-	const found = bareWord.exec(text)?.[0].replace(/[\u{21}.:?]{1,3}$/v, '') ?? '';
+	const found = bareWord.exec(text)?.[0].replace(/[\u{21}.:?]{1,3}$/u, '') ?? '';
 	return found === '' ? null : {start, end: start + found.length, syntax: isFlow ? 'rest' : 'word'};
 };
 
@@ -188,16 +188,16 @@ const credentialStatusWords = parseWordSet(`
 	unknown unset valid weak wrong
 `);
 
-const clauseEndPattern = /[\t ]*(?:[\),;]|\r?\n|$)/vy;
+const clauseEndPattern = /[\t ]*(?:[\),;]|\r?\n|$)/uy;
 
 /** Whether a word in the middle of a line is an assigned value rather than part of a sentence. */
 const isInlineValue = (text: string, {found: sensitivity}: KeyMatch, {start, end}: AssignedValue): boolean => {
 	const word = text.slice(start, end);
-	if (/^\d{1,5}$/v.test(word)) {
+	if (/^\d{1,5}$/u.test(word)) {
 		return false;
 	}
 
-	return /[\W\d_]/v.test(word)
+	return /[\W\d_]/u.test(word)
 		? sensitivity === 'secret' || !hasOnlyPlainWords(word)
 		: sensitivity === 'secret' &&
 				findMatchEnd(clauseEndPattern, text, end) !== -1 &&
@@ -212,12 +212,12 @@ const isPlausibleSecretValue = (text: string, name: KeyMatch, value: AssignedVal
 
 	const isCount =
 		value.syntax === 'rest' &&
-		/^\d{1,5}$/v.test(text.slice(value.start, value.end)) &&
+		/^\d{1,5}$/u.test(text.slice(value.start, value.end)) &&
 		text.slice(name.end, value.start) === ': ';
 	return !isCount || isAtLineStart(text, name.start);
 };
 
-const quotedListItemPattern = /[,\[]\s{0,40}\\{0,7}["'`]([^"'\\\]`]{1,4000})\\{0,7}["'`]/vy;
+const quotedListItemPattern = /[,\[]\s{0,40}\\{0,7}["'`]([^"'\\\]`]{1,4000})\\{0,7}["'`]/uy;
 
 const findListItemSpans = (text: string, offset: number): SecretSpan[] => {
 	const spans: SecretSpan[] = [];
@@ -232,14 +232,14 @@ const findListItemSpans = (text: string, offset: number): SecretSpan[] => {
 
 /** Whether the preceding text has an unclosed bracket. */
 const isInBrackets = (before: string): boolean =>
-	(before.match(/[\[\{]/gv)?.length ?? 0) > (before.match(/[\]\}]/gv)?.length ?? 0);
+	(before.match(/[\[\{]/gu)?.length ?? 0) > (before.match(/[\]\}]/gu)?.length ?? 0);
 
 const assignmentLookbehindLength = 60;
 
 /** Whether the name is in an inline collection, query string or flag, so that its value ends at the next delimiter. */
 const isInlineAssignment = (before: string): boolean =>
-	/[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/v.test(before) ||
-	(/,\s*\\{0,7}["']?$/v.test(before) && isInBrackets(before));
+	/[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/u.test(before) ||
+	(/,\s*\\{0,7}["']?$/u.test(before) && isInBrackets(before));
 
 const getAssignmentContext = (
 	text: string,
@@ -249,17 +249,17 @@ const getAssignmentContext = (
 	const before = text.slice(Math.max(0, name.start - assignmentLookbehindLength), name.start);
 	const isFlow = isSure || text[name.start] === '-' || text[offset - 1] === '=' || isInlineAssignment(before);
 	const quote =
-		isTag || /["'`]/v.test(text.slice(name.end, offset)) ? null : (/\\{0,7}["'`]$/v.exec(before)?.[0] ?? null);
+		isTag || /["'`]/u.test(text.slice(name.end, offset)) ? null : (/\\{0,7}["'`]$/u.exec(before)?.[0] ?? null);
 	return {name: name.start, isLineStart: !isSure && isAtLineStart(text, name.start), isFlow, isTag, enclosing: quote};
 };
 
 /** Whether a list starts at this offset and the name suggests that its items are secrets. */
 const isSecretList = (text: string, name: KeyMatch, offset: number): boolean =>
-	/^\[\s{0,40}(?:\\{0,7}["'`]|\])/v.test(text.slice(offset, offset + 50)) &&
-	(name.found === 'secret' || name.found === 'ambiguous' || /s$/iv.test(text.slice(name.start, name.end)));
+	/^\[\s{0,40}(?:\\{0,7}["'`]|\])/u.test(text.slice(offset, offset + 50)) &&
+	(name.found === 'secret' || name.found === 'ambiguous' || /s$/iu.test(text.slice(name.start, name.end)));
 
-const commandSubstitutionPattern = /\\{0,7}"?(?:\$\( ?(?:<|[\-.\/0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/vy;
-const echoedLiteralPattern = /\\{0,7}"?\$\( ?(?:echo|printf) (?!(?:-n |["']?%s["']? )?\\{0,7}"?\$)/vy;
+const commandSubstitutionPattern = /\\{0,7}"?(?:\$\( ?(?:<|[\-.\/0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/uy;
+const echoedLiteralPattern = /\\{0,7}"?\$\( ?(?:echo|printf) (?!(?:-n |["']?%s["']? )?\\{0,7}"?\$)/uy;
 
 /** Shell code that fetches a secret, such as `"$(< "$FILE")"`. `$(echo "literal")` contains the secret instead. */
 const isCommandSubstitution = (text: string, offset: number): boolean =>

@@ -30,13 +30,13 @@ import {parseYamlTree} from './yaml-tree.ts';
 const minEmbeddedFileLength = 12;
 
 const isPrivateKeyBody = (text: string, start: number): boolean =>
-	/PRIVATE KEY(?: BLOCK)?-----(?:\s|\\{1,7}[nr])*$/v.test(text.slice(Math.max(0, start - 60), start));
+	/PRIVATE KEY(?: BLOCK)?-----(?:\s|\\{1,7}[nr])*$/u.test(text.slice(Math.max(0, start - 60), start));
 
 /** Each line of a private key is treated as a secret, since it may be printed alone. */
 const extractPrivateKeyLines = (text: string): string[] =>
 	findPemBlocks(text)
 		.filter(({start}) => isPrivateKeyBody(text, start))
-		.flatMap(({start, end}) => text.slice(start, end).split(/\\{1,7}n|\n/v))
+		.flatMap(({start, end}) => text.slice(start, end).split(/\\{1,7}n|\n/u))
 		.map(line => line.trim());
 
 /** Decodes a base64 `user:password` pair, as used by registries and HTTP headers. Returns the pair and the password. */
@@ -82,14 +82,14 @@ const isResourceNameField = (location: NodeLocation): boolean => {
 
 	const parentKey = path.at(-2) ?? '';
 	const isOwnName = parentKey === 'metadata' && (key === 'name' || key === 'namespace');
-	const isReference = key === 'name' && /(?:Ref|^configMap|^containers)$/v.test(parentKey);
+	const isReference = key === 'name' && /(?:Ref|^configMap|^containers)$/u.test(parentKey);
 	return location.object !== null && (isOwnName || isReference || (path.length === 1 && key === 'kind'));
 };
 
 /**
  * Plain words are common under secret-like keys, so they are redacted globally only if they come from a Secret's data.
  */
-const isNotPlainWord = (value: string): boolean => !/^\p{Letter}{1,15}$/v.test(value);
+const isNotPlainWord = (value: string): boolean => !/^\p{Letter}{1,15}$/u.test(value);
 
 export function collectSecretsAndNames(tree: DocumentNode, isKept: (name: string) => boolean): SecretsAndNames {
 	const secrets: string[] = [];
@@ -137,11 +137,11 @@ type SecretOnlyValue = {
 /** Shorter values occur in any configuration file by chance, so they must match a whole Secret value. */
 const minEmbeddedLength = 4;
 
-const secretKindFieldPattern = /kind["']?\s*:\s*["']?Secret\b/v;
-const hostAndPortPattern = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/v;
+const secretKindFieldPattern = /kind["']?\s*:\s*["']?Secret\b/u;
+const hostAndPortPattern = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/u;
 
 /** Undoes the indentation and line folding of `indent` and `toYaml`. */
-const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gv, ' ').trim();
+const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gu, ' ').trim();
 
 const listYamlScalars = (yaml: string) =>
 	parseYamlTree(yaml).documents.flatMap(tree => [...walkScalars(tree, createRootLocation())]);
@@ -179,7 +179,7 @@ const containsToken = (text: string, token: string): boolean => {
 	for (let index = text.indexOf(token); index !== -1; index = text.indexOf(token, index + 1)) {
 		if (
 			token.length >= 16 ||
-			!/[\p{Letter}\p{Number}]/v.test(text.charAt(index - 1) + text.charAt(index + token.length))
+			!/[\p{Letter}\p{Number}]/u.test(text.charAt(index - 1) + text.charAt(index + token.length))
 		) {
 			return true;
 		}
@@ -199,7 +199,7 @@ const isRenderedIn = (rendered: string, value: string): boolean => {
 		return true;
 	}
 
-	const literals = value.split(/\{\{[^\{\}]*\}\}/v).map(part => collapseWhitespace(part));
+	const literals = value.split(/\{\{[^\{\}]*\}\}/u).map(part => collapseWhitespace(part));
 	return (
 		literals.length > 1 &&
 		literals.some(part => part.length >= 8) &&
@@ -210,8 +210,8 @@ const isRenderedIn = (rendered: string, value: string): boolean => {
 /** A path of plain words can still be a credential, such as an ntfy topic, so the link must also look public. */
 const isPublicLink = (text: string, {path}: NodeLocation): boolean =>
 	isPlainLink(text) &&
-	(/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/v.test(text) ||
-		/docs|documentation|runbook|dashboard|homepage|link/iv.test(path.at(-1) ?? ''));
+	(/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/u.test(text) ||
+		/docs|documentation|runbook|dashboard|homepage|link/iu.test(path.at(-1) ?? ''));
 
 const isDistinctive = (text: string): boolean =>
 	!hostAndPortPattern.test(text) &&

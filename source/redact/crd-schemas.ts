@@ -19,14 +19,14 @@ const listKeys = parseWordSet('required anyOf');
 /** These hold arbitrary data, in which a rule may look at sibling keys. */
 const literalKeys = parseWordSet('default example enum');
 
-export const secretResourcePattern = /kind["']?\s{0,8}:\s{0,8}["']?Secret\b|stringData/v;
+export const secretResourcePattern = /kind["']?\s{0,8}:\s{0,8}["']?Secret\b|stringData/u;
 
 /** Errs towards true: line folding and escapes can change what follows a sensitive word. */
 const mayDefineSecret = (text: string): boolean =>
-	/:\/\/|[@\\]|-----BEGIN/v.test(text) || findCandidateKeys(text).some(({found}) => found !== 'none');
+	/:\/\/|[@\\]|-----BEGIN/u.test(text) || findCandidateKeys(text).some(({found}) => found !== 'none');
 
 /** A line with a plain key, which may also start a list item. */
-const keyLinePattern = /^(- +)?([\w$][\w\-.\/]*):(?: |$)/v;
+const keyLinePattern = /^(- +)?([\w$][\w\-.\/]*):(?: |$)/u;
 
 type Entry = {readonly line: number; readonly column: number; readonly isInSchema: boolean};
 
@@ -56,7 +56,7 @@ const selectLines = (lines: readonly string[], hasSecret: (text: string) => bool
 						.map(line => line.slice(indents[start]))
 						.join('\n');
 		const verdict =
-			verdicts.get(text) ?? !(/: +[\u{21}\u{26}*\[\{]/v.test(text) || mayDefineSecret(text) || hasSecret(text));
+			verdicts.get(text) ?? !(/: +[\u{21}\u{26}*\[\{]/u.test(text) || mayDefineSecret(text) || hasSecret(text));
 		verdicts.set(text, verdict);
 		return verdict;
 	};
@@ -108,7 +108,7 @@ export const condenseCrdYaml = (
 	document: string,
 	hasSecret: (text: string) => boolean = () => false,
 ): CondensedDocument => {
-	const isCrd = /^kind: CustomResourceDefinition$/mv.test(document) && /^apiVersion: \w/mv.test(document);
+	const isCrd = /^kind: CustomResourceDefinition$/mu.test(document) && /^apiVersion: \w/mu.test(document);
 	if (!isCrd || secretResourcePattern.test(document)) {
 		return {text: document, restore: redacted => redacted};
 	}
@@ -149,7 +149,7 @@ const condenseSchema = (value: JsonValue, depth: number): JsonValue => {
 	for (const key of Object.keys(value)) {
 		const child = value[key]!;
 		const isOmitted =
-			typeof child === 'string' && descriptiveKeys.has(key) && (/^\w*$/v.test(child) || !mayDefineSecret(child));
+			typeof child === 'string' && descriptiveKeys.has(key) && (/^\w*$/u.test(child) || !mayDefineSecret(child));
 		const rest = isOmitted ? null : literalKeys.has(key) ? child : condenseSchema(child, depth + 1);
 		if (rest !== null) {
 			entries.push([key, rest]);

@@ -33,19 +33,19 @@ export const splitAtDocumentMarkers = (text: string): string[] => {
 };
 
 /** Matches the start of a mapping, list or block scalar after a key. */
-const nestedValueStartPattern = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>\[\{\|]/vy;
+const nestedValueStartPattern = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>\[\{\|]/uy;
 /** Matches the start of the next list item after a flag. */
-const nextListItemPattern = /\\{0,7}["']\s{0,8},|["']?\r?\n[\t ]*-/vy;
+const nextListItemPattern = /\\{0,7}["']\s{0,8},|["']?\r?\n[\t ]*-/uy;
 /** Matches a preceding `name:` or similar key, as in a container's `env` entry. */
-const nameFieldPrefixPattern = /(?:name|key|header|parameter|variable)["']?[\t ]{0,8}:[\t ]{0,8}["']?$/iv;
-const valueFromPattern = /["']?[\t ]*\r?\n[\t ]*valueFrom/vy;
+const nameFieldPrefixPattern = /(?:name|key|header|parameter|variable)["']?[\t ]{0,8}:[\t ]{0,8}["']?$/iu;
+const valueFromPattern = /["']?[\t ]*\r?\n[\t ]*valueFrom/uy;
 
 /**
  * Whether the text has a sensitive key whose value can only be located by parsing, such as a nested mapping or an `env`
  * entry.
  */
 function hasStructuredSensitiveKey(text: string): boolean {
-	const hasValues = /value["']?\s{0,8}:/iv.test(text);
+	const hasValues = /value["']?\s{0,8}:/iu.test(text);
 	for (const {start, end, found: sensitivity} of findCandidateKeys(text)) {
 		if (sensitivity === 'none') {
 			continue;
@@ -92,11 +92,11 @@ const maxEmbeddedDocumentDepth = 4;
 const noScalarChange: ScalarChange = {change: 'none'};
 
 const looksLikeJsonDocument = (text: string): boolean =>
-	/^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/v.test(text) && /[\]\}]\s*$/v.test(text);
+	/^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/u.test(text) && /[\]\}]\s*$/u.test(text);
 /** Matches a line that could be YAML: indented text, a key, list item, comment, document marker or closing bracket. */
-const possibleYamlLinePattern = /^(?:[\s#\]\}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-.\/]+["']?[\t ]*:(?:\s|$))/v;
+const possibleYamlLinePattern = /^(?:[\s#\]\}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-.\/]+["']?[\t ]*:(?:\s|$))/u;
 
-const yamlKeyLinePattern = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$.\/][\w$\-.\/]*["']?:(?:\s|$)/mv;
+const yamlKeyLinePattern = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$.\/][\w$\-.\/]*["']?:(?:\s|$)/mu;
 
 const looksLikeYamlDocument = (text: string): boolean =>
 	text.includes('\n') &&
@@ -189,7 +189,7 @@ export const createRedactionEngine = (
 	/** Checks a YAML entry as written and, if it spans lines or is quoted, as parsed. */
 	const hasSecret = (entry: string): boolean =>
 		findSecrets(entry, state).length > 0 ||
-		(/[\n']/v.test(entry) &&
+		(/[\n']/u.test(entry) &&
 			redactYaml(`${entry}\n`, createVisitor(maxEmbeddedDocumentDepth)).text !== `${entry}\n`);
 
 	function redactDocument(document: string, depth: number): string {

@@ -5,7 +5,7 @@ import type {SecretSpan} from './types.ts';
 /** How many characters before and after `data` are searched for the resource's kind. */
 const kindSearchDistance = 8000;
 
-const dataFieldStartPattern = /(?<slashes>\\{0,7})"(?<key>data|stringData)\\{0,7}"\s{0,20}:\s{0,20}\{/gv;
+const dataFieldStartPattern = /(?<slashes>\\{0,7})"(?<key>data|stringData)\\{0,7}"\s{0,20}:\s{0,20}\{/gu;
 
 /**
  * Reads the quoted string at `start`, or returns null if there is none. `quote` includes the backslashes that escape
@@ -27,8 +27,8 @@ const readEscapedString = (
 		: {content: text.slice(from, offset), from, end: offset + quote.length};
 };
 
-const jsonColonPattern = /\s{0,20}:\s{0,20}/vy;
-const jsonNumberPattern = /-?\d[\d+\-.e]*/ivy;
+const jsonColonPattern = /\s{0,20}:\s{0,20}/uy;
+const jsonNumberPattern = /-?\d[\d+\-.e]*/iuy;
 
 const skipPattern = (pattern: RegExp, text: string, offset: number): number => {
 	pattern.lastIndex = offset;
@@ -145,7 +145,7 @@ const findKindBeforeData = (text: string, start: number, quote: string): string 
 };
 
 const kindMentionPattern =
-	/\bkind:? \\?"?(?<after>\p{Uppercase_Letter}\w+)|Kind[:=] ?"?(?<set>\p{Uppercase_Letter}\w+)|\b(?<before>\p{Uppercase_Letter}\w+)(?:\.[\w.]+)? \\?"[^"]{0,253}" is invalid/gv;
+	/\bkind:? \\?"?(?<after>\p{Uppercase_Letter}\w+)|Kind[:=] ?"?(?<set>\p{Uppercase_Letter}\w+)|\b(?<before>\p{Uppercase_Letter}\w+)(?:\.[\w.]+)? \\?"[^"]{0,253}" is invalid/gu;
 
 /** Finds the last kind that the message mentions before the serialized resource. */
 const findMentionedKind = (text: string, start: number): string | null => {

@@ -20,7 +20,7 @@ export type RedactionState = {
 	readonly markHarmless: (text: string) => void;
 };
 
-const existingFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gv');
+const existingFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gu');
 
 /** Includes the brackets. */
 const maxFingerprintLength = 19;
@@ -49,7 +49,7 @@ const splitAroundFingerprints = (text: string, span: SecretSpan): SecretSpan[] =
 	return from === span.start && remainders.length === 0
 		? [span]
 		: [...remainders, {start: from, end: span.end, secret: text.slice(from, span.end)}].filter(
-				rest => rest.end > rest.start && /[\p{Letter}\p{Number}]/v.test(rest.secret),
+				rest => rest.end > rest.start && /[\p{Letter}\p{Number}]/u.test(rest.secret),
 			);
 };
 

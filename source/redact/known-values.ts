@@ -18,7 +18,7 @@ const escapeJsonString = (text: string): string => JSON.stringify(text).slice(1,
 /** Escapes text like Go's JSON encoder, whose output appears in Helm and Kubernetes errors. */
 const escapeGoJsonString = (text: string): string =>
 	escapeJsonString(text).replaceAll(
-		/[&<>]/gv,
+		/[&<>]/gu,
 		character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`,
 	);
 
@@ -100,16 +100,16 @@ const isDigitCode = (code: number): boolean => code >= 48 && code <= 57;
  * would continue the token, or null if no boundary is required.
  */
 const getTokenBoundaryTest = (encoding: string): ((code: number) => boolean) | null => {
-	if (/^\p{Letter}{1,15}$/v.test(encoding)) {
+	if (/^\p{Letter}{1,15}$/u.test(encoding)) {
 		return isLetterCode;
 	}
 
-	return /^\d+$/v.test(encoding) ? isDigitCode : null;
+	return /^\d+$/u.test(encoding) ? isDigitCode : null;
 };
 
 /** Whether the word ending at `end` is a mapping key or URL scheme. */
 const isKeyOrScheme = (text: string, end: number): boolean =>
-	/^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
+	/^\\*["']?\s?(?::|=(?!=))/u.test(text.slice(end, end + 8));
 
 /** Returns how many characters match. The first `minIndexedSecretLength` are assumed to be equal. */
 const measureCommonPrefix = (text: string, start: number, encoding: string): number => {
@@ -161,7 +161,7 @@ export const createSecretIndex = (): SecretIndex => {
 			}
 
 			if (encoded) {
-				end += /^={1,2}/v.exec(text.slice(end, end + 2))?.[0].length ?? 0;
+				end += /^={1,2}/u.exec(text.slice(end, end + 2))?.[0].length ?? 0;
 			}
 
 			return {start, end, secret: length < encoding.length ? text.slice(start, end) : secret};

@@ -1,15 +1,15 @@
 import {parseWordSet, splitKeyIntoWords} from './secret-names.ts';
 import type {SecretSpan} from './types.ts';
 
-const uuidPattern = /^\p{ASCII_Hex_Digit}{8}(?:-\p{ASCII_Hex_Digit}{4}){3}-\p{ASCII_Hex_Digit}{12}$/v;
+const uuidPattern = /^\p{ASCII_Hex_Digit}{8}(?:-\p{ASCII_Hex_Digit}{4}){3}-\p{ASCII_Hex_Digit}{12}$/u;
 
 /** Matches a timestamp such as `20261130T023800Z`. */
-const compactTimestampPattern = /^(?:19|20)\d{6}T\d{6}Z?\d*$/v;
+const compactTimestampPattern = /^(?:19|20)\d{6}T\d{6}Z?\d*$/u;
 
 /** Requires at least 25% vowels and no run of five consonants. */
 const isPronounceable = (letters: string): boolean => {
-	const vowels = letters.match(/[aeiouy]/giv)?.length ?? 0;
-	return vowels / letters.length >= 0.25 && !/[^aeiouy]{5}/iv.test(letters);
+	const vowels = letters.match(/[aeiouy]/giu)?.length ?? 0;
+	return vowels / letters.length >= 0.25 && !/[^aeiouy]{5}/iu.test(letters);
 };
 
 /** Returns the fraction of the text that consists of pronounceable words. */
@@ -56,7 +56,7 @@ const measureClassTransitions = (
 	return {rate: changes / (text.length - 1), kinds};
 };
 
-const camelCaseWordPattern = /\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}/gv;
+const camelCaseWordPattern = /\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}/gu;
 
 /**
  * Whether character classes alternate as often as in random text. Random base62 switches at 62% of positions,
@@ -74,7 +74,7 @@ const hasRandomTransitions = (text: string, minRate: number): boolean => {
 	}
 
 	return kinds.has('digit')
-		? rate > 0.15 && measureWordFraction(text, /\p{Letter}{4,}/gv) < 0.55
+		? rate > 0.15 && measureWordFraction(text, /\p{Letter}{4,}/gu) < 0.55
 		: rate > 0.36 && measureWordFraction(text, camelCaseWordPattern) < 0.4;
 };
 
@@ -90,9 +90,9 @@ const splitEntropyChunks = (text: string): readonly string[] => {
 
 const isLongHexString = (segment: string): boolean =>
 	segment.length >= 24 &&
-	/^\p{ASCII_Hex_Digit}+$/v.test(segment) &&
-	/\d/v.test(segment) &&
-	/\p{Letter}/v.test(segment);
+	/^\p{ASCII_Hex_Digit}+$/u.test(segment) &&
+	/\d/u.test(segment) &&
+	/\p{Letter}/u.test(segment);
 
 /**
  * Whether a string of at least 20 letters, digits and `+ / _ - =` looks like a key or token, rather than words, a UID
@@ -104,7 +104,7 @@ export const looksRandom = (token: string): boolean => {
 		return false;
 	}
 
-	const segments = token.split(/[+\-\/=_]+/v);
+	const segments = token.split(/[+\-\/=_]+/u);
 	if (
 		segments.some(
 			segment =>
@@ -121,11 +121,11 @@ export const looksRandom = (token: string): boolean => {
 		joined.length >= 18 &&
 		joined.length < token.length &&
 		hasRandomTransitions(joined, 0.42) &&
-		!segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/v.test(segment))
+		!segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/u.test(segment))
 	);
 };
 
-const tokenCandidatePattern = /[\w+\-\/]{20,}={0,2}/gv;
+const tokenCandidatePattern = /[\w+\-\/]{20,}={0,2}/gu;
 
 /** Words that label a long hex or base64 string as a digest, revision or ID. */
 const digestOrIdWords: ReadonlySet<string> = parseWordSet(`
@@ -133,7 +133,7 @@ const digestOrIdWords: ReadonlySet<string> = parseWordSet(`
 `);
 
 /** Matches the label and separator before a token, such as `checksum/config: `, `commit ` or `sha256:`. */
-const precedingLabelPattern = /(?:^|[\s"'\(,@\[\{])\\*["']?([\w\-.\/]{2,80})\\*["']?(?:\s?[:=@]\s?|\s|@)\\*["']?$/v;
+const precedingLabelPattern = /(?:^|[\s"'\(,@\[\{])\\*["']?([\w\-.\/]{2,80})\\*["']?(?:\s?[:=@]\s?|\s|@)\\*["']?$/u;
 
 export const isDigestOrIdKey = (name: string): boolean => {
 	const words = splitKeyIntoWords(name);
@@ -145,7 +145,7 @@ export const isDigestOrIdKey = (name: string): boolean => {
 };
 
 const hasDigestOrIdLabel = (before: string): boolean => {
-	if (/sha(?:1|256|384|512)[\-:]$/v.test(before)) {
+	if (/sha(?:1|256|384|512)[\-:]$/u.test(before)) {
 		return true;
 	}
 
@@ -154,14 +154,14 @@ const hasDigestOrIdLabel = (before: string): boolean => {
 };
 
 const isWordLikeSegment = (segment: string): boolean =>
-	/\p{Lowercase_Letter}{3}/v.test(segment) && !looksRandom(segment.padEnd(20, 'a'));
+	/\p{Lowercase_Letter}{3}/u.test(segment) && !looksRandom(segment.padEnd(20, 'a'));
 
 /**
  * Whether the token is a file path: it is absolute or continues a path, and at least half of its segments are words.
  */
 const isFilePathToken = (token: string, before: string): boolean => {
 	const segments = token.split('/').filter(segment => segment !== '');
-	const isRooted = token.startsWith('/') || (token.includes('/') && /[\w.~]\/?$/v.test(before));
+	const isRooted = token.startsWith('/') || (token.includes('/') && /[\w.~]\/?$/u.test(before));
 	return (
 		isRooted &&
 		segments.length > 1 &&
@@ -172,14 +172,14 @@ const isFilePathToken = (token: string, before: string): boolean => {
 /** Whether the token is part of a host name, URL path, image reference or file path. */
 const isPartOfAddress = (text: string, start: number, token: string): boolean => {
 	const end = start + token.length;
-	if (/^\.[\-0-9a-z]+(?:\.[\-0-9a-z]+)*\.[a-z]{2,}/v.test(text.slice(end, end + 120))) {
+	if (/^\.[\-0-9a-z]+(?:\.[\-0-9a-z]+)*\.[a-z]{2,}/u.test(text.slice(end, end + 120))) {
 		return true;
 	}
 
 	const before = text.slice(Math.max(0, start - 300), start);
-	const url = /:\/\/[^\s"'<>]*$/v.exec(before)?.[0] ?? (before.endsWith(':') && token.startsWith('//') ? '' : null);
+	const url = /:\/\/[^\s"'<>]*$/u.exec(before)?.[0] ?? (before.endsWith(':') && token.startsWith('//') ? '' : null);
 	return url === null
-		? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/v.test(before) || isFilePathToken(token, before)
+		? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/u.test(before) || isFilePathToken(token, before)
 		: !url.includes('?');
 };
 

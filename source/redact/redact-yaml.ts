@@ -14,10 +14,10 @@ import {createRootLocation, walkScalars, type NodeLocation, type ScalarNode} fro
 import {formatMask} from './types.ts';
 import {parseYamlTree, type ScalarRange} from './yaml-tree.ts';
 
-const embeddedFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gv');
+const embeddedFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gu');
 
 /** Embedded files, such as the value of `session.json`, are redacted line by line. */
-const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/v.test(text);
+const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/u.test(text);
 
 /**
  * Whether the sensitivity of its key requires masking the entire value. Resource names stay readable, except under a
@@ -61,7 +61,7 @@ export const shouldMaskValue = (
 		}
 
 		case 'connection': {
-			return !/[\/:=]/v.test(text) && !hasOnlyPlainWords(text) && !isPortNumber(text);
+			return !/[\/:=]/u.test(text) && !hasOnlyPlainWords(text) && !isPortNumber(text);
 		}
 	}
 };
@@ -83,7 +83,7 @@ type YamlSourceEdit = {readonly start: number; readonly end: number; readonly re
 
 /** Returns the range of a block scalar without surrounding whitespace. */
 const findBlockContentRange = (source: string): {readonly from: number; readonly to: number} => {
-	const from = source.search(/\S/v);
+	const from = source.search(/\S/u);
 	return {from: Math.max(0, from), to: source.trimEnd().length};
 };
 
@@ -115,7 +115,7 @@ function buildBlockScalarEdit(
 	let indent = Infinity;
 
 	for (const line of lines) {
-		indent = line.trim() === '' ? indent : Math.min(indent, line.search(/\S/v));
+		indent = line.trim() === '' ? indent : Math.min(indent, line.search(/\S/u));
 	}
 
 	const dedented = lines.map(line => line.slice(indent)).join('\n');

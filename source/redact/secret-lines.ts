@@ -16,7 +16,7 @@ type ScannedYamlLine = {
 };
 
 const yamlLinePrefixPattern =
-	/^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':\[\]\{\}][^:]*):(?:[\t ]+|$))?/v;
+	/^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':\[\]\{\}][^:]*):(?:[\t ]+|$))?/u;
 
 const scanYamlLine = (text: string, start: number): ScannedYamlLine => {
 	const match = yamlLinePrefixPattern.exec(text);
@@ -26,7 +26,7 @@ const scanYamlLine = (text: string, start: number): ScannedYamlLine => {
 		text,
 		dash: dashes === '' ? -1 : indent.length,
 		column: indent.length + dashes.length,
-		key: key?.replaceAll(/^["']|["']$/gv, '') ?? null,
+		key: key?.replaceAll(/^["']|["']$/gu, '') ?? null,
 		value: match?.[0].length ?? 0,
 	};
 };
@@ -45,7 +45,7 @@ function scanYamlLines(text: string, offset: number): ScannedYamlLine[] {
 const isBlankOrComment = ({text}: ScannedYamlLine): boolean => text.trim() === '' || text.trimStart().startsWith('#');
 
 const parseKindLine = ({key, text, value}: ScannedYamlLine): string | null =>
-	key === 'kind' ? (/^["']?(?<kind>\w+)/v.exec(text.slice(value))?.groups?.['kind'] ?? null) : null;
+	key === 'kind' ? (/^["']?(?<kind>\w+)/u.exec(text.slice(value))?.groups?.['kind'] ?? null) : null;
 
 const maxKindSearchLines = 2000;
 
@@ -82,11 +82,11 @@ const findSiblingKind = (lines: readonly ScannedYamlLine[], from: number, step: 
 
 /** Captures an optional tag or anchor, the quoted or plain value, and a trailing comment. */
 const yamlLineValuePattern =
-	/^(?<before>(?:[\u{21}\u{26}]\S{0,100}\s{1,20}){0,2})(?:"(?<double>(?:[^"\\]|\\.)*)"|'(?<single>(?:[^']|'')*)'|(?<plain>[^\s#](?:[^\s#]|\s+[^\s#]|#)*?))?(?:\s+(?<comment>#.*))?$/v;
+	/^(?<before>(?:[\u{21}\u{26}]\S{0,100}\s{1,20}){0,2})(?:"(?<double>(?:[^"\\]|\\.)*)"|'(?<single>(?:[^']|'')*)'|(?<plain>[^\s#](?:[^\s#]|\s+[^\s#]|#)*?))?(?:\s+(?<comment>#.*))?$/u;
 
 /** Whether the content is empty, already masked or a block scalar header. */
 const hasNothingToMask = (content: string): boolean =>
-	content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/v.test(content);
+	content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/u.test(content);
 
 /**
  * Finds the line's value, and its trailing comment unless that is plain words. A line that is not valid YAML is treated
@@ -101,7 +101,7 @@ const findLineValueSpans = (line: ScannedYamlLine, from: number, encoded: boolea
 	const spans = hasNothingToMask(value)
 		? []
 		: [{start, end: start + value.length, secret: (encoded ? decodeBase64Text(value) : null) ?? value}];
-	const commentText = comment.replace(/^[\s#]{1,80}/v, '').trimEnd();
+	const commentText = comment.replace(/^[\s#]{1,80}/u, '').trimEnd();
 	const position = line.start + line.text.length - commentText.length;
 	return commentText === '' || isAlreadyMasked(commentText) || hasOnlyPlainWords(commentText)
 		? spans
@@ -110,13 +110,13 @@ const findLineValueSpans = (line: ScannedYamlLine, from: number, encoded: boolea
 
 /** Finds where the value starts on a data line, even if the line is commented out. */
 const findValueColumn = (line: ScannedYamlLine): number => {
-	const comment = /^[\s#]*#(?:[^\n:]{0,300}:(?=\s))?[\s#]*/v.exec(line.text);
+	const comment = /^[\s#]*#(?:[^\n:]{0,300}:(?=\s))?[\s#]*/u.exec(line.text);
 	return comment === null ? (line.key === null ? line.column : line.value) : comment[0].length;
 };
 
-const yamlNullPattern = /^(?:null|~)?\s*$/v;
+const yamlNullPattern = /^(?:null|~)?\s*$/u;
 
-const flowMappingValuePattern = /(?<=:\s{0,8}["']?)[^\s"',\}][^"',\}]*/gv;
+const flowMappingValuePattern = /(?<=:\s{0,8}["']?)[^\s"',\}][^"',\}]*/gu;
 
 const secretTopLevelFields: ReadonlySet<string> = new Set([
 	'apiVersion',
@@ -134,7 +134,7 @@ const secretTopLevelFields: ReadonlySet<string> = new Set([
  * must also be a known Secret field.
  */
 const endsDataBlock = (line: ScannedYamlLine, column: number, hasOtherKinds: boolean): boolean => {
-	const indent = line.text.search(/\S/v);
+	const indent = line.text.search(/\S/u);
 	return (
 		!isBlankOrComment(line) &&
 		indent <= column &&
@@ -197,7 +197,7 @@ function findDocumentDataSpans(lines: readonly ScannedYamlLine[]): SecretSpan[] 
 }
 
 const hasSecretKindLine = (text: string): boolean =>
-	/Secret\b(?<=^[\t \-]*["']?kind["']?:[\t ]*["']?Secret)/mv.test(text);
+	/Secret\b(?<=^[\t \-]*["']?kind["']?:[\t ]*["']?Secret)/mu.test(text);
 
 /**
  * Finds Secret data in YAML that may not parse, such as a malformed manifest or one embedded in other text.
@@ -210,7 +210,7 @@ export function findSecretLines(text: string): SecretSpan[] {
 
 	const spans: SecretSpan[] = [];
 	let offset = 0;
-	for (const document of text.split(/(?<=\n)(?=---)/v)) {
+	for (const document of text.split(/(?<=\n)(?=---)/u)) {
 		const found = hasSecretKindLine(document) ? findDocumentDataSpans(scanYamlLines(document, offset)) : [];
 		const anchors = findAnchorNames(found.length === 0 ? '' : document);
 		// An alias without a matching anchor is really a value that starts with `*`.

@@ -1,5 +1,5 @@
 /** Parses a whitespace-separated list of words. */
-export const parseWordSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/v));
+export const parseWordSet = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/u));
 
 /** Words that make a key sensitive when they are its main noun, as in `DB_PASSWORD` and `clientSecret`. */
 const sensitiveNouns: ReadonlySet<string> = parseWordSet(`
@@ -10,7 +10,7 @@ const sensitiveNouns: ReadonlySet<string> = parseWordSet(`
 
 /** Matches sensitive keys written without separators, such as `dbpassword` and `clientsecret`. */
 const sensitiveSuffixPattern =
-	/(?:password|passwd|passphrase|apikey|secretkey|accesskey|accountkey|encodedkey|privatekey|credentials?|[a-z]{2}pw|[a-z]{3}secret|[a-z]{3}token)$/v;
+	/(?:password|passwd|passphrase|apikey|secretkey|accesskey|accountkey|encodedkey|privatekey|credentials?|[a-z]{2}pw|[a-z]{3}secret|[a-z]{3}token)$/u;
 
 /** Words before `key` that make it secret: `apiKey`, `tls.key`. */
 const sensitiveKeyQualifiers: ReadonlySet<string> = parseWordSet(`
@@ -94,13 +94,13 @@ export const splitKeyIntoWords: (name: string) => readonly string[] = memoizeByN
 	name =>
 		name
 			.slice(0, 200)
-			.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gv, ' ')
-			.replaceAll(/(?<=\p{Uppercase_Letter})(?=\p{Uppercase_Letter}\p{Lowercase_Letter})/gv, ' ')
+			.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gu, ' ')
+			.replaceAll(/(?<=\p{Uppercase_Letter})(?=\p{Uppercase_Letter}\p{Lowercase_Letter})/gu, ' ')
 			.toLowerCase()
-			.match(/\p{Lowercase_Letter}+|\d+/gv) ?? [],
+			.match(/\p{Lowercase_Letter}+|\d+/gu) ?? [],
 );
 
-const digitsOnlyPattern = /^\d+$/v;
+const digitsOnlyPattern = /^\d+$/u;
 
 /** Drops trailing numbers and qualifiers such as `base64`, so that the key's main noun comes last. */
 const dropTrailingQualifiers = (words: readonly string[]): readonly string[] => {
@@ -181,7 +181,7 @@ const classifyKeyWords = (name: string): KeySensitivity => {
 	}
 
 	// The main noun can also come first, as in `PASSWORD_ADMIN` and `TOKEN_GITHUB`.
-	if (/^(?:pass(?:word|wd|phrase|code)|pwd)s?$/v.test(words[0] ?? '')) {
+	if (/^(?:pass(?:word|wd|phrase|code)|pwd)s?$/u.test(words[0] ?? '')) {
 		return 'secret';
 	}
 
@@ -194,7 +194,7 @@ const classifyKeyWords = (name: string): KeySensitivity => {
  */
 const classifyKeyWithCase = (name: string): KeySensitivity => {
 	const sensitivity = classifyKeyWords(name);
-	return sensitivity === 'key-name' && /secret/iv.test(name) && name === name.toUpperCase() ? 'secret' : sensitivity;
+	return sensitivity === 'key-name' && /secret/iu.test(name) && name === name.toUpperCase() ? 'secret' : sensitivity;
 };
 
 export const getKeySensitivity: (name: string) => KeySensitivity = memoizeByName(name =>
@@ -203,4 +203,4 @@ export const getKeySensitivity: (name: string) => KeySensitivity = memoizeByName
 
 /** A fast prefilter for keys that might be sensitive. Set `lastIndex` before each use. */
 export const sensitiveKeyHintPattern =
-	/pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;
+	/pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giu;

@@ -122,14 +122,14 @@ export const getPathInResource = ({path, object}: NodeLocation): readonly string
 
 type MappingNode = Extract<DocumentNode, {readonly type: 'map'}>;
 
-const pairValueKeyPattern = /^(?:value|val|default)$/iv;
+const pairValueKeyPattern = /^(?:value|val|default)$/iu;
 const pairNameKeys = parseWordSet('name Name key Key header parameter variable env');
 
 /** Matches the keys of mappings whose values are secrets, such as `secretEnv` and `passwordValues`. */
 const secretCollectionKeyPattern =
-	/^(?:\p{Letter}+[\-_]?)?(?:secrets?|passwords?|sensitive)[\-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iv;
+	/^(?:\p{Letter}+[\-_]?)?(?:secrets?|passwords?|sensitive)[\-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iu;
 const pluralSecretKeyPattern =
-	/^(?:(?:envs?|extra|app|application)?[\-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iv;
+	/^(?:(?:envs?|extra|app|application)?[\-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iu;
 
 /** Keys that are not sensitive even inside a collection of secrets. */
 const nonSensitiveKeys = parseWordSet(`
@@ -137,7 +137,7 @@ const nonSensitiveKeys = parseWordSet(`
 	immutable optional version
 `);
 const nonSensitiveKeyPattern =
-	/^existing\w*$|(?:name|ref|namespace|annotations|labels|path|enabled|store|policy|interval|class|selector)$/iv;
+	/^existing\w*$|(?:name|ref|namespace|annotations|labels|path|enabled|store|policy|interval|class|selector)$/iu;
 
 const isSecretCollectionKey = (key: string): boolean =>
 	secretCollectionKeyPattern.test(key) || pluralSecretKeyPattern.test(key);

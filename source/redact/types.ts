@@ -124,7 +124,7 @@ export const formatMask = (hidden: string, fingerprint: string): string => {
 			return fingerprint + end;
 		}
 
-		return line.trim() === '' ? end : `${/^\s*/v.exec(line)?.[0] ?? ''}⋮${end}`;
+		return line.trim() === '' ? end : `${/^\s*/u.exec(line)?.[0] ?? ''}⋮${end}`;
 	});
 	return lines.join('\n');
 };

@@ -16,27 +16,27 @@ const percentDecode = (text: string): string => {
  * password.
  */
 const findUserInfoEnd = (rest: string): number => {
-	const authority = /^[^#\/?]*/v.exec(rest)?.[0] ?? '';
+	const authority = /^[^#\/?]*/u.exec(rest)?.[0] ?? '';
 	const offset = authority.lastIndexOf('@');
 	if (offset !== -1) {
 		return offset;
 	}
 
 	// In `app:p/ss@db`, the text after the colon is not a port, so the slash belongs to the password.
-	return /^[^:\[\]]+:(?!\d*$)/v.test(authority) ? rest.lastIndexOf('@') : -1;
+	return /^[^:\[\]]+:(?!\d*$)/u.test(authority) ? rest.lastIndexOf('@') : -1;
 };
 
 /** Whether the username is itself a credential, as in an error tracker's DSN or a Git URL with a token. */
 const isTokenUsername = (user: string): boolean =>
-	(user.length >= 20 && (looksRandom(user) || /^\p{ASCII_Hex_Digit}{20,}$/v.test(user))) ||
-	/^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/v.test(user);
+	(user.length >= 20 && (looksRandom(user) || /^\p{ASCII_Hex_Digit}{20,}$/u.test(user))) ||
+	/^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/u.test(user);
 
 const webhookUrlPattern =
-	/(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iv;
+	/(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iu;
 
 /** A page about webhooks, as opposed to a webhook whose secret path happens to consist of words. */
 const isDocumentationLink = (rest: string): boolean =>
-	/(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/v.test(rest) &&
+	/(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/u.test(rest) &&
 	isPlainLink(`https://${rest}`);
 
 /** Finds the secret part of a webhook path, starting at the first segment that is not a plain word. */
@@ -47,7 +47,7 @@ const findWebhookSecret = (rest: string, start: number): SecretSpan | null => {
 	}
 
 	const parts = rest.slice(path).split('/');
-	const first = parts.findIndex(part => part !== '' && !/^(?:\p{Lowercase_Letter}+\d?|IncomingWebhook)$/v.test(part));
+	const first = parts.findIndex(part => part !== '' && !/^(?:\p{Lowercase_Letter}+\d?|IncomingWebhook)$/u.test(part));
 	if (first === -1 || parts.slice(first).join('/').length < 16) {
 		return null;
 	}
@@ -58,7 +58,7 @@ const findWebhookSecret = (rest: string, start: number): SecretSpan | null => {
 
 /** Matches userinfo whose password contains brackets or quotes that would normally end a URL: `user:pass(word@host`. */
 const unescapedUserInfoPattern =
-	/[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/vy;
+	/[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/uy;
 
 /** `rest` is the URL after `://`, and `start` is its offset in the text. */
 const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
@@ -81,11 +81,11 @@ const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
 };
 
 /** A URL ends at whitespace, a quote, a bracket or a backslash. Variable references count as part of it. */
-const urlAfterSchemePattern = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'\{\}]*\}\}?|<[\w\-]+>|[^\s"'\(\)<>\\`\{\|\}]){0,1000}/vy;
+const urlAfterSchemePattern = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'\{\}]*\}\}?|<[\w\-]+>|[^\s"'\(\)<>\\`\{\|\}]){0,1000}/uy;
 
 const schemelessCredentialsPattern =
-	/(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gv;
-const oracleCredentialsPattern = /(?<=jdbc:oracle:\w{1,8}:)[\w#$]{1,64}\/[^\s"'@]{1,128}@/gv;
+	/(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gu;
+const oracleCredentialsPattern = /(?<=jdbc:oracle:\w{1,8}:)[\w#$]{1,64}\/[^\s"'@]{1,128}@/gu;
 
 /**
  * Finds credentials in URLs, JDBC strings and Go DSNs. The scheme, user and host stay readable because they identify
@@ -111,7 +111,7 @@ export const findUrlCredentials = (text: string): SecretSpan[] => {
 		const secret = login.slice(from, to);
 		if (
 			!isPlaceholderOrReference(secret) &&
-			!/^(?:mailto|sip|sips|acct|git|ssh)$/v.test(login.slice(0, from - 1))
+			!/^(?:mailto|sip|sips|acct|git|ssh)$/u.test(login.slice(0, from - 1))
 		) {
 			spans.push({start: index + from, end: index + to, secret});
 		}

@@ -38,7 +38,7 @@ function listReasons({action, about, seen, clientDead}: ReportedAction): readonl
 	}
 
 	const {recommended, target} = seen;
-	const chosen = /^from \S+ to (\d+)/v.exec(about ?? '')?.[1];
+	const chosen = /^from \S+ to (\d+)/u.exec(about ?? '')?.[1];
 	return [
 		recommended === null
 			? 'Triage made no recommendation, so the user chose this action.'
@@ -60,8 +60,8 @@ function writeAction(page: MarkdownWriter, entry: ReportedAction): void {
 	const {action, about, person, commands, steps, why, recheck, backupId} = entry;
 	const details = listOutcomeDetails(entry);
 	// After a concurrent deploy, an upgrade gets another number than the planned one.
-	const chosen = action === 'upgrade' ? about?.replace(/ to \d+/v, '') : about;
-	const scope = typeof chosen === 'string' ? ` ${chosen.replaceAll(/\b(from|to) (?=\d)/gv, '$1 revision ')}` : '';
+	const chosen = action === 'upgrade' ? about?.replace(/ to \d+/u, '') : about;
+	const scope = typeof chosen === 'string' ? ` ${chosen.replaceAll(/\b(from|to) (?=\d)/gu, '$1 revision ')}` : '';
 	page.heading(3, `${capitalize(action)}: ${formatAuditResult(entry)}`);
 	page.list([`Chosen by ${person ?? 'an unknown user'}: ${action}${scope}.`, ...listReasons(entry)]);
 	page.commands(commands);

@@ -70,7 +70,7 @@ export function listChanges(revision: Revision, previous: Revision | undefined, 
 
 /** The latest revision when an action began. The journal has it even if the backup is gone. */
 function getStartRevision(action: ReportedAction | undefined): number | null {
-	const revision = /^from (\d+)/v.exec(action?.about ?? '')?.[1];
+	const revision = /^from (\d+)/u.exec(action?.about ?? '')?.[1];
 	return revision === undefined ? null : Number(revision);
 }
 
@@ -164,7 +164,7 @@ export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
 			finding?.evidence.map(({what, where, seen}) => `${seen ? '' : 'not checked: '}${what} (${where})`) ?? [],
 		otherFindings: others.map(({title}) => title),
 		// An age would be wrong by the time the report is read. The timeline has the times.
-		trigger: finding?.changes?.map(change => change.replace(/, \d[\w ]* ago\b/v, '')) ?? [],
+		trigger: finding?.changes?.map(change => change.replace(/, \d[\w ]* ago\b/u, '')) ?? [],
 		latestChange: describeRevision(facts, first?.revision),
 		actionCount: actions.length,
 		notChecked: current?.triage.unknown.map(({what}) => what) ?? [],

@@ -38,7 +38,7 @@ export const getOperation = ({status, description, version, rollbackRevision}: R
 	}
 
 	const {kind} = parseDescription(description);
-	const isFailedInstall = kind === 'release-failed' && /failed (?:pre|post)-install/v.test(description!);
+	const isFailedInstall = kind === 'release-failed' && /failed (?:pre|post)-install/u.test(description!);
 	if (status === 'pending-install' || version === 1 || kind.startsWith('install') || isFailedInstall) {
 		return 'install';
 	}
@@ -98,7 +98,7 @@ const evaluateHook = (
 	}
 
 	// A hook for both events records only its last run.
-	const isPastPreHooks = /failed post-|post-\w+ hooks failed/v.test(release.description ?? '');
+	const isPastPreHooks = /failed post-|post-\w+ hooks failed/u.test(release.description ?? '');
 	if (phase === 'Succeeded' || progress === 'complete' || (isPastPreHooks && title.startsWith('pre-'))) {
 		return ready;
 	}

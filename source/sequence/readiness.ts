@@ -19,22 +19,22 @@ type Comparison = {readonly path: string; readonly operator: keyof typeof compar
 type Check = Comparison & Pick<Condition, 'type' | 'expression'>;
 
 const maxExpressionLength = 1000;
-const expressionPattern = /^\{(?<path>(?:"[^"]*"|'[^']*'|[^"'\}])*)\}\s*(?<operator>[!<=>]*)\s*(?<value>.*)$/sv;
+const expressionPattern = /^\{(?<path>(?:"[^"]*"|'[^']*'|[^"'\}])*)\}\s*(?<operator>[!<=>]*)\s*(?<value>.*)$/su;
 
 /** Matches quoted text and decimal numbers, which stay as they are, or a field in dot notation. */
-const pathTokenPattern = /"[^"]*"|'[^']*'|\d+\.\d+|(\.{1,2})((?:\\.|[\w\-\/:\P{ASCII}])+)/gv;
+const pathTokenPattern = /"[^"]*"|'[^']*'|\d+\.\d+|(\.{1,2})((?:\\.|[\w\-\/:\P{ASCII}])+)/gu;
 
 /** Kubernetes allows dashes, slashes and escaped dots in field names. RFC 9535 needs brackets for them. */
 const toStandardPath = (path: string): string =>
 	`$${path
-		.replace(/^\.status(?=\.)/v, '')
+		.replace(/^\.status(?=\.)/u, '')
 		.replaceAll(pathTokenPattern, (token, dots: string | undefined, field: string) =>
 			dots === undefined ? token : `${dots === '..' ? dots : ''}[${JSON.stringify(field.replaceAll('\\', ''))}]`,
 		)}`;
 
 const isValidPath = (path: string): boolean => {
 	// Kubernetes has no functions or logical operators. Each recursive descent multiplies the number of matches.
-	if (/\w\(|[&\|]|(?:\.\..*){3}/v.test(path.replaceAll(/"[^"]*"|'[^']*'/gv, ''))) {
+	if (/\w\(|[&\|]|(?:\.\..*){3}/u.test(path.replaceAll(/"[^"]*"|'[^']*'/gu, ''))) {
 		return false;
 	}
 
@@ -56,7 +56,7 @@ const parseExpression = (expression: string): Result<Comparison> => {
 		return fail('usage', `expected {.path} OPERATOR value, with one of ${Object.keys(comparisons).join(' ')}`);
 	}
 
-	if (!/^\s*[.\[]/v.test(path)) {
+	if (!/^\s*[.\[]/u.test(path)) {
 		return fail('usage', 'the path must start with . or [');
 	}
 
@@ -65,7 +65,7 @@ const parseExpression = (expression: string): Result<Comparison> => {
 		? ok({
 				path: standardPath,
 				operator: operator as Comparison['operator'],
-				expected: value.replace(/^(["'])(.*)\1$/sv, '$2'),
+				expected: value.replace(/^(["'])(.*)\1$/su, '$2'),
 			})
 		: fail('usage', 'the path is not supported Kubernetes JSONPath');
 };
@@ -120,7 +120,7 @@ const readStatusValue = (live: JsonValue, path: string): string | null => {
 		: matches.map(match => (typeof match === 'string' ? match : JSON.stringify(match))).join(' ');
 };
 
-const isNumeric = (text: string): boolean => /^[+\-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+\-]?\d+)?$/iv.test(text);
+const isNumeric = (text: string): boolean => /^[+\-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+\-]?\d+)?$/iu.test(text);
 
 const compare = (actual: string | null, {operator, expected}: Comparison): Pick<Condition, 'met' | 'warning'> => {
 	if (actual === null) {

@@ -28,9 +28,9 @@ const flattenAddress = (address: string): string => {
  */
 export const getBackupFileName = (address: string): string => {
 	const portable = flattenAddress(address)
-		.replaceAll(/[^\w%\-.]/gv, '-')
-		.replace(/^(con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/iv, '$1-');
-	const isUnique = portable === flattenAddress(address) && !/[A-Z]/v.test(address.split('/').at(-1)!);
+		.replaceAll(/[^\w%\-.]/gu, '-')
+		.replace(/^(con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/iu, '$1-');
+	const isUnique = portable === flattenAddress(address) && !/[A-Z]/u.test(address.split('/').at(-1)!);
 	return `${portable}${isUnique ? '' : `%${hashName(address)}`}.json`;
 };
 

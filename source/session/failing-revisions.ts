@@ -61,7 +61,7 @@ export async function recordObservation(session: Session, history: History, fail
 				digest: null,
 				step: identifyRevision(revision),
 				result: failure === null ? 'working' : 'failing',
-				reason: failure === null ? null : session.redactor.text(failure).replace(/\.$/v, ''),
+				reason: failure === null ? null : session.redactor.text(failure).replace(/\.$/u, ''),
 			});
 		}
 	}

@@ -55,14 +55,14 @@ const inferOutcomeFromHelmLog = (
 	{steps}: AuditEntry,
 	{file, output}: HelmLog,
 ): {readonly result: string; readonly reason: string} => {
-	const success = /^(?:Rollback was a success.*|release ".+" uninstalled|STATUS: deployed)$/mv.exec(output)?.[0];
+	const success = /^(?:Rollback was a success.*|release ".+" uninstalled|STATUS: deployed)$/mu.exec(output)?.[0];
 	if (success !== undefined) {
 		return steps.some(({step, result}) => step === 'check' && result === 'failed')
 			? {result: 'failed', reason: 'Helm reported success, but the check of the release afterwards failed.'}
 			: {result: 'succeeded', reason: `Helm reported: ${success}`};
 	}
 
-	if (/^(?:Error|panic): /mv.test(output)) {
+	if (/^(?:Error|panic): /mu.test(output)) {
 		return {result: 'failed', reason: `Helm failed: ${extractHelmError(output) ?? 'no message'}`};
 	}
 

@@ -70,7 +70,7 @@ export const defineOptionalChoiceFlag = (
 
 /** Errors: `usage` if the text is not a positive integer. */
 export const parseRevision = (text: string): Result<number> =>
-	/^[1-9]\d{0,9}$/v.test(text)
+	/^[1-9]\d{0,9}$/u.test(text)
 		? ok(Number(text))
 		: fail(
 				'usage',

@@ -10,7 +10,7 @@ export const normalizeStatusMessage = (text: string | null): string =>
 		.map(line => line.trim())
 		.filter(line => line !== '')
 		.join(' ')
-		.replace(/(?<!\.)\.$/v, '');
+		.replace(/(?<!\.)\.$/u, '');
 
 /** Returns the first non-zero comparison result, for sorting by several keys. */
 export const chainComparisons = (...differences: readonly number[]): number =>

@@ -21,7 +21,7 @@ export const splitJsonPointer = (pointer: string): readonly string[] =>
 				.map(key => key.replaceAll('~1', '/').replaceAll('~0', '~'));
 
 const parseListIndex = (list: readonly JsonValue[], key: string): number =>
-	/^(?:0|[1-9]\d*)$/v.test(key) && Number(key) < list.length ? Number(key) : -1;
+	/^(?:0|[1-9]\d*)$/u.test(key) && Number(key) < list.length ? Number(key) : -1;
 
 const getChildValue = (value: JsonValue, key: string): {readonly value: JsonValue} | null => {
 	if (isList(value)) {

@@ -13,15 +13,15 @@ import {
  */
 export const escapeMarkdownInline = (text: SafeText): SafeText =>
 	text
-		.replaceAll(/\s+/gv, ' ')
+		.replaceAll(/\s+/gu, ' ')
 		.trim()
 		.replaceAll('&', '&amp;')
-		.replaceAll(/[#$*<>\[\\\]_`\{\|\}~]/gv, String.raw`\$&`)
-		.replace(/^[+\-]|(?<=^\d+)[\).](?= )/v, String.raw`\$&`) as SafeText;
+		.replaceAll(/[#$*<>\[\\\]_`\{\|\}~]/gu, String.raw`\$&`)
+		.replace(/^[+\-]|(?<=^\d+)[\).](?= )/u, String.raw`\$&`) as SafeText;
 
 /** The fence is longer than any run of backticks in the commands, so none of them can close it. */
 export const formatMarkdownCodeBlock = (lines: readonly SafeText[]): SafeText => {
-	const longest = Math.max(2, ...lines.flatMap(line => line.match(/`+/gv) ?? []).map(ticks => ticks.length));
+	const longest = Math.max(2, ...lines.flatMap(line => line.match(/`+/gu) ?? []).map(ticks => ticks.length));
 	const fence = repeatSafeText(safeLiteral('`'), longest + 1);
 	return joinSafeText([safeText`${fence}sh`, ...lines, fence], safeLiteral('\n'));
 };

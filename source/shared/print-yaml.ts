@@ -3,18 +3,18 @@ import {resolvePlainScalar} from './go-yaml/resolve.ts';
 import type {JsonValue} from './json.ts';
 
 /** Booleans and nulls in any case, bare exponents, YAML 1.2 octals and the merge key. */
-const reservedScalarPattern = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+\-]?0o[0-7]+|<<)$/iv;
-const documentMarkerPattern = /^(?:---|\.{3})/v;
+const reservedScalarPattern = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+\-]?0o[0-7]+|<<)$/iu;
+const documentMarkerPattern = /^(?:---|\.{3})/u;
 
 /** Characters that some parsers reject or treat as line breaks. */
 const unprintablePattern =
-	/[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gv;
+	/[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gu;
 
 /**
  * Helm rejects a block scalar that starts with a tab, and one cannot hold only whitespace or end in a blank line. For
  * the last, `yaml` falls back to a quoted string over several lines, which it escapes incorrectly.
  */
-const unsafeBlockPattern = /^\n*\t.*\n|^\n+\t|^\n* [\t\n ]*$|\n[\t ]+$/v;
+const unsafeBlockPattern = /^\n*\t.*\n|^\n+\t|^\n* [\t\n ]*$|\n[\t ]+$/u;
 
 const quote = (text: string): string =>
 	JSON.stringify(text).replaceAll(

@@ -180,5 +180,5 @@ export const decodeTextFile = (bytes: Uint8Array): string | null => {
 		: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 				.toString()
 				.replaceAll('\0', '')
-				.replace(/^\u{FEFF}/v, '');
+				.replace(/^\u{FEFF}/u, '');
 };

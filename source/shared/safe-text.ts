@@ -5,29 +5,29 @@
  * unterminated sequence extends to the end of the line. No alternative backtracks, so matching is linear.
  */
 const terminalSequencePattern =
-	/(?:\u{1B}\[|\u{9B})[\u{20}-\u{3F}]*[\u{40}-\u{7E}]?|(?:\u{1B}[PX\]^_]|[\u{90}\u{98}\u{9D}-\u{9F}])[^\u{7}\n\u{1B}\u{9C}]*(?:\u{7}|\u{1B}\\|\u{9C})?|\u{1B}[\u{20}-\u{2F}]*[\u{30}-\u{7E}]?/gv;
+	/(?:\u{1B}\[|\u{9B})[\u{20}-\u{3F}]*[\u{40}-\u{7E}]?|(?:\u{1B}[PX\]^_]|[\u{90}\u{98}\u{9D}-\u{9F}])[^\u{7}\n\u{1B}\u{9C}]*(?:\u{7}|\u{1B}\\|\u{9C})?|\u{1B}[\u{20}-\u{2F}]*[\u{30}-\u{7E}]?/gu;
 
 /** Matches C0 controls except line feed, DEL and C1 controls. */
-const controlCharacterPattern = /[\u{0}-\u{9}\u{B}-\u{1F}\u{7F}-\u{9F}]/gv;
+const controlCharacterPattern = /[\u{0}-\u{9}\u{B}-\u{1F}\u{7F}-\u{9F}]/gu;
 
 /** Matches a zero-width joiner outside an emoji sequence. */
-const loneJoinerPattern = /(?<!\p{Extended_Pictographic}[\u{FE0F}\u{1F3FB}-\u{1F3FF}]?)\u{200D}/gv;
+const loneJoinerPattern = /(?<!\p{Extended_Pictographic}[\u{FE0F}\u{1F3FB}-\u{1F3FF}]?)\u{200D}/gu;
 
 /**
  * Invisible and bidirectional control characters can make different names look identical. Variation selectors are
  * allowed.
  */
 const invisibleCharacterPattern =
-	/[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}\u{E0100}-\u{E01EF}]]/gv;
+	/(?!\u{200D}|[\u{FE00}-\u{FE0F}\u{E0100}-\u{E01EF}])[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]/gu;
 
-const loneSurrogatePattern = /\p{Surrogate}/gv;
+const loneSurrogatePattern = /\p{Surrogate}/gu;
 
 /**
  * Fast path: text without a match needs no sanitizing. The class is negated because matching megabytes of safe
  * characters would overflow the stack.
  */
 const needsSanitizingPattern =
-	/[^\n\u{20}-\u{7E}\u{A1}-\u{AC}\u{AE}-\u{2FF}\u{2010}-\u{2027}\u{2030}-\u{205E}\u{2190}-\u{2BFF}]/v;
+	/[^\n\u{20}-\u{7E}\u{A1}-\u{AC}\u{AE}-\u{2FF}\u{2010}-\u{2027}\u{2030}-\u{205E}\u{2190}-\u{2BFF}]/u;
 
 const formatCodePoint = (character: string): string =>
 	`<U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}>`;
@@ -41,10 +41,10 @@ const formatCodePoint = (character: string): string =>
 export const stripControlCharacters = (text: string, newlines: 'keep' | 'mark' = 'keep'): string => {
 	const clean = needsSanitizingPattern.test(text)
 		? text
-				.replace(/^\u{FEFF}/v, '')
+				.replace(/^\u{FEFF}/u, '')
 				.replaceAll(terminalSequencePattern, '')
 				.replaceAll('\r\n', '\n')
-				.replace(/\r$/v, '')
+				.replace(/\r$/u, '')
 				.replaceAll('\r', '\n')
 				.replaceAll('\t', '  ')
 				.replaceAll(controlCharacterPattern, '')
@@ -70,7 +70,7 @@ const escapeCodeUnit = (unit: number): string => String.raw`\u${unit.toString(16
 export const escapeControlCharacters = (json: string): string =>
 	needsSanitizingPattern.test(json)
 		? json.replaceAll(
-				/[\u{7F}-\u{9F}[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}]]]/gv,
+				/(?!\u{200D}|[\u{FE00}-\u{FE0F}])[\u{7F}-\u{9F}\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]/gu,
 				character => {
 					const codePoint = character.codePointAt(0) ?? 0;
 					const astralOffset = codePoint - 0x1_00_00;

@@ -4,10 +4,10 @@ import {joinSafeText, repeatSafeText, safeLiteral, splitSafeLines, type SafeText
 
 /** Created on first use, because loading its Unicode data slows down start-up. */
 let graphemeSegmenter: Intl.Segmenter | undefined;
-const printableAsciiPattern = /^[\u{20}-\u{7E}]*$/v;
+const printableAsciiPattern = /^[\u{20}-\u{7E}]*$/u;
 
 /** ASCII and the symbols used by the UI. Each is one column wide and never combines with another. */
-const singleWidthPattern = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○●◷✔✖⟨⟩]*$/v;
+const singleWidthPattern = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○●◷✔✖⟨⟩]*$/u;
 const space = safeLiteral(' ');
 const ellipsis = safeLiteral('…');
 
@@ -94,7 +94,7 @@ export const fitToWidth = (text: SafeText, columns: number, align: 'left' | 'rig
 
 /** Continuation lines keep the indentation, unless it would leave too little room for text. */
 const wrapLine = (line: string, columns: number): string[] => {
-	const indentation = /^ */v.exec(line)?.[0] ?? '';
+	const indentation = /^ */u.exec(line)?.[0] ?? '';
 	const margin = indentation.length > columns / 2 || indentation.length + 2 > columns ? '' : indentation;
 	const availableColumns = Math.max(1, columns - margin.length);
 	return wrapAnsi(line.slice(indentation.length), availableColumns, {hard: true})

@@ -15,7 +15,7 @@ export const parseTimestamp = (value: string | null): number | null => {
 
 /** Formats a time as the API server does: RFC 3339 in UTC, without fractional seconds. */
 export const formatApiTimestamp = (milliseconds: number | null): string | null =>
-	milliseconds === null ? null : new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+	milliseconds === null ? null : new Date(milliseconds).toISOString().replace(/\.\d+Z$/u, 'Z');
 
 /** Returns the largest non-null value, or null if there is none. */
 export const findMaxOrNull = (values: ReadonlyArray<number | null>): number | null => {
@@ -42,7 +42,7 @@ export const formatGoDuration = (seconds: number): string => {
 const secondsPerUnit: Readonly<Record<string, number>> = {h: 3600, m: 60, s: 1, ms: 0.001};
 
 /** Matches one amount and its unit. The sticky flag keeps parsing linear. */
-const durationPartPattern = /(?<amount>\d+(?:\.\d+)?)(?<unit>h|ms|[ms])/vy;
+const durationPartPattern = /(?<amount>\d+(?:\.\d+)?)(?<unit>h|ms|[ms])/uy;
 
 /** The limit of Go's 64-bit nanosecond duration, about 292 years. */
 const maxGoDurationSeconds = 9_223_372_036;

@@ -90,12 +90,12 @@ const asciiReplacements: Readonly<Record<string, string>> = {
 };
 
 const toAscii = (text: SafeText): SafeText =>
-	/^[\u{20}-\u{7E}]*$/v.test(text)
+	/^[\u{20}-\u{7E}]*$/u.test(text)
 		? text
 		: // The cast is safe because every replacement is a constant.
 			(text
 				.normalize('NFC')
-				.replaceAll(/[^\u{20}-\u{7E}]/gv, grapheme => asciiReplacements[grapheme] ?? '?') as SafeText);
+				.replaceAll(/[^\u{20}-\u{7E}]/gu, grapheme => asciiReplacements[grapheme] ?? '?') as SafeText);
 
 const asciiGlyphs: Glyphs = {
 	status: {
@@ -123,7 +123,7 @@ export const supportsUnicode = (environment: Readonly<Record<string, string | un
 	// The first non-empty variable takes precedence, as in the C library.
 	const locale =
 		['LC_ALL', 'LC_CTYPE', 'LANG'].map(name => environment[name] ?? '').find(value => value !== '') ?? '';
-	return /utf-?8/iv.test(locale) && !['dumb', 'linux'].includes(environment['TERM'] ?? '');
+	return /utf-?8/iu.test(locale) && !['dumb', 'linux'].includes(environment['TERM'] ?? '');
 };
 
 export const isColorDisabled = (environment: Readonly<Record<string, string | undefined>>): boolean =>
@@ -165,7 +165,7 @@ const lightPalette: Palette = {
 
 /** `COLORFGBG` ends with the number of the background color; 7 and 15 are the two whites. */
 export const getPalette = (environment: Readonly<Record<string, string | undefined>>): Palette =>
-	/;(?:7|15)$/v.test(environment['COLORFGBG'] ?? '') ? lightPalette : darkPalette;
+	/;(?:7|15)$/u.test(environment['COLORFGBG'] ?? '') ? lightPalette : darkPalette;
 
 const PaletteContext = createContext(darkPalette);
 

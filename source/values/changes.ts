@@ -15,15 +15,15 @@ import {
 
 /** Follows Helm's `typedVal`, except that an integer beyond 2^53 stays a string so that it keeps its digits. */
 const parseScalar = (text: string): JsonValue => {
-	if (/^(?:true|false|null)$/iv.test(text)) {
+	if (/^(?:true|false|null)$/iu.test(text)) {
 		return parseJson(text.toLowerCase());
 	}
 
-	return /^(?:0|[1-9]\d*|[+\-]\d+)$/v.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
+	return /^(?:0|[1-9]\d*|[+\-]\d+)$/u.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
 };
 
 const assignmentPattern =
-	/(?<key>(?:\\.|[^,=\\])+)=(?:\{(?<list>(?:\\.|[^\\\}])*)\}|(?!\{)(?<scalar>(?:\\.|[^,\\])*))(?:,|$)/gsvy;
+	/(?<key>(?:\\.|[^,=\\])+)=(?:\{(?<list>(?:\\.|[^\\\}])*)\}|(?!\{)(?<scalar>(?:\\.|[^,\\])*))(?:,|$)/gsuy;
 
 type SetFlags = {readonly set?: readonly string[]; readonly setString?: readonly string[]};
 
@@ -51,7 +51,7 @@ export const parseAssignments = ({set = [], setString = []}: SetFlags): Result<r
 					list === undefined
 						? convert(removeEscapes(scalar))
 						: `${list},`
-								.match(/(?:\\.|[^,\\])*,/gsv)!
+								.match(/(?:\\.|[^,\\])*,/gsu)!
 								.map(item => convert(removeEscapes(item.slice(0, -1))));
 				assignments.push({path: paths[position]!, value});
 			}

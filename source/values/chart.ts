@@ -42,7 +42,7 @@ export const stubSubcharts = (subcharts: readonly Subchart[]): ChartFiles =>
 		listDependencies(subcharts).map(dependency => {
 			const name = getStringField(dependency, 'name') ?? '';
 			const version =
-				/\d+(?:\.\d+){0,2}(?:-[\w.\-]+)?/v.exec(getStringField(dependency, 'version') ?? '')?.[0] ?? '0.0.0';
+				/\d+(?:\.\d+){0,2}(?:-[\w.\-]+)?/u.exec(getStringField(dependency, 'version') ?? '')?.[0] ?? '0.0.0';
 			return [`charts/${name}/Chart.yaml`, encode(printYaml({apiVersion: 'v2', name, version}))];
 		}),
 	);
@@ -54,15 +54,15 @@ export const prepareForTemplate = (chart: ChartFiles, keepsSchema: boolean): Cha
 		listLeaves(parseJson(atob(data)), true).every(({path, value}) => {
 			const key = String(path.at(-1));
 			return (
-				!/^\$(?:schema|ref|\w+Ref)$/v.test(key) ||
-				(typeof value === 'string' && /^(?:#|https?:\/\/json-schema\.org\/)/v.test(value))
+				!/^\$(?:schema|ref|\w+Ref)$/u.test(key) ||
+				(typeof value === 'string' && /^(?:#|https?:\/\/json-schema\.org\/)/u.test(value))
 			);
 		});
 	return {
 		...Object.fromEntries(
 			Object.entries(chart).filter(([name, data]) => !name.includes('values.schema.json') || canValidate(data)),
 		),
-		'Chart.yaml': btoa(atob(chart['Chart.yaml'] ?? '').replace(/^kubeVersion:.*/mv, '')),
+		'Chart.yaml': btoa(atob(chart['Chart.yaml'] ?? '').replace(/^kubeVersion:.*/mu, '')),
 	};
 };
 
@@ -108,11 +108,11 @@ const replaceIdentifiers = (chart: ChartFiles, replace: (identifier: string) => 
 	Object.fromEntries(
 		Object.entries(chart).map(([name, data]) => [
 			name,
-			/(?:^|\/)templates\//v.test(name)
+			/(?:^|\/)templates\//u.test(name)
 				? btoa(
-						atob(data).replaceAll(/\{\{.*?\}\}/gsv, action =>
-							action.replaceAll(/"(?:\\.|[^"\\])*"?|`[^`]*`?|\)?[\w$.]+/gv, token =>
-								/^["\)`]/v.test(token) ? token : (replace(token) ?? token),
+						atob(data).replaceAll(/\{\{.*?\}\}/gsu, action =>
+							action.replaceAll(/"(?:\\.|[^"\\])*"?|`[^`]*`?|\)?[\w$.]+/gu, token =>
+								/^["\)`]/u.test(token) ? token : (replace(token) ?? token),
 							),
 						),
 					)

@@ -58,9 +58,9 @@ export const limitRenderTime = (signal: AbortSignal): AbortSignal => {
 };
 
 /** What Go templates report when a comparison, a function or `printf "%d"` gets a float. */
-export const floatErrorPattern = /incompatible types for comparison|got float64|%!\w\(float64=/v;
+export const floatErrorPattern = /incompatible types for comparison|got float64|%!\w\(float64=/u;
 
-export const missingTemplatePattern = /no template "|template ".*" not defined/v;
+export const missingTemplatePattern = /no template "|template ".*" not defined/u;
 
 /** Returns another value of the same type and, as far as possible, format. */
 export function perturb(value: JsonValue): JsonValue {
@@ -74,7 +74,7 @@ export function perturb(value: JsonValue): JsonValue {
 	}
 
 	if (typeof value === 'string') {
-		return /\d/v.test(value) ? value.replace(/\d(?=\D*$)/v, digit => String((Number(digit) % 9) + 1)) : `x${value}`;
+		return /\d/u.test(value) ? value.replace(/\d(?=\D*$)/u, digit => String((Number(digit) % 9) + 1)) : `x${value}`;
 	}
 
 	return typeof value === 'number' ? value + 1 : value === null ? 'x' : !value;
@@ -176,8 +176,8 @@ export function createExperiment(
 
 	const describeError = (message: string, values: Mapping): string =>
 		maskQuotedSecrets(message, session.redactor, values, stored)
-			.replaceAll(/^Helm failed: |\s*Use --debug.*/gv, '')
-			.replaceAll(/\s+/gv, ' ');
+			.replaceAll(/^Helm failed: |\s*Use --debug.*/gu, '')
+			.replaceAll(/\s+/gu, ' ');
 
 	const run: Experiment = async (values, {ignoresCopies = false, validates = false} = {}) => {
 		const baseline = await renderOnce(stored, 'plain');
@@ -210,7 +210,7 @@ export function createExperiment(
 			error: null,
 			mayHideEffect:
 				unstable.length > 0 ||
-				(fields.length === 0 && /\blookup "|\.Release\.Is/v.test(readTemplates(release))),
+				(fields.length === 0 && /\blookup "|\.Release\.Is/u.test(readTemplates(release))),
 		});
 	};
 

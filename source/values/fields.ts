@@ -37,7 +37,7 @@ export const containsField = (outer: FieldChange, inner: FieldChange): boolean =
 	outer.kind === inner.kind && outer.name === inner.name && isPathPrefix(outer.path, inner.path);
 
 export const isChecksumField = ({path}: FieldChange): boolean =>
-	/annotations.*(?:checksum|hash)/iv.test(formatFieldPath(path));
+	/annotations.*(?:checksum|hash)/iu.test(formatFieldPath(path));
 
 /** Whether one of the scalars in `value` appears in `content`, and not as part of a longer word or number. */
 export function mentionsValue(content: JsonValue, value: JsonValue): boolean {
@@ -48,7 +48,7 @@ export function mentionsValue(content: JsonValue, value: JsonValue): boolean {
 	const text = listTexts(content).join('\n');
 	return listTexts(value).some(wanted => {
 		const parts = text.split(wanted);
-		return parts.slice(1).some((after, index) => !/[\w.\-]/v.test(parts[index]!.slice(-1) + after.charAt(0)));
+		return parts.slice(1).some((after, index) => !/[\w.\-]/u.test(parts[index]!.slice(-1) + after.charAt(0)));
 	});
 }
 

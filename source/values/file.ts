@@ -6,7 +6,7 @@ import {mergeValues} from './paths.ts';
 
 export type ValuesFile = {readonly values: Mapping; readonly warnings: readonly string[]};
 
-const hasContent = (document: string): boolean => /^(?:---|(?!---|%|\.{3}))[\t ]*[^\s#]/mv.test(document);
+const hasContent = (document: string): boolean => /^(?:---|(?!---|%|\.{3}))[\t ]*[^\s#]/mu.test(document);
 
 /** Helm 3 reads only the first document, and Helm 4 merges all of them. */
 export const parseValuesFile = (text: string, name: string, helmMajor: number): Result<ValuesFile> => {
@@ -16,16 +16,16 @@ export const parseValuesFile = (text: string, name: string, helmMajor: number): 
 			`Cannot parse ${name}, line ${text.slice(0, offset).split('\n').length}: ${message}.`,
 			'Correct the YAML.',
 		);
-	const documents = text.split(/(?<=\n)(?=---)/v);
+	const documents = text.split(/(?<=\n)(?=---)/u);
 	const readsAll = helmMajor >= 4;
 	let values: Mapping = {};
 	let start = 0;
 	for (const document of readsAll ? documents : [text]) {
-		if (readsAll && /^---[\t ]*[^\s#]/v.test(document)) {
+		if (readsAll && /^---[\t ]*[^\s#]/u.test(document)) {
 			return failAt(start, 'Helm 4 allows only a comment after ---');
 		}
 
-		const parsed = parseHelmYaml(start === 0 ? document : document.replace(/^---/v, '   '));
+		const parsed = parseHelmYaml(start === 0 ? document : document.replace(/^---/u, '   '));
 		if (!parsed.ok) {
 			return failAt(start + parsed.offset, parsed.message);
 		}

@@ -33,7 +33,7 @@ function listSources(
 	values: UsageNode,
 	contents: readonly JsonValue[],
 ): readonly TemplateSource[] {
-	const byFolder = Map.groupBy(files, ({name}) => /(?<=^charts\/)[^\/]+(?=\/)/v.exec(name)?.[0] ?? null);
+	const byFolder = Map.groupBy(files, ({name}) => /(?<=^charts\/)[^\/]+(?=\/)/u.exec(name)?.[0] ?? null);
 	const undeclared = [...byFolder.keys()].filter(
 		folder => folder !== null && dependencies.every(({name}) => name !== folder),
 	);
@@ -65,7 +65,7 @@ function listSources(
 			.filter(
 				({name, text}) =>
 					name.startsWith('templates/') ||
-					(!/^(?:ci|tests|examples)\/|^values\.|\.md(?:\.gotmpl)?$/v.test(name) && text.includes('.Values')),
+					(!/^(?:ci|tests|examples)\/|^values\.|\.md(?:\.gotmpl)?$/u.test(name) && text.includes('.Values')),
 			)
 			.map(({text}) => ({text, values})),
 		...listEmbeddedTemplates(contents, values),

@@ -41,7 +41,7 @@ function isAccepted({defaults, usage}: KnownKeys, path: ValuePath): boolean {
 	return verdict === 'read' || (verdict === 'unknown' && isDocumented(defaults, path));
 }
 
-const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|(?:s|count)$/gv, '');
+const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|(?:s|count)$/gu, '');
 
 function findSimilarKey(key: string, candidates: readonly string[]): string | undefined {
 	const maxEdits = Math.min(2, Math.floor((key.length + 3) / 6));

@@ -34,7 +34,7 @@ export const containsAsFloat = (text: string, value: JsonValue): boolean => {
 		return false;
 	}
 
-	const float = value.toExponential().replace(/\+(?=\d$)/v, '+0');
+	const float = value.toExponential().replace(/\+(?=\d$)/u, '+0');
 	return text.includes(float) || text.includes(btoa(float));
 };
 
@@ -67,7 +67,7 @@ const toTypeMistake = ({path, value, expected}: TypeMismatch): ValueMistake => (
 });
 
 const typeErrorPattern =
-	/wrong type for value|can't evaluate field|range can't iterate|incompatible types|cannot unmarshal|invalid value; expected|can't index|invalid type|got \w+, want/iv;
+	/wrong type for value|can't evaluate field|range can't iterate|incompatible types|cannot unmarshal|invalid value; expected|can't index|invalid type|got \w+, want/iu;
 
 /** Names the values behind a type error from Helm, among those that `isSuspect` selects. */
 export function explainTypeError(
@@ -81,7 +81,7 @@ export function explainTypeError(
 	}
 
 	const mismatches = listTypeMismatches(values, defaults).filter(({path}) => isSuspect(path));
-	const actual = /(?:expected string; got |unmarshal (?=.*of type string))(?<type>float|int|number|bool)/v.exec(
+	const actual = /(?:expected string; got |unmarshal (?=.*of type string))(?<type>float|int|number|bool)/u.exec(
 		message,
 	)?.groups?.['type'];
 	const unquoted = listLeaves(values, true)
@@ -105,13 +105,13 @@ function findMisreadScalar({release, chart}: ValuesSubject, {path, value}: Assig
 	];
 	if (typeof value === 'number' && Math.abs(value) >= 1e6) {
 		// A field that holds only the number is parsed as a number again.
-		const strings = joinManifests(release).replaceAll(/: -?[\d.]+e\+\d+$/gmv, '');
+		const strings = joinManifests(release).replaceAll(/: -?[\d.]+e\+\d+$/gmu, '');
 		return containsAsFloat(strings, value)
 			? report('is a number that Helm printed in exponent notation', quoteAdvice, String(value))
 			: [];
 	}
 
-	const usage = typeof value === 'string' && /^false$/iv.test(value) ? inspectChart(release, chart) : null;
+	const usage = typeof value === 'string' && /^false$/iu.test(value) ? inspectChart(release, chart) : null;
 	const isOnlyTested =
 		usage !== null && getUsage(usage, path).verdict === 'read' && getUsage(usage, [...path, '']).verdict !== 'read';
 	return isOnlyTested && typeof lookupField(release.chartValues, path)?.value !== 'string'
@@ -190,23 +190,23 @@ export function findValueMistakes(subject: ValuesSubject): readonly ValueMistake
 
 /** The string fields that charts most often fill from values without quoting. */
 const stringFieldPattern =
-	/(?:\.env\[\d+\]\.value|\.tolerations\[\d+\]\.value|\.(?:args|command)\[\d+\]|(?:^data|^stringData|\.(?:labels|annotations|matchLabels|nodeSelector|selector))\.(?:\\.|[^.\\])+)$/v;
+	/(?:\.env\[\d+\]\.value|\.tolerations\[\d+\]\.value|\.(?:args|command)\[\d+\]|(?:^data|^stringData|\.(?:labels|annotations|matchLabels|nodeSelector|selector))\.(?:\\.|[^.\\])+)$/u;
 
 export type MistypedField = Assignment & {readonly expected: string};
 
 const goTypes: ReadonlyArray<readonly [RegExp, string]> = [
-	[/^string/v, 'a string'],
-	[/^(?:u?int|float|num)/v, 'a number'],
-	[/^bool/v, 'a boolean'],
-	[/^(?:\[\]|list|array)/v, 'a list'],
-	[/^(?:map|object|v\d)/v, 'a map'],
+	[/^string/u, 'a string'],
+	[/^(?:u?int|float|num)/u, 'a number'],
+	[/^bool/u, 'a boolean'],
+	[/^(?:\[\]|list|array)/u, 'a list'],
+	[/^(?:map|object|v\d)/u, 'a map'],
 ];
 
 /** How client-side apply, server-side apply and CRD validation report a field of the wrong type. */
 const decodeErrorPatterns = [
-	/cannot unmarshal \w+(?: \S+)? into Go struct field \w*(?<field>\.\S+) of type (?<type>\S+)/gv,
-	/(?<=\s)(?<field>\.\S+): expected (?<type>\w+)/gv,
-	/(?<=\s)(?<field>\S+) in body must be of type (?<type>\w+)/gv,
+	/cannot unmarshal \w+(?: \S+)? into Go struct field \w*(?<field>\.\S+) of type (?<type>\S+)/gu,
+	/(?<=\s)(?<field>\.\S+): expected (?<type>\w+)/gu,
+	/(?<=\s)(?<field>\S+) in body must be of type (?<type>\w+)/gu,
 ];
 
 function listNodes(value: JsonValue, path: ValuePath = []): readonly Assignment[] {
@@ -219,10 +219,10 @@ export function findMistypedFields({value: content}: ManifestDocument, error: st
 	const rejected = decodeErrorPatterns
 		.flatMap(pattern => [...error.matchAll(pattern)])
 		.map(({groups}) => ({
-			field: groups!['field']!.replaceAll(/^\.|\[[^\]]*\]|\.\d+\b|\.[A-Z][a-z]\w*(?=\.)/gv, ''),
+			field: groups!['field']!.replaceAll(/^\.|\[[^\]]*\]|\.\d+\b|\.[A-Z][a-z]\w*(?=\.)/gu, ''),
 			expected: goTypes.find(([pattern]) => pattern.test(groups!['type']!))?.[1],
 		}));
-	const isUnspecific = /unrecognized type: string|ReadString: expects/v.test(error);
+	const isUnspecific = /unrecognized type: string|ReadString: expects/u.test(error);
 	return (rejected.length > 0 || isUnspecific ? listNodes(content) : []).flatMap(({path, value}) => {
 		const field = path.filter(key => typeof key === 'string').join('.');
 		const isStringField = typeof value !== 'object' && stringFieldPattern.test(formatValuePath(path));
@@ -252,14 +252,14 @@ export function findSuppliedSource(
 			path.findLast(key => typeof key === 'string' && key !== 'value'),
 		]
 			.filter(name => typeof name === 'string')
-			.map(name => name.toLowerCase().replaceAll(/[_\-]/gv, ''));
+			.map(name => name.toLowerCase().replaceAll(/[_\-]/gu, ''));
 	const [wanted = ''] = listNames(content, field.path.at(-1) === 'value' ? field.path : field.path.slice(-2));
 	const matches = listNodes(config).filter(
 		({path, value}) =>
 			toText(value) === toText(field.value) &&
 			(typeof value === 'object' ||
 				listNames(config, path).some(
-					name => name.includes(wanted.replace(/s$/v, '')) || wanted.includes(name),
+					name => name.includes(wanted.replace(/s$/u, '')) || wanted.includes(name),
 				)),
 	);
 	return matches.length === 1 ? matches[0]! : null;

@@ -10,14 +10,14 @@ export type Assignment = {readonly path: ValuePath; readonly value: JsonValue};
 /** Helm's own limit. */
 const maxListIndex = 65_536;
 
-export const removeEscapes = (text: string): string => text.replaceAll(/\\(?<character>.)/gsv, '$<character>');
+export const removeEscapes = (text: string): string => text.replaceAll(/\\(?<character>.)/gsu, '$<character>');
 
 /** Parses a key in the syntax of `--set`, such as `a.b[0].c`. */
 export const parseValuePath = (key: string): ValuePath | null => {
-	const matches = key.matchAll(/(?<name>(?:\\.|[^.\[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsvy).toArray();
+	const matches = key.matchAll(/(?<name>(?:\\.|[^.\[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsuy).toArray();
 	const path = matches.flatMap(({groups}) => [
 		removeEscapes(groups!['name']!),
-		...(groups!['indexes']!.match(/\d+/gv) ?? []).map(Number),
+		...(groups!['indexes']!.match(/\d+/gu) ?? []).map(Number),
 	]);
 	const isComplete = key !== '' && matches.map(([text]) => text).join('') === key;
 	return isComplete && path.every(part => typeof part === 'string' || part <= maxListIndex) ? path : null;
@@ -25,7 +25,7 @@ export const parseValuePath = (key: string): ValuePath | null => {
 
 export const formatValuePath = (path: ValuePath): string =>
 	path
-		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=\[\\]/gv, String.raw`\$&`)}`))
+		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=\[\\]/gu, String.raw`\$&`)}`))
 		.join('')
 		.slice(1);
 
@@ -75,8 +75,8 @@ export const readStoredValues = (release: Pick<Release, 'config' | 'json'> | nul
 		return release?.config ?? {};
 	}
 
-	const quoted = release.json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d+\-.Ee]+/gv, token =>
-		/^-?\d{16,}$/v.test(token) && String(Number(token)) !== token ? `"${token}"` : token,
+	const quoted = release.json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d+\-.Ee]+/gu, token =>
+		/^-?\d{16,}$/u.test(token) && String(Number(token)) !== token ? `"${token}"` : token,
 	);
 	const {config = release.config} = parseJson(quoted) as {config?: Mapping};
 	return config;

@@ -49,10 +49,10 @@ function canBeLockedAs(dependency: ApiObject, locked: ApiObject): boolean {
 
 	const repository = getStringField(dependency, 'repository') ?? '';
 	const version = getStringField(dependency, 'version') ?? '';
-	const prefix = /^\d[\d.]*(?=[*.x]*$)|(?<=^[\^~])\d+(?=[\d*.x]*$)/v.exec(version)?.[0] ?? '';
+	const prefix = /^\d[\d.]*(?=[*.x]*$)|(?<=^[\^~])\d+(?=[\d*.x]*$)/u.exec(version)?.[0] ?? '';
 	return (
-		(repository === (locked['repository'] ?? '') || /^(?:@|alias:)/v.test(repository)) &&
-		(getStringField(locked, 'version') ?? '').replace(/^v/v, '').startsWith(prefix)
+		(repository === (locked['repository'] ?? '') || /^(?:@|alias:)/u.test(repository)) &&
+		(getStringField(locked, 'version') ?? '').replace(/^v/u, '').startsWith(prefix)
 	);
 }
 
@@ -72,7 +72,7 @@ function matchInOrder(
 export const summaryTemplateName = 'templates/_helm-triage-values.tpl';
 
 const isFingerprint = (file: ApiObject): boolean =>
-	/[\da-f]{32}-redacted\n?$/iv.test(Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString());
+	/[\da-f]{32}-redacted\n?$/iu.test(Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString());
 
 function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 	const record = parseJson(json);
@@ -87,15 +87,15 @@ function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 			? earliest[index]
 			: lock.find(({name}) => name === dependency['name']),
 	);
-	const sources = [...(manifest.match(/(?<=^# Source: ).+/gmv) ?? []), ...hooks.map(({path}) => path)];
-	const rendered = new Set(sources.flatMap(source => /(?<=^[^\/]+\/charts\/)[^\/]+/v.exec(source) ?? []));
+	const sources = [...(manifest.match(/(?<=^# Source: ).+/gmu) ?? []), ...hooks.map(({path}) => path)];
+	const rendered = new Set(sources.flatMap(source => /(?<=^[^\/]+\/charts\/)[^\/]+/u.exec(source) ?? []));
 	const declared = dependencies.map((stored, index): Subchart => {
 		const dependency = {...stored, ...matches[index]} as Mapping;
 		const key = getSubchartKey(stored);
 		const isLocked = matches[index] !== undefined;
 		const repository = getStringField(dependency, 'repository') ?? '';
 		const hasName = isLocked || getNonEmptyStringField(stored, 'alias') === null;
-		const canFetch = hasName && /^(?:https?:|oci:|alias:|@)/v.test(repository);
+		const canFetch = hasName && /^(?:https?:|oci:|alias:|@)/u.test(repository);
 		return {key, dependency, isLocked, repository: canFetch ? repository : null, hasResources: rendered.has(key)};
 	});
 	const undeclared = [...rendered]

@@ -22,7 +22,7 @@ export type Statement = {
 };
 
 const tokenPattern =
-	/\s*(?<token>-?\}\}|\/\*.*?(?:\*\/|$)|"(?:\\.|[^"\\])*"?|`[^`]*`?|'(?:\\.|[^'\\])*'?|:=|\)?[\p{Letter}\w$.]+|\S)/gsvy;
+	/\s*(?<token>-?\}\}|\/\*.*?(?:\*\/|$)|"(?:\\.|[^"\\])*"?|`[^`]*`?|'(?:\\.|[^'\\])*'?|:=|\)?[\p{Letter}\w$.]+|\S)/gsuy;
 
 function* readActions(text: string): Generator<string[]> {
 	for (let position = text.indexOf('{{'); position !== -1; position = text.indexOf('{{', position)) {
@@ -57,7 +57,7 @@ function parsePipeline(tokens: string[]): Pipeline {
 			commands.push([]);
 		} else if (token === '(') {
 			commands.at(-1)!.push({base: parsePipeline(tokens), fields: splitFields(tokens.shift())});
-		} else if (/^[$.]/v.test(token)) {
+		} else if (/^[$.]/u.test(token)) {
 			commands
 				.at(-1)!
 				.push({base: token.startsWith('.') ? '.' : token.split('.', 1)[0]!, fields: splitFields(token)});

@@ -136,9 +136,9 @@ function include(name: Term, dot: Terms, analysis: Analysis): void {
 	}
 }
 
-const returnsArgument = /^(?:default|coalesce|ternary|and|or|required|(?:mustD|d)eepCopy|omit|pick|unset|concat)$/v;
-const testsArgument = /^(?:not|empty|kindIs|kindOf|typeIs|typeOf)$/v;
-const mutatesArgument = /^(?:set|(?:mustM|m)erge(?:Overwrite)?)$/v;
+const returnsArgument = /^(?:default|coalesce|ternary|and|or|required|(?:mustD|d)eepCopy|omit|pick|unset|concat)$/u;
+const testsArgument = /^(?:not|empty|kindIs|kindOf|typeIs|typeOf)$/u;
+const mutatesArgument = /^(?:set|(?:mustM|m)erge(?:Overwrite)?)$/u;
 
 function callFunction(name: string, inputs: readonly Terms[], analysis: Analysis): Terms {
 	const [first = [], second = []] = inputs;
@@ -200,8 +200,8 @@ function callFunction(name: string, inputs: readonly Terms[], analysis: Analysis
 }
 
 function evaluateOperand({base, fields}: Operand, scope: Scope, analysis: Analysis): Terms {
-	if (typeof base === 'string' && /^[\d"`]/v.test(base)) {
-		return [/^\d/v.test(base) ? anyKey : base.slice(1, -1)];
+	if (typeof base === 'string' && /^[\d"`]/u.test(base)) {
+		return [/^\d/u.test(base) ? anyKey : base.slice(1, -1)];
 	}
 
 	const terms = typeof base === 'string' ? (scope.get(base) ?? [null]) : evaluate(base, scope, analysis);

@@ -6,6 +6,6 @@ import type {SafeText} from '../shared/safe-text.ts';
  */
 export const toCiLogLines = (text: SafeText): readonly SafeText[] =>
 	text
-		.replaceAll(/#(?=#\w*\[)|(?<!\w):(?=:\s*[a-z])/giv, '$& ')
-		.replaceAll(/(?:section_(?:start|end)|travis_(?:fold|time))(?=:)/gv, '$& ')
-		.split(/[\n\r\u{85}\u{2028}\u{2029}]/v) as SafeText[];
+		.replaceAll(/#(?=#\w*\[)|(?<!\w):(?=:\s*[a-z])/giu, '$& ')
+		.replaceAll(/(?:section_(?:start|end)|travis_(?:fold|time))(?=:)/gu, '$& ')
+		.split(/[\n\r\u{85}\u{2028}\u{2029}]/u) as SafeText[];

@@ -17,7 +17,7 @@ export function readHelmTarget([program = '', ...args]: readonly string[]): Pick
 		},
 	});
 	const read = (value: unknown): string | null =>
-		typeof value === 'string' && value !== '' ? value.replace(/^=/v, '') : null;
+		typeof value === 'string' && value !== '' ? value.replace(/^=/u, '') : null;
 	return {
 		context: read(values['kube-context']),
 		kubeconfig: read(values.kubeconfig),

@@ -60,7 +60,7 @@ async function* readResourcesFromManifest(
 		return fail(
 			'input-unreadable',
 			`${path === '-' ? 'Standard input' : path} is not a valid manifest: ` +
-				`${parseError?.message.replace(/\.$/v, '') ?? 'a document cannot be parsed'} (line ` +
+				`${parseError?.message.replace(/\.$/u, '') ?? 'a document cannot be parsed'} (line ` +
 				`${parseError?.line ?? invalidDocument.line}).`,
 			'Pass the complete output of `helm template`.',
 		);
@@ -98,11 +98,11 @@ async function* readResourcesFromManifest(
 
 /** Extracts the expected release name from Helm's ownership error, if present. Verified on Helm 3.22.0 and 4.3.1. */
 const parseExpectedReleaseName = (text: string): string | null =>
-	/release-name\\?" ?must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.[
+	/release-name\\?" ?must (?:be set to|equal) \\?"(?<name>[^"\\]+)/u.exec(text.replaceAll(/\s+/gu, ' '))?.groups?.[
 		'name'
 	] ??
-	/key \\?"meta\.helm\.sh\/release-name\\?": must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(
-		text.replaceAll(/\s+/gv, ' '),
+	/key \\?"meta\.helm\.sh\/release-name\\?": must (?:be set to|equal) \\?"(?<name>[^"\\]+)/u.exec(
+		text.replaceAll(/\s+/gu, ' '),
 	)?.groups?.['name'] ??
 	null;
 

@@ -62,7 +62,7 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 
 /** Returns one sentence per release, in execution order. */
 export const describeGroupOutcome = ({plan, members}: GroupOutcome): readonly string[] =>
-	members.map(member => `${member.release} ${describeMemberOutcome(member, plan.action)}.`.replace(/\.\.$/v, '.'));
+	members.map(member => `${member.release} ${describeMemberOutcome(member, plan.action)}.`.replace(/\.\.$/u, '.'));
 
 const countMembersInState = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number =>
 	members.filter(({state}) => states.includes(state)).length;

@@ -39,7 +39,7 @@ export const formatMemberJournalReason = (
 		`${members.findIndex(member => member.release === release) + 1} of ${members.length}`,
 	].join('; ');
 
-const memberJournalReasonPattern = /^from (?:(?<from>\d{1,10})|unknown)(?: to (?<to>\d{1,10}))?; \d+ of \d+/v;
+const memberJournalReasonPattern = /^from (?:(?<from>\d{1,10})|unknown)(?: to (?<to>\d{1,10}))?; \d+ of \d+/u;
 
 const parseOptionalNumber = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
 

@@ -11,11 +11,11 @@ export const formatHelmCommand = ({release: {driver}}: CommandContext, command: 
 /** Adds the storage driver and `--client-dead` to each helm-triage command that a message quotes in backticks. */
 export const completeCommands = ({release: {driver}, clientDead = null}: CommandContext, message: string): string => {
 	const flags = Object.entries({driver: driver === 'secret' ? null : driver, 'client-dead': clientDead});
-	return message.replaceAll(/(?<=`)helm-triage [^`]+(?=`)/gv, command => {
+	return message.replaceAll(/(?<=`)helm-triage [^`]+(?=`)/gu, command => {
 		const missing = flags.flatMap(([name, value]) =>
 			value === null || command.includes(`--${name}=`)
 				? []
-				: [quoteCommand([`--${name}=${value.replaceAll(/\p{Control}/gv, ' ')}`])],
+				: [quoteCommand([`--${name}=${value.replaceAll(/\p{Control}/gu, ' ')}`])],
 		);
 		return [command, ...missing].join(' ');
 	});

@@ -11,7 +11,7 @@ import {createStyledLine, formatDiffSide, type StyledLine} from '../../shared/st
 import type {Plan, PlannedField, PlannedObject} from './types.ts';
 
 /** True for record fields that contain YAML: the release manifest and hook manifests. */
-const isManifestField = (path: string): boolean => path === 'manifest' || /^hooks\.\d+\.manifest$/v.test(path);
+const isManifestField = (path: string): boolean => path === 'manifest' || /^hooks\.\d+\.manifest$/u.test(path);
 
 const getManifestTexts = ({path, from, to}: PlannedChange): {readonly from: string; readonly to: string} | null =>
 	isManifestField(path) && typeof from === 'string' && typeof to === 'string' ? {from, to} : null;

@@ -35,6 +35,6 @@ export const listStartedHooks = (release: Release | null, operation: 'install' |
 
 /** Jobs and Pods do a hook's work; its other resources only support them. */
 export const sortJobsFirst = (labels: readonly string[]): readonly string[] => {
-	const rank = (label: string): number => (/ (?:Job|Pod)\//v.test(label) ? 0 : 1);
+	const rank = (label: string): number => (/ (?:Job|Pod)\//u.test(label) ? 0 : 1);
 	return labels.toSorted((a, b) => rank(a) - rank(b));
 };

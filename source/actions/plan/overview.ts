@@ -132,9 +132,9 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 
 	const [from, to] = [toText(sides.live(path, live)), toText(sides.stored(path, wanted))];
 	const name = formatFieldPath(path)
-		.replace(/^spec\.template\.spec\./v, '')
-		.replace(/^spec\.template\.metadata\./v, 'pod ');
-	const length = /^[\da-f]{40,}$/v.test(from) ? 12 : maxValueLength;
+		.replace(/^spec\.template\.spec\./u, '')
+		.replace(/^spec\.template\.metadata\./u, 'pod ');
+	const length = /^[\da-f]{40,}$/u.test(from) ? 12 : maxValueLength;
 	const exception = describeException(field);
 	return (
 		`${name} ${excerptDifference(from, to, length)} → ${excerptDifference(to, from, length)}` +
@@ -145,7 +145,7 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 /** A checksum annotation only shows that something else changed. */
 export const isChecksum = ({path, live, wanted}: Pick<PlannedField, 'path' | 'live' | 'wanted'>): boolean =>
 	path.includes('annotations') &&
-	(/checksum|hash/iv.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/v.test(JSON.stringify(wanted ?? live)));
+	(/checksum|hash/iu.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/u.test(JSON.stringify(wanted ?? live)));
 
 /** Images follow the other spec fields, because the overview already lists them. */
 const rankField = (field: PlannedField): number => {

@@ -24,7 +24,7 @@ type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
 
 /** API server errors about immutable fields, which apply to every apply method. */
 const immutableErrorPattern =
-	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
+	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iu;
 
 const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({
 	code: 'may-not-write',

@@ -43,9 +43,9 @@ const genericKeywords: ReadonlySet<string> = new Set([
 export const getControllerKeywords = (finalizer: string, fieldManager: string | null): readonly string[] => {
 	const domain = finalizer.split('/')[0]!;
 	const words =
-		`${domain} ${fieldManager === null || /^(?:kubectl|helm|Helm|kube-)/v.test(fieldManager) ? '' : fieldManager}`
+		`${domain} ${fieldManager === null || /^(?:kubectl|helm|Helm|kube-)/u.test(fieldManager) ? '' : fieldManager}`
 			.toLowerCase()
-			.split(/[^\-0-9a-z]+/v);
+			.split(/[^\-0-9a-z]+/u);
 	// Include the full domain in case all of its parts are generic.
 	return [...new Set([...(domain.includes('.') ? [domain.toLowerCase()] : []), ...words])].filter(
 		word => word.length > 2 && !genericKeywords.has(word),

@@ -36,12 +36,12 @@ export const detectSequencing = async <T extends SequencingFacts>(
 	}
 
 	const help = (await session.helm?.help?.(operation === 'install' ? 'upgrade' : operation, signal)) ?? '';
-	const orderedWait = /^\s*--wait[ =\[].*\bordered\b/mv.test(help);
+	const orderedWait = /^\s*--wait[ =\[].*\bordered\b/mu.test(help);
 	// A rollback is sequenced only if its target was.
 	const isSequenced = operation !== 'rollback' || findStoredRelease(history, to)?.sequenced === true;
 	return {
 		...facts,
-		helm: {...helm, orderedWait, readinessTimeout: /^\s*--readiness-timeout\b/mv.test(help)},
+		helm: {...helm, orderedWait, readinessTimeout: /^\s*--readiness-timeout\b/mu.test(help)},
 		policy:
 			orderedWait && isSequenced && policy.wait.source.kind === 'built-in'
 				? {...policy, wait: {...policy.wait, value: 'ordered'}}

@@ -170,7 +170,7 @@ const parseKeepLimit = (text: string | null): Result<number | null> => {
 	}
 
 	const limit = Number(text);
-	return /^\d{1,6}$/v.test(text) && limit > 0
+	return /^\d{1,6}$/u.test(text) && limit > 0
 		? ok(limit)
 		: fail(
 				'usage',

@@ -340,7 +340,7 @@ export function assembleRollbackPlan(
 		...basePlan,
 		skippedDryRuns: describeSkippedDryRuns(facts),
 		warnings: [
-			...(seenFailing === undefined ? [] : [`Revision ${to} may not work: ${seenFailing.replace(/\.$/v, '')}.`]),
+			...(seenFailing === undefined ? [] : [`Revision ${to} may not work: ${seenFailing.replace(/\.$/u, '')}.`]),
 			...pods.warnings,
 			...toConsequenceWarnings(consequences),
 		],

@@ -168,7 +168,7 @@ const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
 					{
 						code: object.refusal.code,
 						message:
-							`${object.refusal.message.replace(/(?<![!.?])$/v, '.')} ` +
+							`${object.refusal.message.replace(/(?<![!.?])$/u, '.')} ` +
 							describePartialRollback(facts, objects, object) +
 							(object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''),
 						object: object.address,

@@ -14,7 +14,7 @@ const groupFlags: readonly Flag[] = [
 	keepPodsFlag,
 ];
 
-const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[+\-][\w+\-.]+)?$/v;
+const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[+\-][\w+\-.]+)?$/u;
 
 const validateRequest = (request: UpgradeRequest): Result<UpgradeRequest> => {
 	const {chart = null, version = null, install = false} = request;
@@ -42,7 +42,7 @@ const validateRequest = (request: UpgradeRequest): Result<UpgradeRequest> => {
 const parseAnswer = (words: readonly string[]): Result<UpgradeRequest> => {
 	const keywords = words.filter(word => !word.includes('=') || word.startsWith('-'));
 	const revision = keywords.findLast(word => word.startsWith('@'));
-	return keywords.every(word => /^(?:edit|retry|@[1-9]\d*|[^\-@].*-)$/v.test(word))
+	return keywords.every(word => /^(?:edit|retry|@[1-9]\d*|[^\-@].*-)$/u.test(word))
 		? validateRequest({
 				kind: 'upgrade',
 				set: words.filter(word => word.includes('=')),

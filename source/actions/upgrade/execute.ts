@@ -41,7 +41,7 @@ const maxEvidenceItems = 5;
  */
 const findUpgradeRevision = ({plan, output}: UpgradeOutcome, after: History): Revision | null => {
 	const added = listNewRevisions(plan, after);
-	const printed = /^STATUS: deployed\nREVISION: (\d+)$/mv.exec(output.lines.join('\n'))?.[1];
+	const printed = /^STATUS: deployed\nREVISION: (\d+)$/mu.exec(output.lines.join('\n'))?.[1];
 	if (printed !== undefined) {
 		return added.find(({revision}) => revision === Number(printed)) ?? null;
 	}

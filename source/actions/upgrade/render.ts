@@ -69,7 +69,7 @@ const render = async (
 };
 
 const decodeEmbeddedBase64 = (text: string): string =>
-	text.replaceAll(/[\d+\/A-Za-z]{7,}={0,2}/gv, token => `${token} ${decodeBase64Text(token) ?? ''}`);
+	text.replaceAll(/[\d+\/A-Za-z]{7,}={0,2}/gu, token => `${token} ${decodeBase64Text(token) ?? ''}`);
 
 /**
  * Helm reads every number in a values file as a float, and only `--set` gives an integer. If that changes the output,
@@ -251,7 +251,7 @@ const renderPreview = async (
 	const {release} = first.value;
 	if (
 		typeof request.version === 'string' &&
-		request.version.replace(/^v/v, '') !== release.chart.version?.replace(/^v/v, '')
+		request.version.replace(/^v/u, '') !== release.chart.version?.replace(/^v/u, '')
 	) {
 		return fail(
 			'usage',

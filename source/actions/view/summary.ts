@@ -34,7 +34,7 @@ export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSumma
 			isGroup: true,
 			isEmpty: members.length === 0,
 			title: `${capitalize(verb)} ${plan.confirm}`,
-			purpose: verb.replace(/^\w+/v, '$& them'),
+			purpose: verb.replace(/^\w+/u, '$& them'),
 			blockers: members.flatMap(({release, reasons}) => reasons.map(reason => ({...reason, release}))),
 			plans: members.flatMap(member => member.plan ?? []),
 		};

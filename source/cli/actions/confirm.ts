@@ -44,7 +44,7 @@ const parseConfirmation = ({flags}: Pick<CommandContext, 'flags'>): Confirmation
 		);
 	}
 
-	if (digest.length < minDigestLength || !/^[0-9a-f]+$/iv.test(digest)) {
+	if (digest.length < minDigestLength || !/^[0-9a-f]+$/iu.test(digest)) {
 		throw new CommandError(
 			'usage',
 			`Invalid digest "${digest}": expected at least ${minDigestLength} hexadecimal characters.`,

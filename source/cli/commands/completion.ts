@@ -106,7 +106,7 @@ export const printCompletions = async (
 	const typed = line.slice(0, -1).map(token => expandArgument(token, run.host.environment));
 	const candidates = await findCandidates(typed, current, commands, run);
 	// Bash inserts candidates unquoted, and names in a file of records can contain anything.
-	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-.\/=@]+$/v.test(candidate));
+	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-.\/=@]+$/u.test(candidate));
 	run.output.print(
 		(candidates.includes(filesDirective)
 			? filesDirective
@@ -118,9 +118,9 @@ export const printCompletions = async (
 /** Shells pass arguments as typed, so `--kubeconfig ~/prod` and `-n "$NS"` arrive unexpanded. */
 const expandArgument = (token: string, environment: CliRuntime['host']['environment']): string =>
 	token
-		.replaceAll(/["']/gv, '')
-		.replace(/^~(?=\/)/v, '$HOME')
-		.replaceAll(/\$\{?(?<name>\w+)\}?/gv, (text, name: string) => environment[name] ?? text);
+		.replaceAll(/["']/gu, '')
+		.replace(/^~(?=\/)/u, '$HOME')
+		.replaceAll(/\$\{?(?<name>\w+)\}?/gu, (text, name: string) => environment[name] ?? text);
 
 type CompletionRequest = {
 	readonly current: string;
@@ -176,9 +176,9 @@ const findCandidates = async (
 
 /** What a usage line expects at a position, so that a new command gets completion from its usage alone. */
 const getPlaceholdersAt = (usage: string, position: number): readonly string[] => {
-	const placeholders = usage.split(/ \[?-/v, 1)[0]!.split(' ').slice(1);
-	const placeholder = placeholders[position] ?? placeholders.find(candidate => /(?:…|\.{3})\]?$/v.test(candidate));
-	return placeholder?.replaceAll(/NAMESPACE\/|@REVISION|[.\[\]…]/gv, '').split('|') ?? [];
+	const placeholders = usage.split(/ \[?-/u, 1)[0]!.split(' ').slice(1);
+	const placeholder = placeholders[position] ?? placeholders.find(candidate => /(?:…|\.{3})\]?$/u.test(candidate));
+	return placeholder?.replaceAll(/NAMESPACE\/|@REVISION|[.\[\]…]/gu, '').split('|') ?? [];
 };
 
 const completeArgument = async (placeholder: string, request: CompletionRequest): Promise<readonly string[]> => {
@@ -205,7 +205,7 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 				return [filesDirective];
 			}
 
-			return /^[a-z]/v.test(placeholder) ? [placeholder] : [];
+			return /^[a-z]/u.test(placeholder) ? [placeholder] : [];
 		}
 	}
 };

@@ -90,7 +90,7 @@ const readSource = async (
 	source: string,
 	{open, openLocal, options, output, signal}: CommandContext,
 ): Promise<DecodeSource> => {
-	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//v, '');
+	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//u, '');
 	const recordName = parseRecordName(objectName);
 	if (recordName === null || (options.from === null && !options.demo)) {
 		const session = await openLocal();

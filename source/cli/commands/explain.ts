@@ -200,7 +200,7 @@ const formatAlternativeCauses = ({alternatives}: ExplainFinding, output: Output)
 
 /** After these errors there is no release record to triage. */
 const missingReleasePattern =
-	/continue\s+with\s+install|has\s+been\s+uninstalled|release:\s+(?:\S+\s+)?not\s+found|INSTALLATION\s+FAILED:\s+(?:unable\s+to\s+build|template|execution|parse|YAML|values|chart|Kubernetes)/v;
+	/continue\s+with\s+install|has\s+been\s+uninstalled|release:\s+(?:\S+\s+)?not\s+found|INSTALLATION\s+FAILED:\s+(?:unable\s+to\s+build|template|execution|parse|YAML|values|chart|Kubernetes)/u;
 
 const listNextCommands = (
 	{release, namespace, object, row: id, text}: ExplainFinding,

@@ -91,7 +91,7 @@ const runHistory = async (
 	{output, open, flags, format, signal}: CommandContext,
 ): Promise<ExitCode> => {
 	const max = flags.text('max') ?? '0';
-	if (!/^\d+$/v.test(max)) {
+	if (!/^\d+$/u.test(max)) {
 		throw new CommandError('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.');
 	}
 

@@ -286,7 +286,7 @@ const printReleases = async (
 		({status, fluxProblem}) =>
 			statuses.length === 0 ||
 			statuses.includes(
-				status?.replace(/^pending-.*/v, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
+				status?.replace(/^pending-.*/u, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
 			),
 	);
 	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;

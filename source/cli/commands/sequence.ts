@@ -90,7 +90,7 @@ const inspectLocal = async (context: CommandContext): Promise<Report> => {
 	const operation = flags.isSet('reverse') ? 'delete' : 'install';
 	const sequence = buildSequence({documents, file, chart, operation, namespace: options.namespace ?? 'default'});
 	const problems = [...sequence.problems];
-	if (/^## START resource-group:/mv.test(text)) {
+	if (/^## START resource-group:/mu.test(text)) {
 		const message =
 			'`helm template --wait=ordered` strips group dependencies, so the order below is incomplete. ' +
 			'Use `helm get manifest`, or render with a released Helm.';

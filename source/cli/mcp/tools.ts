@@ -33,7 +33,7 @@ const forcedFlags = new Set(['dry-run', 'redacted']);
 const maxLogLength = 1_000_000;
 
 /** Charts pass values to `tpl`, where a template could print a secret in an encoding that redaction does not know. */
-const templateSyntaxPattern = /\{|\\(?![,.])/v;
+const templateSyntaxPattern = /\{|\\(?![,.])/u;
 
 const argumentSchema = z
 	.string()
@@ -72,7 +72,7 @@ const createFlagSchema = ({kind, choices}: Flag): z.ZodType => {
 };
 
 const createInputSchema = (command: Command): z.ZodObject => {
-	const usage = command.usage.filter(line => !/FILE|PATH/v.test(line)).join('; ');
+	const usage = command.usage.filter(line => !/FILE|PATH/u.test(line)).join('; ');
 	const log = z.string().max(maxLogLength).describe('The text of Helm or CI output');
 	return z.strictObject({
 		...(command.name === 'explain'

@@ -57,7 +57,7 @@ const readLine = async (signal: AbortSignal): Promise<string | null> =>
 			const end = text.indexOf('\n');
 
 			if (end !== -1) {
-				finish(text.slice(0, end).replace(/\r$/v, ''));
+				finish(text.slice(0, end).replace(/\r$/u, ''));
 			}
 		};
 

@@ -165,13 +165,13 @@ export type Output = {
  * match it.
  */
 const isKubernetesName = (text: string): boolean =>
-	text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
+	text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/u.test(text);
 
 export const createOutput = (host: Host, redactor: Redactor, color: boolean): Output => {
 	const progress = createProgressLine(host);
 	let activeRedactor = redactor;
 	const text = (data: string): SafeText => activeRedactor.text(data);
-	const line = (data: string): SafeText => text(data.replaceAll(/\s+/gv, ' ').trim());
+	const line = (data: string): SafeText => text(data.replaceAll(/\s+/gu, ' ').trim());
 
 	const printNotice = (message: SafeText): void => {
 		progress.clear();

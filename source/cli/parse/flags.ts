@@ -17,7 +17,7 @@ const bytesPerUnit: Readonly<Record<string, number>> = {
 
 /** Parses a size such as `64MiB`, `64Mi`, `500k` or `67108864` into bytes. Returns null for zero or invalid input. */
 export const parseSize = (text: string): number | null => {
-	const {amount, unit = ''} = /^(?<amount>\d+)(?<unit>[gkm]i?)?b?$/iv.exec(text)?.groups ?? {};
+	const {amount, unit = ''} = /^(?<amount>\d+)(?<unit>[gkm]i?)?b?$/iu.exec(text)?.groups ?? {};
 	const bytes = Number(amount) * (bytesPerUnit[unit.toLowerCase()] ?? NaN);
 	return Number.isSafeInteger(bytes) && bytes > 0 ? bytes : null;
 };
@@ -88,7 +88,7 @@ export const splitCommand = (
 ): {readonly command: string | null; readonly tokens: readonly string[]} => {
 	const index = takeBeforeSeparator(argv).findIndex((token, position) => {
 		const previous = expandShortFlags(argv[position - 1] ?? '', knownFlags).at(-1)!;
-		const isUnknownFlag = /^(?:--[^=]+|-\w)$/v.test(previous) && findFlag(previous, knownFlags) === undefined;
+		const isUnknownFlag = /^(?:--[^=]+|-\w)$/u.test(previous) && findFlag(previous, knownFlags) === undefined;
 		return (
 			!isFlag(token) &&
 			(isUnknownFlag ? commands.includes(token) : findFlagAwaitingValue(previous, knownFlags) === undefined)
@@ -115,7 +115,7 @@ export const getLongFlagNames = ({name, aliases = []}: Flag): readonly string[] 
 
 const isFlag = (token: string): boolean => token.startsWith('-') && token !== '-';
 
-const camelCase = (name: string): string => name.replaceAll(/-[a-z]/gv, pair => pair.slice(1).toUpperCase());
+const camelCase = (name: string): string => name.replaceAll(/-[a-z]/gu, pair => pair.slice(1).toUpperCase());
 
 const restoreStdin = (values: readonly string[]): readonly string[] =>
 	values.map(value => (value === stdinPlaceholder ? '-' : value));
@@ -147,7 +147,7 @@ const expandShortFlags = (token: string, knownFlags: readonly Flag[]): readonly 
 
 	return flag.kind === 'yes' && !rest.startsWith('=')
 		? [`--${flag.name}`, ...expandShortFlags(`-${rest}`, knownFlags)]
-		: [`--${flag.name}=${rest.replace(/^=/v, '')}`];
+		: [`--${flag.name}=${rest.replace(/^=/u, '')}`];
 };
 
 /**

@@ -66,7 +66,7 @@ const parseFieldsV1Key = (key: string): FieldPathSegment | null => {
 		}
 
 		case 'i:': {
-			return /^\d{1,9}$/v.test(rest) ? Number(rest) : null;
+			return /^\d{1,9}$/u.test(rest) ? Number(rest) : null;
 		}
 
 		default: {

@@ -28,12 +28,12 @@ export const aggregatedRulesNormalizer: Normalizer = {
  * The HorizontalPodAutoscaler is matched separately: it writes to the scale subresource as `kube-controller-manager`
  * (verified on Kubernetes 1.37.2).
  */
-const autoscalerManagerPattern = /^(?:keda|kube-downscaler|.*autoscaler)/v;
+const autoscalerManagerPattern = /^(?:keda|kube-downscaler|.*autoscaler)/u;
 
 const isAutoscaler = ({manager, subresource}: ManagedFieldsEntry): boolean =>
 	(manager === 'kube-controller-manager' && subresource === 'scale') || autoscalerManagerPattern.test(manager);
 
-const mayScaleToZero = ({manager}: ManagedFieldsEntry): boolean => /^(?:keda|kube-downscaler)/v.test(manager);
+const mayScaleToZero = ({manager}: ManagedFieldsEntry): boolean => /^(?:keda|kube-downscaler)/u.test(manager);
 
 /**
  * Ignores the replica count if an autoscaler targets the workload or owns the field.
@@ -71,7 +71,7 @@ const caBundlePathsByKind: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 const caInjectorManagerPattern =
-	/cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
+	/cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/u;
 
 const caInjectionAnnotations: readonly string[] = [
 	'cert-manager.io/inject-ca-from',
@@ -184,7 +184,7 @@ const defaultTolerations: readonly JsonValue[] = ['not-ready', 'unreachable'].ma
 	tolerationSeconds: 300,
 }));
 
-const tokenVolumeNamePattern = /^kube-api-access-[\da-z]{5}$/v;
+const tokenVolumeNamePattern = /^kube-api-access-[\da-z]{5}$/u;
 
 const tokenMountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
@@ -208,9 +208,9 @@ const isDefaultToleration = (item: JsonValue): boolean =>
 
 /** The lists that admission controllers append to, each with a predicate that recognizes the injected items. */
 const injectedListMatchers: ReadonlyArray<readonly [pattern: RegExp, counts: (item: JsonValue) => boolean]> = [
-	[/^spec\.tolerations$/v, isDefaultToleration],
-	[/^spec\.volumes$/v, isTokenVolume],
-	[/^spec\.(?:initContainers|containers)\.\[\]\.volumeMounts$/v, isTokenMount],
+	[/^spec\.tolerations$/u, isDefaultToleration],
+	[/^spec\.volumes$/u, isTokenVolume],
+	[/^spec\.(?:initContainers|containers)\.\[\]\.volumeMounts$/u, isTokenMount],
 ];
 
 const podAdmissionDefaults: Readonly<Record<string, JsonValue>> = {
@@ -221,7 +221,7 @@ const podAdmissionDefaults: Readonly<Record<string, JsonValue>> = {
 };
 
 const containerResourcesPattern =
-	/^spec\.(?:initContainers|containers)\.\[\]\.resources(?:\.(?:limits|requests)(?:\..+)?)?$/v;
+	/^spec\.(?:initContainers|containers)\.\[\]\.resources(?:\.(?:limits|requests)(?:\..+)?)?$/u;
 
 /** The LimitRanger admission plugin adds this annotation when it sets default requests or limits. */
 const hasLimitRangerAnnotation = (object: JsonValue): boolean =>
@@ -241,7 +241,7 @@ const isSetByAdmission = (live: JsonValue, {shape, desired, live: object}: Norma
 		return isFromPriorityClass || live === podAdmissionDefaults[path];
 	}
 
-	const isInjectedItem = injectedListMatchers.find(([pattern]) => pattern.test(path.replace(/\.\[\]$/v, '')))?.[1];
+	const isInjectedItem = injectedListMatchers.find(([pattern]) => pattern.test(path.replace(/\.\[\]$/u, '')))?.[1];
 	const items = isList(live) ? live : [live];
 	return isInjectedItem !== undefined && items.length > 0 && items.every(item => isInjectedItem(item));
 };
@@ -278,7 +278,7 @@ const isGeneratedSecretReference = (item: JsonValue, account: JsonValue): boolea
 		['token', 'dockercfg'].some(
 			infix =>
 				name.startsWith(`${account}-${infix}-`) &&
-				/^[\da-z]{5}$/v.test(name.slice(account.length + infix.length + 2)),
+				/^[\da-z]{5}$/u.test(name.slice(account.length + infix.length + 2)),
 		)
 	);
 };

@@ -69,7 +69,7 @@ export const emptyValueNormalizer: Normalizer = {
 };
 
 const toNumericString = (value: JsonValue): string | null =>
-	typeof value === 'number' || (typeof value === 'string' && /^(?:0|[1-9]\d*)$/v.test(value)) ? String(value) : null;
+	typeof value === 'number' || (typeof value === 'string' && /^(?:0|[1-9]\d*)$/u.test(value)) ? String(value) : null;
 
 /**
  * Treats `80` and `"80"` as equal in IntOrString fields such as `targetPort` and `maxSurge`. This is unambiguous,

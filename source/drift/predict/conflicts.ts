@@ -37,7 +37,7 @@ export type PredictedConflict = {readonly entry: ManagedFieldsEntry; readonly pa
 // Selectors are atomic in the API schema. Any manager may add keys to other empty maps.
 const isSelectorPath = (path: FieldPath): boolean => {
 	const last = path.at(-1);
-	return typeof last === 'string' && /selector$/iv.test(last);
+	return typeof last === 'string' && /selector$/iu.test(last);
 };
 
 /**

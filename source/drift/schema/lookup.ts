@@ -28,7 +28,7 @@ const scalarSchema: ValueSchema = {form: 'scalar'};
 
 const scalarPointerField: FieldSchema = {pointer: true, value: scalarSchema};
 
-const fieldNamePattern = /^[^*.:\[\{~]+/v;
+const fieldNamePattern = /^[^*.:\[\{~]+/u;
 
 const parseValueSchema = (text: string): ValueSchema => {
 	switch (text) {
@@ -124,7 +124,7 @@ const goTypesByKind: ReadonlyMap<string, string> = new Map(
 
 /** Whether the schema tables were generated from this API version. Older versions may have other fields. */
 export const isSchemaVersion = (apiVersion: string): boolean =>
-	apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
+	apiVersion.replace(/^.*\//u, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
 
 /** Returns the Go type of a kind in any version, or null for custom resources and kinds that charts do not use. */
 export const findGoType = (group: string, kind: string): string | null => goTypesByKind.get(`${group}/${kind}`) ?? null;

@@ -36,14 +36,14 @@ const connectionErrorTexts = [
 /** Matches connections to something other than the cluster, such as a chart repository or a database. */
 const nonClusterEndpointPattern = new RegExp(
 	String.raw`${chartRepositoryPattern.source}|\b(?!https?:)[a-z][\-+.0-9a-z]{1,20}:\/\/`,
-	'iv',
+	'iu',
 );
 
 const connectionCausePattern = String.raw`(?:an\s+error\s+on\s+the\s+server|connect|dial\s+tcp|etcdserver|http2|net\/http|read\s+tcp|write\s+tcp|tls|x509|EOF|unexpected\s+EOF|502|503|the\s+server\s+is\s+currently)\b`;
 
 const clusterConnectionPattern = new RegExp(
 	String.raw`${buildCausePattern(connectionCausePattern)}|(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,600}${kubernetesApiUrlPattern.source}`,
-	'v',
+	'u',
 );
 
 /**
@@ -51,7 +51,7 @@ const clusterConnectionPattern = new RegExp(
  * manifest.
  */
 const removedApiPattern =
-	/current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[\-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/v;
+	/current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[\-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/u;
 
 /** Errors caused by the cluster: admission denials, quotas, terminating namespaces, RBAC and connectivity. */
 export const clusterErrorSignatures: readonly ErrorSignature[] = [
@@ -59,19 +59,19 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		'cluster-blocks',
 		errorDepths.admission,
 		['failed calling webhook', 'failed calling admission webhook'],
-		{needs: /failed\s+calling\s+(?:admission\s+)?webhook\s+"[^\s"]{1,253}"/v},
+		{needs: /failed\s+calling\s+(?:admission\s+)?webhook\s+"[^\s"]{1,253}"/u},
 	),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {
-		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/v,
+		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/u,
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['denied the request'], {
-		needs: /\badmission\s+webhook\s+"[^\s"]{1,253}"\s+denied\s+the\s+request/v,
+		needs: /\badmission\s+webhook\s+"[^\s"]{1,253}"\s+denied\s+the\s+request/u,
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['validatingadmissionpolicy'], {
-		needs: /ValidatingAdmissionPolicy\s+"[^"]{1,253}"\s+with\s+binding\s+"[^"]{1,253}"\s+denied\s+request/v,
+		needs: /ValidatingAdmissionPolicy\s+"[^"]{1,253}"\s+with\s+binding\s+"[^"]{1,253}"\s+denied\s+request/u,
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['conversion webhook for'], {
-		needs: /\bconversion\s+webhook\s+for\s+\S{1,253},\s+Kind=\w{1,63}\s+failed/v,
+		needs: /\bconversion\s+webhook\s+for\s+\S{1,253},\s+Kind=\w{1,63}\s+failed/u,
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['no endpoints available for service'], {
 		confidence: 'likely',
@@ -80,19 +80,19 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		'cluster-blocks',
 		errorDepths.namespace,
 		['is forbidden: exceeded quota:', 'is forbidden: failed quota:', 'violates podsecurity'],
-		{unless: /\bwould\s+violate/v},
+		{unless: /\bwould\s+violate/u},
 	),
 	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['unable to create new content in namespace'], {
-		needs: /because\s+it\s+is\s+being\s+terminated/v,
+		needs: /because\s+it\s+is\s+being\s+terminated/u,
 	}),
 	defineErrorSignature(
 		'cluster-blocks',
 		errorDepths.namespace,
 		['is forbidden: maximum', 'is forbidden: minimum', 'is forbidden: [maximum', 'is forbidden: [minimum'],
-		{needs: /usage\s+per\s+(?:Container|Pod|PersistentVolumeClaim)/v},
+		{needs: /usage\s+per\s+(?:Container|Pod|PersistentVolumeClaim)/u},
 	),
 	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['not found'], {
-		needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/v,
+		needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/u,
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['no priorityclass with name'], {
 		confidence: 'likely',
@@ -116,7 +116,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 	),
 	defineErrorSignature('cluster-blocks', errorDepths.owner, ['unable to retrieve the complete list of server apis']),
 	defineErrorSignature('cluster-blocks', errorDepths.field, ['the kubernetes api could not find'], {
-		needs: /Make\s+sure\s+the\s+"[^"]{1,100}"\s+CRD/v,
+		needs: /Make\s+sure\s+the\s+"[^"]{1,100}"\s+CRD/u,
 		alternatives: ['removed-api'],
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.connection, connectionErrorTexts, {
@@ -129,7 +129,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		confidence: 'likely',
 		needs: new RegExp(
 			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}"https?:\/\/[^"\s]{1,900}":\s+EOF\b`,
-			'v',
+			'u',
 		),
 		unless: chartRepositoryPattern,
 		alternatives: ['final-write-lost'],
@@ -142,7 +142,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		confidence: 'likely',
 		needs: new RegExp(
 			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}${kubernetesApiUrlPattern.source}`,
-			'v',
+			'u',
 		),
 		unless: chartRepositoryPattern,
 		alternatives: ['final-write-lost', 'wait-timed-out'],
@@ -174,8 +174,8 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 	]),
 	// RBAC.
 	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
-		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+(?:resource|[\w.]{1,253}\s+(?:in\s+the\s+namespace|at\s+the\s+cluster))/v,
-		unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/v,
+		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+(?:resource|[\w.]{1,253}\s+(?:in\s+the\s+namespace|at\s+the\s+cluster))/u,
+		unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/u,
 	}),
 	defineErrorSignature('forbidden', errorDepths.permissions, [
 		'is attempting to grant rbac permissions not currently held',
@@ -183,7 +183,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 	]),
 	defineErrorSignature('forbidden', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
-		needs: /(?:list|query|get):\s+failed\s+to\s+[^\n]{0,120}:\s+Unauthorized\b/v,
+		needs: /(?:list|query|get):\s+failed\s+to\s+[^\n]{0,120}:\s+Unauthorized\b/u,
 		unless: chartRepositoryPattern,
 		alternatives: ['cluster-blocks'],
 	}),
@@ -196,7 +196,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 	),
 	defineErrorSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
-		needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mv,
+		needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mu,
 		unless: chartRepositoryPattern,
 		alternatives: ['forbidden', 'cluster-blocks'],
 	}),
@@ -211,7 +211,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		['stream error:', 'internal_error', 'context deadline exceeded', 'client.timeout'],
 		{
 			confidence: 'likely',
-			needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout)/v,
+			needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout)/u,
 			alternatives: ['cluster-blocks'],
 		},
 	),
@@ -220,7 +220,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('removed-api', errorDepths.field, ['no matches for kind'], {
 		confidence: 'likely',
 		needs: removedApiPattern,
-		unless: /\bfrom\s*"[^\s"]/v,
+		unless: /\bfrom\s*"[^\s"]/u,
 		alternatives: ['cluster-blocks'],
 	}),
 	defineErrorSignature('cluster-blocks', errorDepths.field, ['no matches for kind'], {

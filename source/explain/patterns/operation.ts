@@ -19,12 +19,12 @@ const timeoutTextPattern = String.raw`(?:timed\s+out\s+waiting|context\s+deadlin
 
 const helmWaitTimeoutPattern = new RegExp(
 	String.raw`${buildCausePattern(timeoutTextPattern)}|(?:^|\n)Error:\s+(?:1\s+error\s+occurred:\s+\*\s+)?${timeoutTextPattern}`,
-	'v',
+	'u',
 );
 
 const nonHelmTimeoutPattern = new RegExp(
 	String.raw`\bcondition\s+on\s+[a-z][\w.]{0,100}\/|\brpc\s+error:|\bhttps?:\/\/|Client\.Timeout|${chartRepositoryPattern.source}`,
-	'v',
+	'u',
 );
 
 /** The prefix that Helm prints when it cannot create a hook resource. */
@@ -35,7 +35,7 @@ const hookCreationFailurePattern = String.raw`\b[Ww]arning:\s+[Hh]ook\s+[\w,\-]{
  */
 export const operationErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('hook-failed', errorDepths.hook, ['hooks failed'], {
-		needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]\}]|\s*$)/v,
+		needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]\}]|\s*$)/u,
 	}),
 	defineErrorSignature(
 		'hook-failed',
@@ -48,49 +48,49 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 			'failed pre-delete',
 			'failed post-delete',
 		],
-		{needs: /(?:^|\n|:\s+|\[)(?:Error:\s+)?failed\s+(?:pre|post)-(?:install|upgrade|delete)(?::|\s*$)/v},
+		{needs: /(?:^|\n|:\s+|\[)(?:Error:\s+)?failed\s+(?:pre|post)-(?:install|upgrade|delete)(?::|\s*$)/u},
 	),
 	// A hook resource is left over from an earlier run. Client-side apply reports that it already exists; server-side
 	// apply reports an immutable field or a field manager conflict (verified on Helm 3.22.0 and 4.3.1).
 	defineErrorSignature('hook-failed', errorDepths.leftover, ['already exists'], {
-		needs: new RegExp(String.raw`${hookCreationFailurePattern}[\s\S]{0,300}"\s+already\s+exists`, 'v'),
+		needs: new RegExp(String.raw`${hookCreationFailurePattern}[\s\S]{0,300}"\s+already\s+exists`, 'u'),
 		alternatives: ['hook-leftover'],
 	}),
 	defineErrorSignature(
 		'hook-leftover',
 		errorDepths.leftover,
 		['field is immutable', 'conflict occurred while applying'],
-		{needs: new RegExp(hookCreationFailurePattern, 'v'), alternatives: ['hook-failed']},
+		{needs: new RegExp(hookCreationFailurePattern, 'u'), alternatives: ['hook-failed']},
 	),
 	defineErrorSignature('hook-failed', errorDepths.hook, ['warning: hook'], {
-		needs: new RegExp(hookCreationFailurePattern, 'v'),
+		needs: new RegExp(hookCreationFailurePattern, 'u'),
 	}),
 	// Rollback and uninstall print hook failures without a prefix, while their wait errors start with the release name
 	// (verified on Helm 4.3.1).
 	defineErrorSignature('hook-failed', errorDepths.hook, ['not ready. status: failed'], {
 		confidence: 'likely',
-		needs: /(?:^|\n)Error:\s+resource\s+(?:Job|Pod)\/\S{1,320}\s+not\s+ready\.\s+status:\s+Failed/v,
+		needs: /(?:^|\n)Error:\s+resource\s+(?:Job|Pod)\/\S{1,320}\s+not\s+ready\.\s+status:\s+Failed/u,
 		alternatives: ['wait-timed-out', 'pending-rollback', 'uninstall-stuck'],
 	}),
 	defineErrorSignature('hook-failed', errorDepths.hook, ['backofflimitexceeded', 'deadlineexceeded'], {
-		needs: /\bjobs?\s+(?:\S{1,253}\s+)?failed:\s+(?:BackoffLimitExceeded|DeadlineExceeded)/v,
+		needs: /\bjobs?\s+(?:\S{1,253}\s+)?failed:\s+(?:BackoffLimitExceeded|DeadlineExceeded)/u,
 	}),
 	defineErrorSignature('hook-failed', errorDepths.hook, ['already exists'], {
 		confidence: 'likely',
-		needs: /\bjobs\.batch\s+"[^"]{1,253}"\s+already\s+exists/v,
-		unless: /Error\s+from\s+server/v,
+		needs: /\bjobs\.batch\s+"[^"]{1,253}"\s+already\s+exists/u,
+		unless: /Error\s+from\s+server/u,
 		alternatives: ['hook-leftover'],
 	}),
 	defineErrorSignature('hook-failed', errorDepths.hook, ['error: pod', '* pod'], {
 		confidence: 'likely',
-		needs: /(?:Error:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/v,
+		needs: /(?:Error:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
 	}),
 	defineErrorSignature('hook-failed', errorDepths.hook, ['has reached the specified backoff limit'], {
 		confidence: 'likely',
-		needs: /synchronization\s+tasks?\s+(?:are\s+not\s+valid|completed\s+unsuccessfully)/v,
+		needs: /synchronization\s+tasks?\s+(?:are\s+not\s+valid|completed\s+unsuccessfully)/u,
 	}),
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['not ready. status:'], {
-		needs: /\bresource\s+\S{1,400}\s+not\s+ready\.\s+status:/v,
+		needs: /\bresource\s+\S{1,400}\s+not\s+ready\.\s+status:/u,
 	}),
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['timed out waiting for the condition'], {
 		needs: helmWaitTimeoutPattern,
@@ -99,7 +99,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 	// Tools that wrap Helm reword its message.
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['time out waiting for', 'timeout waiting for'], {
 		confidence: 'likely',
-		needs: /(?:upgrade|install|installation)\s+failed:\s+time\s?out\s+waiting\s+for\s+(?:the\s+)?condition/iv,
+		needs: /(?:upgrade|install|installation)\s+failed:\s+time\s?out\s+waiting\s+for\s+(?:the\s+)?condition/iu,
 	}),
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['context deadline exceeded'], {
 		needs: helmWaitTimeoutPattern,
@@ -117,7 +117,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		['due to atomic being set', 'due to rollback-on-failure being set'],
 		{
 			confidence: 'cannot-tell',
-			needs: /has\s+been\s+(?:rolled\s+back|uninstalled)\s+due\s+to/v,
+			needs: /has\s+been\s+(?:rolled\s+back|uninstalled)\s+due\s+to/u,
 			alternatives: ['hook-failed'],
 		},
 	),
@@ -141,7 +141,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 			isWeak: true,
 			needs: new RegExp(
 				String.raw`\b${waitedKindsPattern}\s+(?:is\s+not\s+(?:ready|bound|completed)|does\s+not\s+have\s+load\s+balancer\s+ingress\s+IP\s+address):\s+[^\s\/:]{1,63}\/\S`,
-				'v',
+				'u',
 			),
 			alternatives: ['not-ready'],
 		},
@@ -149,7 +149,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('wait-timed-out', errorDepths.wait, ['waiting for resource'], {
 		confidence: 'likely',
 		isWeak: true,
-		needs: /\bwaiting\s+for\s+resource\s[\s\S]{0,600}?expectedStatus=/v,
+		needs: /\bwaiting\s+for\s+resource\s[\s\S]{0,600}?expectedStatus=/u,
 		alternatives: ['not-ready'],
 	}),
 	// Uninstall.
@@ -163,17 +163,17 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		alternatives: ['cluster-blocks'],
 	}),
 	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['is already deleted'], {
-		needs: /\bthe\s+release\s+named\s+"[^"]{1,253}"\s+is\s+already\s+deleted/v,
+		needs: /\bthe\s+release\s+named\s+"[^"]{1,253}"\s+is\s+already\s+deleted/u,
 		alternatives: ['uninstalled-kept'],
 	}),
 	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['still exists. status:'], {
-		needs: /\bresource\s+\S{1,400}\s+still\s+exists\.\s+status:/v,
+		needs: /\bresource\s+\S{1,400}\s+still\s+exists\.\s+status:/u,
 	}),
 	defineErrorSignature(
 		'uninstall-stuck',
 		errorDepths.uninstall,
 		['unable to determine state for release with status'],
-		{confidence: 'likely', needs: /status\s+"uninstalling"/v},
+		{confidence: 'likely', needs: /status\s+"uninstalling"/u},
 	),
 	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['failed to delete resource'], {
 		confidence: 'likely',
@@ -232,30 +232,30 @@ export const lockErrorSignatures: readonly ErrorSignature[] = [
 		{confidence: 'likely', alternatives: ['first-install-stuck']},
 	),
 	defineErrorSignature('name-in-use', errorDepths.schema, ['a name that is still in use'], {
-		needs: /use\s+a\s+name/v,
+		needs: /use\s+a\s+name/u,
 		alternatives: ['first-install-stuck', 'uninstalled-kept'],
 	}),
 	defineErrorSignature('name-in-use', errorDepths.schema, ['a release named'], {
-		needs: /a\s+release\s+named\s+\S{1,60}\s+(?:already\s+exists|is\s+in\s+use)/v,
+		needs: /a\s+release\s+named\s+\S{1,60}\s+(?:already\s+exists|is\s+in\s+use)/u,
 	}),
 	defineErrorSignature('history-hole', errorDepths.ledger, ['not found'], {
 		confidence: 'likely',
-		needs: /\brelease:\s+"[^"]{1,63}"\s+not\s+found/v,
+		needs: /\brelease:\s+"[^"]{1,63}"\s+not\s+found/u,
 	}),
 	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['release has no'], {
-		needs: /\brelease\s+has\s+no\s+\d{1,9}\s+version/v,
+		needs: /\brelease\s+has\s+no\s+\d{1,9}\s+version/u,
 	}),
 	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['invalid release revision'], {
 		confidence: 'likely',
 	}),
 	defineErrorSignature('history-hole', errorDepths.ledger, ['release not found'], {
 		confidence: 'likely',
-		needs: new RegExp(buildCausePattern(String.raw`release\s+not\s+found`), 'v'),
+		needs: new RegExp(buildCausePattern(String.raw`release\s+not\s+found`), 'u'),
 		alternatives: ['no-deployed-release'],
 	}),
 	defineErrorSignature('history-hole', errorDepths.ledger, ['release: not found'], {
 		confidence: 'likely',
-		needs: /(?:^|[\s:])release:\s+not\s+found/v,
+		needs: /(?:^|[\s:])release:\s+not\s+found/u,
 		alternatives: ['no-deployed-release', 'wrong-rollback-target'],
 	}),
 ];

@@ -47,10 +47,10 @@ export const errorDepths = {
 /** Error prefixes specific to Helm and tools that call it. A bare `Error: ` could come from any program. */
 export const helmErrorPrefixSource = String.raw`(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+(?:install|upgrade|rollback|uninstall|test|release|chart)\b|\b(?:Upgrade|Rollback|Release|Install(?:ation)?)\s+"[^"]{1,253}"\s+failed|\bfailed,\s+and\s+has\s+been\s|\brelease\s+[0-9a-z][\-.0-9a-z]{0,60}\s+failed:|\b(?:pre|post)-\w{1,20}\s+hooks\s+failed:|\bfailed\s+(?:pre|post)-\w{1,20}:|\boriginal\s+\w{1,20}\s+error:|\bsh\.helm\.release|\b(?:create|update|get|list|query|delete|uninstall):\s+[Ff]ailed\s+to\b|\brelease\s+\S{1,60}\s+with\s+chart\b`;
 
-export const helmErrorPattern = new RegExp(helmErrorPrefixSource, 'v');
+export const helmErrorPattern = new RegExp(helmErrorPrefixSource, 'u');
 
 /** Also matches the generic `Error: ` prefix. */
-export const helmOrGenericErrorPattern = new RegExp(String.raw`${helmErrorPrefixSource}|(?:^|\n)Error:\s`, 'v');
+export const helmOrGenericErrorPattern = new RegExp(String.raw`${helmErrorPrefixSource}|(?:^|\n)Error:\s`, 'u');
 
 /** Matches Helm's description of a failed operation, up to the colon that precedes the cause. */
 const failedOperationSource = String.raw`(?:(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+\w{1,20}\s+failed|"\s+failed|\brelease\s+\S{1,60}\s+failed|\bwith\s+chart\s+\S{1,200}|\bbeing\s+set|\boriginal\s+\w{1,20}\s+error|\bhooks\s+failed|\bfailed\s+(?:pre|post)-\w{1,20}|\b(?:create|update|get|list|query|delete):\s+failed\s+to\s+[^\n:]{1,120}|\brolling\s+back\s+the\s+release|\bunreachable):\s+`;
@@ -61,7 +61,7 @@ export const buildCausePattern = (cause: string): string =>
 
 /** An unreachable chart repository is not a problem with the release. */
 export const chartRepositoryPattern =
-	/\.tgz\b|index\.yaml|chart\s+repository|\bregistry\b|\boci:\/\/|failed\s+to\s+(?:download|fetch|pull)|repo(?:sitory)?\s+(?:update|add)|\/v2\//iv;
+	/\.tgz\b|index\.yaml|chart\s+repository|\bregistry\b|\boci:\/\/|failed\s+to\s+(?:download|fetch|pull)|repo(?:sitory)?\s+(?:update|add)|\/v2\//iu;
 
 export const kubernetesApiUrlPattern =
-	/https?:\/\/[^\s"\/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/v;
+	/https?:\/\/[^\s"\/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/u;

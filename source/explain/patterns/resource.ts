@@ -22,12 +22,12 @@ const immutableFieldMessages = [
 
 /** Matches an API validation error followed by its field and reason. */
 const validationErrorPattern =
-	/\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
+	/\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/u;
 
 /** Errors in which the API server, Helm or a post-renderer rejects the rendered chart. */
 export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('immutable-field', errorDepths.field, ['field is immutable'], {
-		needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v,
+		needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/u,
 	}),
 	defineErrorSignature('immutable-field', errorDepths.field, immutableFieldMessages),
 	defineErrorSignature(
@@ -63,10 +63,10 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	]),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating data'], {
 		needs: helmErrorPattern,
-		unless: /\bWarning:|\berror\s+validating\s+"[^"]/v,
+		unless: /\bWarning:|\berror\s+validating\s+"[^"]/u,
 	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating', 'unable to decode'], {
-		needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/v,
+		needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/u,
 	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['yaml parse error on'], {
 		alternatives: ['values-lost'],
@@ -74,14 +74,14 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('object-invalid', errorDepths.schema, ['error converting yaml to json'], {
 		confidence: 'likely',
 		needs: helmErrorPattern,
-		unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v,
+		unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/u,
 		alternatives: ['values-lost'],
 	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['is invalid:'], {needs: validationErrorPattern}),
 	// If the API error is not recognized, fall back to the action that failed.
 	defineErrorSignature('object-invalid', errorDepths.act, ['cannot patch'], {
 		confidence: 'cannot-tell',
-		needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v,
+		needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/u,
 		alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers'],
 	}),
 	defineErrorSignature(
@@ -95,7 +95,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		alternatives: ['removed-api', 'cluster-blocks'],
 	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['does not contain the key'], {
-		needs: /PASSWORDS\s+ERROR/v,
+		needs: /PASSWORDS\s+ERROR/u,
 	}),
 	defineErrorSignature('object-invalid', errorDepths.template, [
 		'chart requires kubeversion',
@@ -105,7 +105,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		'object-invalid',
 		errorDepths.act,
 		['parse error at', 'parse error in', 'render error in', 'at <'],
-		{needs: /(?:error\s+(?:at|in)\s+["\(]|template:\s+|executing\s+")\S{1,300}\/templates\//v},
+		{needs: /(?:error\s+(?:at|in)\s+["\(]|template:\s+|executing\s+")\S{1,300}\/templates\//u},
 	),
 	// A template needs a value that is missing.
 	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {
@@ -113,40 +113,40 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	}),
 	defineErrorSignature('values-lost', errorDepths.template, ["values don't meet the specifications of the schema"]),
 	defineErrorSignature('values-lost', errorDepths.template, ['map has no entry for key'], {
-		needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v,
+		needs: /\btemplate:|\bexecuting\s+"|\bat\s+</u,
 	}),
 	defineErrorSignature('values-lost', errorDepths.template, ['error calling'], {
 		confidence: 'likely',
-		needs: />:\s+error\s+calling\s+\w/v,
+		needs: />:\s+error\s+calling\s+\w/u,
 		alternatives: ['chart-changed-alone'],
 	}),
 	defineErrorSignature('values-lost', errorDepths.template, ['execution error at'], {
 		confidence: 'likely',
-		needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v,
+		needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/u,
 		alternatives: ['chart-changed-alone'],
 	}),
 	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating'], {
 		confidence: 'likely',
-		needs: /<[^<>]{0,300}\.Values\./v,
+		needs: /<[^<>]{0,300}\.Values\./u,
 	}),
 	// The release record is too large or corrupt.
 	defineErrorSignature(
 		'record-too-large',
 		errorDepths.record,
 		['too long: must have at most 1048576', 'too long: may not be more than 1048576'],
-		{unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v},
+		{unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/u},
 	),
 	defineErrorSignature('record-too-large', errorDepths.record, ['request is too large'], {
-		needs: /etcdserver:\s+request\s+is\s+too\s+large/v,
+		needs: /etcdserver:\s+request\s+is\s+too\s+large/u,
 	}),
 	defineErrorSignature('record-too-large', errorDepths.record, ['request entity too large'], {
-		needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v,
+		needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/u,
 	}),
 	defineErrorSignature('record-too-large', errorDepths.record, ['trying to send message larger than max'], {
 		confidence: 'likely',
 	}),
 	defineErrorSignature('corrupt-record', errorDepths.ledger, ['failed to decode data'], {
-		needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/v,
+		needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/u,
 	}),
 	defineErrorSignature(
 		'corrupt-record',
@@ -159,19 +159,19 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		],
 		{
 			confidence: 'likely',
-			needs: /(?:^|\n)Error:\s+(?:(?:UPGRADE|INSTALLATION)\s+FAILED:\s+)?(?:illegal\s+base64|unexpected\s+end|gzip:)|(?:UPGRADE|INSTALLATION)\s+FAILED:\s+(?:illegal|unexpected|gzip)|failed\s+to\s+decode\s+data|\bsh\.helm\.release/v,
+			needs: /(?:^|\n)Error:\s+(?:(?:UPGRADE|INSTALLATION)\s+FAILED:\s+)?(?:illegal\s+base64|unexpected\s+end|gzip:)|(?:UPGRADE|INSTALLATION)\s+FAILED:\s+(?:illegal|unexpected|gzip)|failed\s+to\s+decode\s+data|\bsh\.helm\.release/u,
 		},
 	),
 	defineErrorSignature('corrupt-record', errorDepths.ledger, ['proto: cannot parse invalid wire-format data'], {
 		confidence: 'likely',
-		needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/v,
+		needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/u,
 	}),
 	defineErrorSignature('corrupt-record', errorDepths.ledger, ['no revision for release'], {
-		needs: /\bno\s+revision\s+for\s+release\s+"/v,
+		needs: /\bno\s+revision\s+for\s+release\s+"/u,
 	}),
 	defineErrorSignature('corrupt-record', errorDepths.ledger, ['release: already exists'], {
 		confidence: 'likely',
-		needs: /(?:^|[\s:])release:\s+already\s+exists/v,
+		needs: /(?:^|[\s:])release:\s+already\s+exists/u,
 		alternatives: ['history-hole', 'mixed-writers'],
 	}),
 	defineErrorSignature('corrupt-record', errorDepths.uninstall, ['you must manually delete the resources'], {
@@ -184,7 +184,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		errorDepths.field,
 		['unable to build kubernetes objects from current release manifest'],
 		{
-			needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v,
+			needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/u,
 			alternatives: ['cluster-blocks'],
 		},
 	),
@@ -208,30 +208,30 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		"wasn't defined in the previous release",
 	]),
 	defineErrorSignature('ownership-refused', errorDepths.owner, ['existing resource conflict:'], {
-		needs: /existing\s+resource\s+conflict:\s+(?:kind|namespace):/v,
+		needs: /existing\s+resource\s+conflict:\s+(?:kind|namespace):/u,
 	}),
 	// The resource was created after Helm's ownership check, or is cluster-scoped. The error does not mention ownership
 	// metadata in these cases.
 	defineErrorSignature('ownership-refused', errorDepths.schema, ['already exists'], {
 		confidence: 'likely',
-		needs: /(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):\s+(?:1\s+error\s+occurred:\s+\*\s+)?(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/v,
+		needs: /(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):\s+(?:1\s+error\s+occurred:\s+\*\s+)?(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/u,
 		alternatives: ['mixed-writers', 'hook-leftover'],
 	}),
 	defineErrorSignature(
 		'apply-conflict',
 		errorDepths.owner,
 		['apply failed with', 'conflict occurred while applying object'],
-		{needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/v},
+		{needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/u},
 	),
 	defineErrorSignature('apply-conflict', errorDepths.schema, ['conflicts with', 'conflict with'], {
-		needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./v,
+		needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./u,
 	}),
 	defineErrorSignature('apply-conflict', errorDepths.owner, ['server-side apply not available on the server'], {
 		confidence: 'likely',
 		alternatives: ['cluster-blocks'],
 	}),
 	defineErrorSignature('stolen-object', errorDepths.owner, ['not owned by this release'], {
-		needs: /skipping\s+delete\s+of\s+resource\s+not\s+owned|not\s+deleted\s+because\s+they\s+are\s+not\s+owned/v,
+		needs: /skipping\s+delete\s+of\s+resource\s+not\s+owned|not\s+deleted\s+because\s+they\s+are\s+not\s+owned/u,
 	}),
 	// Concurrent writers, or flags from a different major version of Helm.
 	defineErrorSignature(
@@ -240,13 +240,13 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		['operation cannot be fulfilled on', 'the object has been modified; please apply your changes'],
 		{
 			confidence: 'likely',
-			unless: /\bleases\.coordination|Reconciler\s+error|\brequeu/v,
+			unless: /\bleases\.coordination|Reconciler\s+error|\brequeu/u,
 			alternatives: ['cluster-blocks'],
 		},
 	),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['with the name'], {
 		confidence: 'likely',
-		needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/v,
+		needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/u,
 		alternatives: ['objects-deleted-by-upgrade'],
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.permissions, ['error looking up service account'], {
@@ -255,7 +255,7 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['object not found, skipping delete'], {
 		confidence: 'likely',
-		needs: /cleaning\s+up|unable\s+to\s+cleanup/v,
+		needs: /cleaning\s+up|unable\s+to\s+cleanup/u,
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, [
 		'forceconflicts enabled when serversideapply disabled',
@@ -265,21 +265,21 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		'invalid wait input',
 	]),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['none of the others can be'], {
-		needs: /in\s+the\s+group\s+\[[^\[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/v,
+		needs: /in\s+the\s+group\s+\[[^\[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/u,
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['unknown flag: --'], {
 		confidence: 'likely',
-		needs: /unknown\s+flag:\s+--(?:all|atomic|force|force-conflicts|force-replace|server-side|rollback-on-failure|recreate-pods|take-ownership|description|show-desc|show-resources|show-rollback-revision|hide-notes|hide-secret|reset-then-reuse-values|keep-history|wait|wait-for-jobs|history-max|cleanup-on-fail)\b/v,
-		unless: /error:\s+unknown|\bkubectl\b/v,
+		needs: /unknown\s+flag:\s+--(?:all|atomic|force|force-conflicts|force-replace|server-side|rollback-on-failure|recreate-pods|take-ownership|description|show-desc|show-resources|show-rollback-revision|hide-notes|hide-secret|reset-then-reuse-values|keep-history|wait|wait-for-jobs|history-max|cleanup-on-fail)\b/u,
+		unless: /error:\s+unknown|\bkubectl\b/u,
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, ["unknown shorthand flag: 'a'"], {
 		confidence: 'likely',
-		needs: /unknown\s+shorthand\s+flag:\s+"a"\s+in\s+-a/v,
-		unless: /error:\s+unknown|\bkubectl\b/v,
+		needs: /unknown\s+shorthand\s+flag:\s+"a"\s+in\s+-a/u,
+		unless: /error:\s+unknown|\bkubectl\b/u,
 	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['invalid argument'], {
 		confidence: 'likely',
-		needs: /invalid\s+argument\s+"[^"]{0,60}"\s+for\s+"--(?:wait|server-side|dry-run|force|atomic)"\s+flag/v,
+		needs: /invalid\s+argument\s+"[^"]{0,60}"\s+for\s+"--(?:wait|server-side|dry-run|force|atomic)"\s+flag/u,
 		unless: helmErrorPattern,
 	}),
 ];

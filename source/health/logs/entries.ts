@@ -23,11 +23,11 @@ const maxLineLength = 4000;
 const maxMessageLength = 180;
 
 const levelNames: ReadonlyArray<readonly [LogLevel, RegExp]> = [
-	['fatal', /^(?:f|ftl|fata|fatal|panic|crit|critical|emerg|emergency|alert|60)$/iv],
-	['error', /^(?:e|err|erro|eror|error|severe|fail|50)$/iv],
-	['warning', /^(?:w|wrn|warn|warning|40)$/iv],
-	['info', /^(?:i|inf|info|information|notice|note|log|system|30)$/iv],
-	['debug', /^(?:d|dbg|dbug|debu|debug|trace|fine|[12]0)$/iv],
+	['fatal', /^(?:f|ftl|fata|fatal|panic|crit|critical|emerg|emergency|alert|60)$/iu],
+	['error', /^(?:e|err|erro|eror|error|severe|fail|50)$/iu],
+	['warning', /^(?:w|wrn|warn|warning|40)$/iu],
+	['info', /^(?:i|inf|info|information|notice|note|log|system|30)$/iu],
+	['debug', /^(?:d|dbg|dbug|debu|debug|trace|fine|[12]0)$/iu],
 ];
 
 const parseLevel = (name: string): LogLevel | null => levelNames.find(([, pattern]) => pattern.test(name))?.[0] ?? null;
@@ -38,11 +38,11 @@ const datePattern = String.raw`(?:\d{4}[\-\/]\d\d[\-\/]\d\d[ T]+|\d\d[ \-]\w{3}[
 /** Timestamps, process IDs and klog headers. */
 const prefixPattern = new RegExp(
 	String.raw`^(?:[EFIW]\d{4} [^\]]+\]|(?:\d+:[CMSX] |[a-z\-]+ )?\[?${datePattern}?${clockPattern}(?: \d{4})?\]?)[\s\|:\-]*(?:(?:\[\d+\]|\d+(?= \[)|[#*]) )?`,
-	'v',
+	'u',
 );
 
 /** A level is in capitals or brackets, or leads the line with a colon or tab. In prose, `error` is only a word. */
-const levelPattern = /\b(?<!\w[\/\-])([A-Z]{3,9})\b|[\[<](?:\w+:)?([A-Za-z]+) *[\]>]|^([A-Za-z]{3,9})(?::| {2})/gv;
+const levelPattern = /\b(?<!\w[\/\-])([A-Z]{3,9})\b|[\[<](?:\w+:)?([A-Za-z]+) *[\]>]|^([A-Za-z]{3,9})(?::| {2})/gu;
 const maxLevelOffset = 80;
 
 function findLevel(line: string, message: string): LogLevel | null {
@@ -50,18 +50,18 @@ function findLevel(line: string, message: string): LogLevel | null {
 		.slice(0, maxLevelOffset)
 		.matchAll(levelPattern)
 		.map(match => match[1] ?? match[2] ?? match[3]!);
-	const klogLevel = /^[EFIW](?=\d{4} )/v.exec(line) ?? [];
+	const klogLevel = /^[EFIW](?=\d{4} )/u.exec(line) ?? [];
 	return [...klogLevel, ...names].map(name => parseLevel(name)).find(level => level !== null) ?? null;
 }
 
-const logfmtPattern = /(?<=^| )([\w.@]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))/gv;
+const logfmtPattern = /(?<=^| )([\w.@]+)=(?:"((?:[^"\\]|\\.)*)"|(\S*))/gu;
 
 /** Parses a line of JSON or logfmt. */
 function parseFields(line: string): ApiObject | null {
-	if (/^[\w.@]+=/v.test(line)) {
+	if (/^[\w.@]+=/u.test(line)) {
 		const pairs = Array.from(line.matchAll(logfmtPattern), ([, key, quoted, bare]): [string, string] => [
 			key!,
-			bare ?? quoted!.replaceAll(String.raw`\n`, ' ').replaceAll(/\\(["\\])/gv, '$1'),
+			bare ?? quoted!.replaceAll(String.raw`\n`, ' ').replaceAll(/\\(["\\])/gu, '$1'),
 		]);
 		return pairs.length > 1 ? Object.fromEntries(pairs) : null;
 	}
@@ -99,7 +99,7 @@ function parseStructuredLine(line: string, fields: ApiObject): EntryHeader {
 	// Keys such as `log.level` may be nested or flat.
 	const find = (names: readonly string[]): string =>
 		names.map(name => getStringField(fields, name) ?? textAt(fields, name)).find(Boolean) ?? '';
-	const error = find(fieldNames.error).replace(/^(?:false|null|none|<?nil>?|0)$/iv, '');
+	const error = find(fieldNames.error).replace(/^(?:false|null|none|<?nil>?|0)$/iu, '');
 	const status = find(fieldNames.status);
 	const path = find(fieldNames.path);
 	const context = Object.keys(fields)
@@ -112,7 +112,7 @@ function parseStructuredLine(line: string, fields: ApiObject): EntryHeader {
 		level: parseLevel(find(fieldNames.level)) ?? (error === '' ? null : 'error'),
 		message: text === '' ? line : [text, ...subject].join(' '),
 		context,
-		request: /^[1-5]\d\d$/v.test(status) && path !== '' ? {path, status: Number(status)} : null,
+		request: /^[1-5]\d\d$/u.test(status) && path !== '' ? {path, status: Number(status)} : null,
 	};
 }
 
@@ -121,9 +121,9 @@ const statusPattern = String.raw`(?<status>[1-5]\d\d)(?![\w.\/]| ?ms)`;
 
 /** The status follows the request in the Common Log Format and its relatives, and precedes it in HAProxy and Gin. */
 const accessLogPatterns = [
-	new RegExp(String.raw`^(?=.*\b(?:path|ur[il])="?(?<path>\/[^\s"]*)).*\bstatus(?:_code)?=${statusPattern}`, 'v'),
-	new RegExp(String.raw`${requestPattern}(?: HTTP\/[\d.]+)?"?(?: [\-=>]+)? (?:status[=:] ?)?${statusPattern}`, 'v'),
-	new RegExp(String.raw`(?:\/\+?\d+|\|) ${statusPattern} .*${requestPattern}`, 'v'),
+	new RegExp(String.raw`^(?=.*\b(?:path|ur[il])="?(?<path>\/[^\s"]*)).*\bstatus(?:_code)?=${statusPattern}`, 'u'),
+	new RegExp(String.raw`${requestPattern}(?: HTTP\/[\d.]+)?"?(?: [\-=>]+)? (?:status[=:] ?)?${statusPattern}`, 'u'),
+	new RegExp(String.raw`(?:\/\+?\d+|\|) ${statusPattern} .*${requestPattern}`, 'u'),
 ];
 
 function parseHeader(line: string): EntryHeader {
@@ -137,31 +137,31 @@ function parseHeader(line: string): EntryHeader {
 	return {
 		level: findLevel(line, message),
 		message: message
-			.replaceAll(/, client: .*?(?=, upstream: )|, host: "[^"]*"$/gv, '')
-			.replace(/^(\[\w+\]) +(?:\d+#\d+:(?: \*\d+)?|\(\d+\) :)/v, '$1'),
+			.replaceAll(/, client: .*?(?=, upstream: )|, host: "[^"]*"$/gu, '')
+			.replace(/^(\[\w+\]) +(?:\d+#\d+:(?: \*\d+)?|\(\d+\) :)/u, '$1'),
 		context: [],
 		request: path === undefined ? null : {path, status: Number(status)},
 	};
 }
 
 const stackFramePattern =
-	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$)/v;
-const detailPattern = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LINE \d+|Caused by|Require stack|Stack trace):/v;
-const tracebackPattern = /^Traceback \((?:most recent call|innermost) last/v;
-const chainedTracebackPattern = /^(?:During handling of|The above exception was)/v;
+	/^\s+(?:at |from |File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+)|^(?:goroutine \d+ |created by |#\d+ |panic\(|[\w\-]+[.\/]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$)/u;
+const detailPattern = /^(?:DETAIL|HINT|CONTEXT|STATEMENT|QUERY|LINE \d+|Caused by|Require stack|Stack trace):/u;
+const tracebackPattern = /^Traceback \((?:most recent call|innermost) last/u;
+const chainedTracebackPattern = /^(?:During handling of|The above exception was)/u;
 
-const causePattern = /^\s*(?:Caused by|\[cause\]): |^ *-{3}> |^(?=(?:\w+\.)+\w*(?:Exception|Error)(?::|$))/v;
+const causePattern = /^\s*(?:Caused by|\[cause\]): |^ *-{3}> |^(?=(?:\w+\.)+\w*(?:Exception|Error)(?::|$))/u;
 
 /** Introduces a list, as in `2 validation errors for Settings`. */
-const errorCountPattern = /: \[?[1-9]\d*\]? (?:\w+ )?(?:errors?|checks failed)\b/v;
+const errorCountPattern = /: \[?[1-9]\d*\]? (?:\w+ )?(?:errors?|checks failed)\b/u;
 
 /** What runtimes and shells print around an error, and lines without text, such as rulers and progress bars. */
 const noisePattern =
-	/^\P{Letter}*$|^Node\.js v\d|^npm (?:ERR!|error|notice)(?! Missing| enoent)|^note: run with|^\[signal |no job control|can't access tty|cannot set terminal process|TERM environment|^tput: |not a tty|^\s*\d+%|^\++ /v;
+	/^\P{Letter}*$|^Node\.js v\d|^npm (?:ERR!|error|notice)(?! Missing| enoent)|^note: run with|^\[signal |no job control|can't access tty|cannot set terminal process|TERM environment|^tput: |not a tty|^\s*\d+%|^\++ /u;
 
 /** A Python traceback ends with its first unindented line, which is the exception. */
 const isInsideTraceback = (lines: readonly string[]): boolean =>
-	tracebackPattern.test(lines.findLast(line => !/^\s/v.test(line)) ?? '');
+	tracebackPattern.test(lines.findLast(line => !/^\s/u.test(line)) ?? '');
 
 function continuesEntry(lines: readonly string[], line: string): boolean {
 	const message = line.replace(prefixPattern, '');
@@ -173,17 +173,17 @@ function continuesEntry(lines: readonly string[], line: string): boolean {
 		return false;
 	}
 
-	if (/^\s|^- /v.test(line) || isInsideTraceback(lines)) {
+	if (/^\s|^- /u.test(line) || isInsideTraceback(lines)) {
 		return true;
 	}
 
 	// Loggers print an exception below their own message.
-	if (tracebackPattern.test(line) || /^(?:\w+\.)+\w*(?:Exception|Error)(?::|$)/v.test(line)) {
-		const isAnnounced = lines.length === 1 && /error|exception|warn|fail/iv.test(lines[0]!);
+	if (tracebackPattern.test(line) || /^(?:\w+\.)+\w*(?:Exception|Error)(?::|$)/u.test(line)) {
+		const isAnnounced = lines.length === 1 && /error|exception|warn|fail/iu.test(lines[0]!);
 		return isAnnounced || chainedTracebackPattern.test(lines.at(-1)!);
 	}
 
-	const isBanner = /^\*{3} .*(?:ERROR|FATAL)|^[A-Z ]*FAILED[A-Z ]*$/v.test(lines[0]!);
+	const isBanner = /^\*{3} .*(?:ERROR|FATAL)|^[A-Z ]*FAILED[A-Z ]*$/u.test(lines[0]!);
 	return (
 		(isBanner || lines.slice(-6).some(other => errorCountPattern.test(other)) || lines.at(-1)!.endsWith(':')) &&
 		findLevel(line, message) === null
@@ -193,7 +193,7 @@ function continuesEntry(lines: readonly string[], line: string): boolean {
 /** Puts the innermost cause and as much detail as fits after the first line. */
 function summarizeLines(header: string, lines: readonly string[]): string {
 	// Python prints the cause of an exception first, and other runtimes last.
-	const unindented = lines.filter(line => !/^\s/v.test(line));
+	const unindented = lines.filter(line => !/^\s/u.test(line));
 	const exceptions = unindented.filter((_, index) => tracebackPattern.test(unindented[index - 1] ?? ''));
 	const last = exceptions.at(-1);
 	if (last !== undefined) {
@@ -210,8 +210,8 @@ function summarizeLines(header: string, lines: readonly string[]): string {
 	let message = header;
 	for (const line of lines.slice(1)) {
 		const detail = line.replace(prefixPattern, '').trim();
-		const isFull = !/[:\]*']$/v.test(message) && message.length + detail.length > maxMessageLength;
-		if (isFull || stackFramePattern.test(line) || /^(?:STATEMENT|Require stack|Stack trace):/v.test(detail)) {
+		const isFull = !/[:\]*']$/u.test(message) && message.length + detail.length > maxMessageLength;
+		if (isFull || stackFramePattern.test(line) || /^(?:STATEMENT|Require stack|Stack trace):/u.test(detail)) {
 			break;
 		}
 
@@ -223,7 +223,7 @@ function summarizeLines(header: string, lines: readonly string[]): string {
 
 /** Node.js and compilers quote the source above an error, and mark the position on the next line. */
 const isSourceExcerpt = (lines: readonly LogLine[], index: number): boolean =>
-	/^\S+:\d+$/v.test(lines[index]?.text ?? '') && /^\s*\^+$/v.test(lines[index + 2]?.text ?? '');
+	/^\S+:\d+$/u.test(lines[index]?.text ?? '') && /^\s*\^+$/u.test(lines[index + 2]?.text ?? '');
 
 export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 	const groups: Array<{readonly time: number | null; readonly lines: string[]; readonly excerpt: readonly string[]}> =
@@ -251,14 +251,14 @@ export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 	const {lines: first = []} = groups[0] ?? {};
 	const isCut =
 		stackFramePattern.test(first[0] ?? '') ||
-		(/^\s/v.test(first[0] ?? '') && first.some(line => stackFramePattern.test(line)));
+		(/^\s/u.test(first[0] ?? '') && first.some(line => stackFramePattern.test(line)));
 	return groups.slice(Number(isCut)).map(({time, lines, excerpt: source}) => {
 		const {level, message, context, request} = parseHeader(lines[0]!);
 		const hasStackTrace = lines.slice(1).some(line => stackFramePattern.test(line));
 		return {
 			time,
 			level: hasStackTrace && (level === null || lines[0]!.startsWith('Error:')) ? 'fatal' : level,
-			message: summarizeLines(message, lines).replaceAll(/\s+/gv, ' '),
+			message: summarizeLines(message, lines).replaceAll(/\s+/gu, ' '),
 			lines,
 			context: [
 				...context,
@@ -273,7 +273,7 @@ export function parseLogEntries(log: readonly LogLine[]): readonly LogEntry[] {
 	});
 }
 
-const maskVariables = (text: string): string => text.replaceAll(/[\w\-]+/gv, word => (/\d/v.test(word) ? '*' : word));
+const maskVariables = (text: string): string => text.replaceAll(/[\w\-]+/gu, word => (/\d/u.test(word) ? '*' : word));
 
 /** Entries with the same template differ only in numbers, addresses and IDs. */
 export const getTemplate = ({message, request}: LogEntry): string =>

@@ -3,24 +3,24 @@ import type {LogEntry} from './entries.ts';
 
 /** Wording that reports a failure in an entry without a level. */
 const errorPattern =
-	/(?:errors?|exception)\b|\b(?:fatal|segmentation fault|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iv;
+	/(?:errors?|exception)\b|\b(?:fatal|segmentation fault|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iu;
 
 /** Wording that is common in healthy logs too, but explains an exit. */
 const complaintPattern =
-	/\b(?:unknown|missing|required?s?|must|not set|no longer|incompatible|corrupt\w*|expired|bad)\b/iv;
+	/\b(?:unknown|missing|required?s?|must|not set|no longer|incompatible|corrupt\w*|expired|bad)\b/iu;
 
 /** Counters, settings and file names, such as `0 failed`, `error=nil` or `/var/log/error.log`. */
 const harmlessMentionPattern =
-	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giv;
+	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giu;
 
-const systemErrorPattern = /permission denied|no such file|read-only file|no space left|already in use|not permitted/iv;
-const toleratedPattern = /\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal)\b/iv;
-const refersToLogPattern = /contains errors|(?:see|check) (?:the )?(?:above|previous|logs? for)/iv;
-const retryPattern = /\b(?:retrying|will retry|trying again)\b/iv;
+const systemErrorPattern = /permission denied|no such file|read-only file|no space left|already in use|not permitted/iu;
+const toleratedPattern = /\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal)\b/iu;
+const refersToLogPattern = /contains errors|(?:see|check) (?:the )?(?:above|previous|logs? for)/iu;
+const retryPattern = /\b(?:retrying|will retry|trying again)\b/iu;
 const usagePattern =
-	/^(?:usage\b|options\b|flags:|--|-\w+(?: |$))|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iv;
+	/^(?:usage\b|options\b|flags:|--|-\w+(?: |$))|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iu;
 const successPattern =
-	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iv;
+	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iu;
 
 /** Words that say that something failed, but not what or why. */
 const genericWords = new Set(
@@ -36,7 +36,7 @@ const genericWords = new Set(
 );
 
 const listSpecificWords = ({message}: LogEntry): readonly string[] =>
-	(message.toLowerCase().match(/\p{Letter}+/gv) ?? []).filter(word => !genericWords.has(word));
+	(message.toLowerCase().match(/\p{Letter}+/gu) ?? []).filter(word => !genericWords.has(word));
 
 /** False for messages such as `Aborting` or `Fatal errors found in configuration`. */
 export const isSpecific = (entry: LogEntry): boolean => listSpecificWords(entry).length > 0;
@@ -59,7 +59,7 @@ export function isError(entry: LogEntry): boolean {
 	}
 
 	return level === null
-		? mentionsError(entry) && !/\bwarn|Warning\b/iv.test(message)
+		? mentionsError(entry) && !/\bwarn|Warning\b/iu.test(message)
 		: level === 'error' || level === 'fatal';
 }
 
@@ -118,7 +118,7 @@ function listFinalErrors(entries: readonly LogEntry[]): readonly LogEntry[] {
 
 /** `starting`, `Loaded 3 plugins` or `web v1.2.3`. */
 const progressPattern =
-	/^\W*(?!missing|nothing|refusing|expected)(?:\w{3,}(?:ing|ed)|using)\b\S*(?: \S+){0,5}$|^\S+ (?:version )?v?\d+\.\d|\b(?:starting|done|ok)\W*$|\.{3}$/iv;
+	/^\W*(?!missing|nothing|refusing|expected)(?:\w{3,}(?:ing|ed)|using)\b\S*(?: \S+){0,5}$|^\S+ (?:version )?v?\d+\.\d|\b(?:starting|done|ok)\W*$|\.{3}$/iu;
 const maxParagraphLines = 10;
 const maxParagraphDurationMs = 100;
 

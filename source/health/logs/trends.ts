@@ -16,8 +16,8 @@ const clockToleranceMs = 10_000;
 
 /** Servers log the mistakes of their clients, including probes and port scanners, as errors. */
 const clientErrorPattern =
-	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:closed|disconnected)|^FATAL: (?:role|database) "|^ERROR: duplicate key/iv;
-const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[\/?]|$)/v;
+	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:closed|disconnected)|^FATAL: (?:role|database) "|^ERROR: duplicate key/iu;
+const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[\/?]|$)/u;
 
 const isRoutine = ({level, request, lines}: LogEntry): boolean =>
 	level === 'debug' ||

@@ -181,7 +181,7 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 	};
 };
 
-const rolloutKindPattern = /kind"?: *["']?(?:Deployment|StatefulSet|DaemonSet)\b/v;
+const rolloutKindPattern = /kind"?: *["']?(?:Deployment|StatefulSet|DaemonSet)\b/u;
 const storedWorkloads = new WeakMap<Release, readonly ManifestDocument[]>();
 
 /** Parses only the documents that may be workloads. Jobs are left out, because they may delete themselves. */

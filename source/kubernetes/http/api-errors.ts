@@ -117,7 +117,7 @@ const describeRequestTarget = (requestInfo: ApiRequestInfo): string =>
 
 /** An RBAC denial without a reason. Our own message already gives its user, verb, resource and namespace. */
 const plainRbacDenialPattern =
-	/^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
+	/^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/u;
 
 const maxServerMessageLength = 1000;
 
@@ -136,7 +136,7 @@ const quoteServerMessage = (message: string | null): string =>
 
 const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | null): AppError => {
 	// `secrets is forbidden: User "nobody" cannot list resource "secrets" in API group "" …` (seen on 1.37.2)
-	const user = /User "(?<user>[^"]*)"/v.exec(message ?? '')?.groups?.['user'] ?? null;
+	const user = /User "(?<user>[^"]*)"/u.exec(message ?? '')?.groups?.['user'] ?? null;
 	if (message !== null && !message.includes(` cannot ${requestInfo.verb} `)) {
 		// A proxy, an admission policy or a denied impersonation: granting this verb would not help.
 		return fail(

@@ -37,7 +37,7 @@ const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | nul
 	}
 
 	const retryAfter = outcome.headers['retry-after'];
-	const seconds = retryAfter !== undefined && /^\d{1,6}$/v.test(retryAfter) ? Number(retryAfter) : null;
+	const seconds = retryAfter !== undefined && /^\d{1,6}$/u.test(retryAfter) ? Number(retryAfter) : null;
 	const isRetryable =
 		seconds === null
 			? [429, 502, 503, 504].includes(outcome.status) && attempt <= maxRetriesWithoutRetryAfter
@@ -158,7 +158,7 @@ const applyPatchContentType = 'application/apply-patch+yaml';
 const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
 	method !== 'GET' &&
 	body?.type !== applyPatchContentType &&
-	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/v.test(path);
+	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/u.test(path);
 
 const redactProxyUrl = (proxy: URL | null): string | null =>
 	proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
@@ -198,7 +198,7 @@ const isCredentialRejected = (httpResult: HttpResult): boolean =>
 	httpResult.ok
 		? httpResult.status === 401
 		: httpResult.why === 'network' &&
-			/alert (?:bad certificate|certificate|unknown ca)/v.test(httpResult.error.message);
+			/alert (?:bad certificate|certificate|unknown ca)/u.test(httpResult.error.message);
 
 /**
  * Creates the session's connection, with one `KubeConfig`, keep-alive agent and timeout. Sends no requests.
@@ -230,7 +230,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
 	const trackOutage = createOutageTracker(requestTimeout > 0 ? Math.min(requestTimeout, maxOutageMs) : maxOutageMs);
-	const basePath = server.pathname.replace(/\/$/v, '');
+	const basePath = server.pathname.replace(/\/$/u, '');
 	let mayBeStarting = false;
 
 	/**

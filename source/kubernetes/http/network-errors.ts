@@ -82,12 +82,12 @@ const describeCertificateError = (code: string): NetworkErrorDescription | null 
 
 const describeTlsError = (error: Error, code: string): NetworkErrorDescription | null => {
 	if (code === 'EPROTO' || code.startsWith('ERR_SSL_')) {
-		return /wrong version number|packet length|http request/iv.test(error.message)
+		return /wrong version number|packet length|http request/iu.test(error.message)
 			? {
 					message: 'the server does not use TLS',
 					hint: 'The address may need http:// instead of https://, or another port.',
 				}
-			: /alert/iv.test(error.message)
+			: /alert/iu.test(error.message)
 				? {
 						message: 'the server rejected the TLS handshake',
 						hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.',

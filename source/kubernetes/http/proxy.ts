@@ -22,7 +22,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 const getIpFamily = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
-const stripIpv6Brackets = (hostname: string): string => hostname.replace(/^\[(?<address>.*)\]$/v, '$<address>');
+const stripIpv6Brackets = (hostname: string): string => hostname.replace(/^\[(?<address>.*)\]$/u, '$<address>');
 
 const isInSubnet = (address: string, subnet: string, prefix: number): boolean => {
 	const list = new BlockList();
@@ -43,7 +43,7 @@ const isSameIpAddress = (address: string, other: string): boolean =>
  * a port.
  */
 const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean => {
-	const cidr = /^(?<subnet>[.0-9:a-f]+)\/(?<prefix>\d{1,3})$/v.exec(entry)?.groups;
+	const cidr = /^(?<subnet>[.0-9:a-f]+)\/(?<prefix>\d{1,3})$/u.exec(entry)?.groups;
 	if (cidr !== undefined && isIP(cidr['subnet']!) !== 0) {
 		const prefix = Number(cidr['prefix']);
 		return (
@@ -53,7 +53,7 @@ const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean
 		);
 	}
 
-	const withPort = isIP(entry) === 0 ? /^(?<name>\[.*\]|[^:]*):(?<port>\d+)$/v.exec(entry)?.groups : undefined;
+	const withPort = isIP(entry) === 0 ? /^(?<name>\[.*\]|[^:]*):(?<port>\d+)$/u.exec(entry)?.groups : undefined;
 	if (withPort !== undefined && withPort['port'] !== port) {
 		return false;
 	}
@@ -63,7 +63,7 @@ const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean
 		return isIP(name) !== 0 && isIP(host) !== 0 && isSameIpAddress(host, name);
 	}
 
-	const domain = name.replace(/^\*(?=\.)/v, '');
+	const domain = name.replace(/^\*(?=\.)/u, '');
 	return (
 		domain !== '' &&
 		(domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`))
@@ -71,7 +71,7 @@ const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean
 };
 
 const parseProxy = (value: string): URL | null =>
-	URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(value) ? value : `http://${value}`);
+	URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iu.test(value) ? value : `http://${value}`);
 
 /**
  * Applies HTTPS_PROXY, HTTP_PROXY and NO_PROXY as Go's net/http does for kubectl and Helm. Returns null for a direct
@@ -174,7 +174,7 @@ const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOpti
 			callback(error, undefined as unknown as Duplex);
 		};
 
-		const host = proxy.hostname.replaceAll(/[\[\]]/gv, '');
+		const host = proxy.hostname.replaceAll(/[\[\]]/gu, '');
 		const request = (secure ? https : http).request({
 			...(secure && buildProxyTlsOptions(host, target)),
 			host,
@@ -233,7 +233,7 @@ export type HttpTransport = {
 /** Leaves room for 32 resource reads alongside 16 reads of release records and up to eight watches. */
 export const maxSockets = 56;
 
-const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
+const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gu, '');
 
 /**
  * Creates a direct or proxied transport with one keep-alive agent.

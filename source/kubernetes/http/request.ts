@@ -26,7 +26,7 @@ const headerNamePunctuation: ReadonlySet<string> = new Set("!#$&'*+-.^_`|~");
  */
 const escapeHeaderKey = (key: string): string =>
 	Array.from(key, character =>
-		/[0-9a-z]/iv.test(character) || headerNamePunctuation.has(character) ? character : percentEncode(character),
+		/[0-9a-z]/iu.test(character) || headerNamePunctuation.has(character) ? character : percentEncode(character),
 	).join('');
 
 /** Returns no headers unless a user is being impersonated. */
@@ -68,7 +68,7 @@ type Headers = Readonly<Record<string, string>>;
 
 /** Rewrites `socks5:` to `socks5h:` so that the proxy resolves host names, as it does for Go clients. */
 const toSocksProxyUrl = (proxy: URL | null): string | undefined =>
-	proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
+	proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/u, 'socks5h:') : undefined;
 
 /**
  * Builds the Kubernetes client's `KubeConfig` for one cluster and user.

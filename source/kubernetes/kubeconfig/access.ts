@@ -82,7 +82,7 @@ const trimTrailingSlashes = (urlPath: string): string =>
 
 /** An address without a scheme defaults to HTTP, as in client-go (`rest/url_utils.go`). */
 const parseServerAddress = (server: string): Result<string> => {
-	const url = URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(server) ? server : `http://${server}`);
+	const url = URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iu.test(server) ? server : `http://${server}`);
 	if (url === null) {
 		return fail(
 			'kubeconfig-invalid',

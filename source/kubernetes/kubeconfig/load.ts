@@ -101,7 +101,7 @@ export const readKubeconfigText = (file: string): string => {
 		return piped;
 	}
 
-	const isPipe = !statSync(file).isFile() || /^\/dev\/(?:stdin|fd\/)/v.test(file);
+	const isPipe = !statSync(file).isFile() || /^\/dev\/(?:stdin|fd\/)/u.test(file);
 	const bytes = readFileSync(file);
 	const text = new TextDecoder({fffe: 'utf-16le', feff: 'utf-16be'}[bytes.toString('hex', 0, 2)]).decode(bytes);
 	if (isPipe) {

@@ -96,18 +96,18 @@ const collator = new Intl.Collator('en', {numeric: true});
 
 const dumpExtensions = new Set(['.yaml', '.yml', '.json']);
 
-const isCompressedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iv.test(name);
+const isCompressedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iu.test(name);
 
 const hasDumpExtension = (name: string): boolean =>
 	dumpExtensions.has(path.extname(name).toLowerCase()) || isCompressedDump(name);
 
 /** The data files of a scenario folder. Its other files are prose and logs, which may quote objects. */
 const isScenarioData = (name: string): boolean =>
-	hasDumpExtension(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
+	hasDumpExtension(name) || path.extname(name) === '' || /\.v\d+$/u.test(name);
 
 /** Velero writes a second copy of each resource under `VERSION-preferredversion`, next to `namespaces` or `cluster`. */
 const isVeleroDuplicate = (entry: Dirent, siblings: readonly Dirent[]): boolean =>
-	/^v\d\w*(?:-preferredversion)?$/v.test(entry.name) &&
+	/^v\d\w*(?:-preferredversion)?$/u.test(entry.name) &&
 	siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
 
 export const describeFile = (file: string, name: string, stats: Stats): DumpFile => ({
@@ -247,7 +247,7 @@ const createFolderSource = (folder: string, options: DumpSourceOptions): DumpSou
 	find: signal => walkFolder(folder, signal),
 	async parse(file, signal) {
 		// An editor's swap file would look like a corrupt copy of the file being edited.
-		if (/(?:^|[\/\\])\./v.test(file.name)) {
+		if (/(?:^|[\/\\])\./u.test(file.name)) {
 			return ok({
 				records: [],
 				others: [],

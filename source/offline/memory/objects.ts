@@ -42,7 +42,7 @@ export const createIdentifierGenerator = (
 
 /** Formats a time as the API server does: RFC 3339 in UTC, whole seconds. */
 export const formatServerTimestamp = (milliseconds: number): string =>
-	new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+	new Date(milliseconds).toISOString().replace(/\.\d+Z$/u, 'Z');
 
 /** Returns the highest numeric resourceVersion, from which the in-memory cluster continues counting. */
 export const highestResourceVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {

@@ -4,7 +4,7 @@ import type {RecordMismatch} from '../record/types.ts';
 import type {ReleaseRecord, ReleaseReference, Revision} from './types.ts';
 
 const parseVersionLabel = (text: string | undefined): number | null =>
-	text !== undefined && /^\d{1,9}$/v.test(text) ? Number(text) : null;
+	text !== undefined && /^\d{1,9}$/u.test(text) ? Number(text) : null;
 
 /** Runs for every record in the cluster, so the cheap `owner=helm` check comes first. */
 const isTillerObject = (object: StoredObject): boolean => object.labels['owner'] !== 'helm' && isHelm2Record(object);

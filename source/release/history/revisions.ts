@@ -105,7 +105,7 @@ export const getRollbackTarget = (revision: Revision): number | null =>
 export const isRollbackTo = (to: number | null, revision: Revision): boolean => {
 	const text = revision.description ?? '';
 	return (
-		getRollbackTarget(revision) === to || (revision.status === 'failed' && /^(?:Rollback|Release) "/v.test(text))
+		getRollbackTarget(revision) === to || (revision.status === 'failed' && /^(?:Rollback|Release) "/u.test(text))
 	);
 };
 

@@ -39,12 +39,12 @@ const descriptionKindsByText: Readonly<Record<string, DescriptionKind>> = {
 };
 
 const descriptionPrefixPatterns: ReadonlyArray<readonly [RegExp, DescriptionKind]> = [
-	[/^Upgrade "[^"]*" failed: /v, 'upgrade-failed'],
-	[/^Rollback "[^"]*" failed: /v, 'rollback-failed'],
-	[/^Release "[^"]*" failed: /v, 'release-failed'],
-	[/^Release unlocked from stale /v, 'unlocked-by-flux'],
-	[/^Marked failed by helm-triage/v, 'marked-failed'],
-	[/^Kubernetes deprecated API upgrade/v, 'apis-mapped'],
+	[/^Upgrade "[^"]*" failed: /u, 'upgrade-failed'],
+	[/^Rollback "[^"]*" failed: /u, 'rollback-failed'],
+	[/^Release "[^"]*" failed: /u, 'release-failed'],
+	[/^Release unlocked from stale /u, 'unlocked-by-flux'],
+	[/^Marked failed by helm-triage/u, 'marked-failed'],
+	[/^Kubernetes deprecated API upgrade/u, 'apis-mapped'],
 ];
 
 export const parseDescription = (description: string | null): ParsedDescription => {
@@ -52,7 +52,7 @@ export const parseDescription = (description: string | null): ParsedDescription 
 		return {kind: 'none', rollbackTo: null};
 	}
 
-	const target = /^Rollback to (?<revision>\d{1,9})$/v.exec(description)?.groups?.['revision'];
+	const target = /^Rollback to (?<revision>\d{1,9})$/u.exec(description)?.groups?.['revision'];
 	if (target !== undefined) {
 		return {kind: 'rollback-to', rollbackTo: Number(target)};
 	}

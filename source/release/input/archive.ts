@@ -40,7 +40,7 @@ const readTar = (bytes: Buffer): Archive => {
 		// GNU (L) and PAX (x) headers carry the name of the next entry.
 		longName = type === 'L' ? readNullTerminatedString(content, 0, 4096) : undefined;
 		if (type === 'x') {
-			longName = /^\d+ path=(?<path>.*)$/mv.exec(readNullTerminatedString(content, 0, 4096))?.groups?.['path'];
+			longName = /^\d+ path=(?<path>.*)$/mu.exec(readNullTerminatedString(content, 0, 4096))?.groups?.['path'];
 		}
 
 		header = start + Math.ceil(size / tarBlockSize) * tarBlockSize;
@@ -91,7 +91,7 @@ const dropVeleroCopies = ({entries, error}: Archive): Archive => {
 	return {
 		error,
 		entries: entries.filter(({name}) => {
-			const original = name.replace(/\/v\d\w*(?:-preferredversion)?(?=\/(?:namespaces|cluster)\/)/v, '');
+			const original = name.replace(/\/v\d\w*(?:-preferredversion)?(?=\/(?:namespaces|cluster)\/)/u, '');
 			return original === name || !names.has(original);
 		}),
 	};

@@ -15,11 +15,11 @@ import {scanReleaseJson} from '../record/validate.ts';
 type BarePayload = {readonly entry: OutermostLayer; readonly bytes: Uint8Array};
 
 /** The gzip magic bytes, base64-encoded once (`H4sI`) or twice (`SDRzS`). */
-const encodedGzipPrefixPattern = /^(?:H4sI|SDRzS)/v;
-const payloadSeparatorPattern = /\s(?=H4sI|SDRzS)/v;
+const encodedGzipPrefixPattern = /^(?:H4sI|SDRzS)/u;
+const payloadSeparatorPattern = /\s(?=H4sI|SDRzS)/u;
 
 /** The start of a JSON object (`{` followed by a quote or whitespace), base64-encoded once or twice. */
-const encodedJsonPrefixPattern = /^(?:eyJ|eyA|ewo|ew0K|ewk|ZXlK|ZXlB|ZXdv|ZXcwS|ZXdr)/v;
+const encodedJsonPrefixPattern = /^(?:eyJ|eyA|ewo|ew0K|ewk|ZXlK|ZXlB|ZXdv|ZXcwS|ZXdr)/u;
 
 /** Rules out ordinary words that happen to start like a payload. */
 const minPayloadPrefixLength = 12;
@@ -32,7 +32,7 @@ const spanStartsWithByte = (bytes: Uint8Array, span: ByteSpan | undefined, byte:
  * enough: `helm get metadata -o json` also has `chart`, and an OpenAPI document has `info`.
  */
 export const isReleaseJson = (bytes: Uint8Array): boolean => {
-	if (!/^\s*\{/v.test(Buffer.from(bytes.subarray(0, 64)).toString('latin1'))) {
+	if (!/^\s*\{/u.test(Buffer.from(bytes.subarray(0, 64)).toString('latin1'))) {
 		return false;
 	}
 
@@ -63,13 +63,13 @@ const decodeValidBase64Prefix = (text: string): Uint8Array => {
 };
 
 const detectOutermostLayer = (text: string): OutermostLayer | null => {
-	const start = /^\S*/v.exec(text)![0];
+	const start = /^\S*/u.exec(text)![0];
 	if (encodedGzipPrefixPattern.test(start) && start.length >= minPayloadPrefixLength) {
 		return start.startsWith('H') ? 'base64' : 'outer-base64';
 	}
 
 	const isJson = encodedJsonPrefixPattern.test(start);
-	if (!isJson && /[^\n\r+\/0-9=A-Za-z]/v.test(text)) {
+	if (!isJson && /[^\n\r+\/0-9=A-Za-z]/u.test(text)) {
 		return null;
 	}
 
@@ -183,13 +183,13 @@ export const decodeBarePayload = (payload: BarePayload, origin: string, limits: 
 const stripReleaseKey = (text: string): string => {
 	const trimmed = text.trim();
 	const inner = trimmed.startsWith('{') && trimmed.endsWith('}') ? trimmed.slice(1, -1).trimStart() : trimmed;
-	const key = /^(?<quote>["']?)release\k<quote>[\t ]*:/v.exec(inner)?.[0];
+	const key = /^(?<quote>["']?)release\k<quote>[\t ]*:/u.exec(inner)?.[0];
 	return key === undefined ? text : inner.slice(key.length);
 };
 
 /** Converts `helm status -o yaml` to JSON, and returns any other text unchanged. */
 const statusYamlToJson = (text: string): string => {
-	const yaml = text.includes('  last_deployed:') && /^info:/mv.test(text) ? parseHelmYaml(text) : null;
+	const yaml = text.includes('  last_deployed:') && /^info:/mu.test(text) ? parseHelmYaml(text) : null;
 	return yaml?.ok === true ? JSON.stringify(yaml.value) : text;
 };
 
@@ -212,10 +212,10 @@ const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly Pa
 	}
 
 	// `-o jsonpath` prints no final newline, so the next payload or the user name of the next prompt follows directly.
-	const end = text.search(/[^\d+\/=A-Za-z]/v);
-	const hasPrompt = end > 0 && /[#$%>](?: |$)/v.test(text.slice(end, end + 200));
+	const end = text.search(/[^\d+\/=A-Za-z]/u);
+	const hasPrompt = end > 0 && /[#$%>](?: |$)/u.test(text.slice(end, end + 200));
 	return [
-		{text: text.replaceAll(/SDRzSUFBQUFB|H4sIAAAAAAA/gv, ' $&')},
+		{text: text.replaceAll(/SDRzSUFBQUFB|H4sIAAAAAAA/gu, ' $&')},
 		...Array.from({length: hasPrompt ? 9 : 0}, (_, groups) => ({
 			text: text.slice(0, end - (end % 4) - groups * 4),
 			stripped: 'shell prompts',
@@ -225,7 +225,7 @@ const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly Pa
 
 /** Decodes text that consists of payloads or of one release as JSON or YAML. Returns nothing for other text. */
 export const readBareRecords = (text: string, origin: string, limits: DecodeLimits): readonly BareRecord[] => {
-	if (/^\{\s*"(?:apiVersion|kind)"/v.test(text)) {
+	if (/^\{\s*"(?:apiVersion|kind)"/u.test(text)) {
 		return [];
 	}
 

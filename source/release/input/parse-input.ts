@@ -77,16 +77,16 @@ const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput =>
 	);
 
 const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: RegExp]> = [
-	['kubectl describe', /^[\t ]*Name: +\S+\s+Namespace: /mv],
-	['kubectl get', /\bNAME +(?:TYPE +)?DATA +AGE|^secret\/sh\.helm\./mv],
+	['kubectl describe', /^[\t ]*Name: +\S+\s+Namespace: /mu],
+	['kubectl get', /\bNAME +(?:TYPE +)?DATA +AGE|^secret\/sh\.helm\./mu],
 	[
 		'helm history',
-		/\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mv,
+		/\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mu,
 	],
-	['helm list', /\bNAME\s+NAMESPACE\s+REVISION|"app_version":|^- app_version:/mv],
-	['helm status', /^[\t ]*LAST DEPLOYED: /mv],
-	['helm get values', /^(?:USER-SUPPLIED|COMPUTED) VALUES:/mv],
-	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mv],
+	['helm list', /\bNAME\s+NAMESPACE\s+REVISION|"app_version":|^- app_version:/mu],
+	['helm status', /^[\t ]*LAST DEPLOYED: /mu],
+	['helm get values', /^(?:USER-SUPPLIED|COMPUTED) VALUES:/mu],
+	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mu],
 ];
 
 const parseInputText = (text: string, {name, limits}: InputParseContext): ParsedInput => {
@@ -94,7 +94,7 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		return createEmptyInput('empty');
 	}
 
-	if (/^\{\s*"format": ?"helm-triage\/snapshot\//v.test(text)) {
+	if (/^\{\s*"format": ?"helm-triage\/snapshot\//u.test(text)) {
 		return rejectInput(
 			`${name} is a helm-triage snapshot, which can only be opened with --from FILE.tar.gz.`,
 			'To decode one of its records, run `helm-triage decode sh.helm.release.v1.NAME.vREVISION --from FILE.tar.gz`.',
@@ -133,7 +133,7 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		return {...createEmptyInput('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
 	}
 
-	const isEmptyList = /\bitems"?: ?\[\]/v.test(start);
+	const isEmptyList = /\bitems"?: ?\[\]/u.test(start);
 	const hasObjects = records.length + others.length > 0 || faults.some(({record}) => record !== null) || isEmptyList;
 	const kind = hasObjects ? 'objects' : bare.length > 0 ? 'payload' : 'text';
 	const removed = [...new Set([...stripped, ...bare.flatMap(record => record.stripped ?? [])])];
@@ -192,7 +192,7 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 		...createEmptyInput('payload'),
 		bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)],
 	});
-	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iv.test(name);
+	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iu.test(name);
 	let unpacked = gunzip(bytes, budget.bytes);
 	// BSD tar pads its compressed output with zeros.
 	if (

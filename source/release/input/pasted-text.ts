@@ -20,14 +20,14 @@ type OpenSection = {
 	trailing: InputLine[];
 };
 
-const yamlKeyPattern = /^["']?(?<key>[a-z][\w\-.\/]*)["']?[\t ]*:(?:\s|$)/v;
-const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/v;
-const payloadStartPattern = /^["'`]?(?:H4sI|SDRzS)[\d+\/A-Za-z]{7}/v;
-const payloadFieldPattern = /^"?release"?:\s*["']?(?:H4sI|SDRzS)/v;
-const logLinePattern = /^(?:warning:|error:|Error from server|[EIW]\d{4} \d\d:)/iv;
-const markdownFencePattern = /^(?:```|~~~)[\w `~]*$/v;
-const shellPromptPattern = /^(?:[$%❯➜](?: |$)|PS [^>]*>|\[?[\w\-.]+@[\w\-.]+[ :][^"]*[#$%](?: |$))/v;
-const linePrefixPattern = /^(?:\d{4}-\d\d-\d\dT[\d.:]{8,18}Z |>(?: |(?=\r?\n)))/v;
+const yamlKeyPattern = /^["']?(?<key>[a-z][\w\-.\/]*)["']?[\t ]*:(?:\s|$)/u;
+const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/u;
+const payloadStartPattern = /^["'`]?(?:H4sI|SDRzS)[\d+\/A-Za-z]{7}/u;
+const payloadFieldPattern = /^"?release"?:\s*["']?(?:H4sI|SDRzS)/u;
+const logLinePattern = /^(?:warning:|error:|Error from server|[EIW]\d{4} \d\d:)/iu;
+const markdownFencePattern = /^(?:```|~~~)[\w `~]*$/u;
+const shellPromptPattern = /^(?:[$%❯➜](?: |$)|PS [^>]*>|\[?[\w\-.]+@[\w\-.]+[ :][^"]*[#$%](?: |$))/u;
+const linePrefixPattern = /^(?:\d{4}-\d\d-\d\dT[\d.:]{8,18}Z |>(?: |(?=\r?\n)))/u;
 
 const getYamlKey = ({head}: InputLine): string | undefined => yamlKeyPattern.exec(head)?.groups?.['key'];
 
@@ -36,12 +36,12 @@ const detectFormat = ({head}: InputLine): SectionFormat | null => {
 		return 'payload';
 	}
 
-	if (/^(?:\{|\[\s*(?:["\[\]\{]|$))/v.test(head)) {
+	if (/^(?:\{|\[\s*(?:["\[\]\{]|$))/u.test(head)) {
 		return 'json';
 	}
 
 	return !logLinePattern.test(head) &&
-		(yamlKeyPattern.test(head) || documentMarkerPattern.test(head) || /^-(?: |$)/v.test(head))
+		(yamlKeyPattern.test(head) || documentMarkerPattern.test(head) || /^-(?: |$)/u.test(head))
 		? 'yaml'
 		: null;
 };
@@ -60,10 +60,10 @@ const describeNoise = ({head}: InputLine): string | null => {
 
 const isBlankOrComment = ({head}: InputLine): boolean => head === '' || head.startsWith('#');
 
-const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/v.test(head);
+const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/u.test(head);
 
 const isClosedJson = ({first, last}: OpenSection): boolean =>
-	last.indent <= first.indent && /[\]\}]%?$/v.test(last.text.trimEnd().slice(-2));
+	last.indent <= first.indent && /[\]\}]%?$/u.test(last.text.trimEnd().slice(-2));
 
 const endsSection = (section: OpenSection, line: InputLine): boolean => {
 	const {format, first, last, topLevelKeys: keys} = section;
@@ -105,14 +105,14 @@ const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 	switch (section.format) {
 		case 'payload': {
 			const isWord = line.head.length < 16 && (section.trailing.length > 0 || section.last.head.endsWith('='));
-			return isBase64Line(line) && (!isWord || /^["'=]/v.test(line.head));
+			return isBase64Line(line) && (!isWord || /^["'=]/u.test(line.head));
 		}
 
 		case 'json': {
 			return (
 				line.head !== '' &&
 				!logLinePattern.test(line.head) &&
-				(!isClosedJson(section) || /^[,\]\}]/v.test(line.head))
+				(!isClosedJson(section) || /^[,\]\}]/u.test(line.head))
 			);
 		}
 
@@ -122,7 +122,7 @@ const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 				!isBlankOrComment(line) &&
 				(line.indent > section.first.indent ||
 					detectFormat(line) !== null ||
-					/^(?:[\]\}]|[a-z]+$)/v.test(line.head))
+					/^(?:[\]\}]|[a-z]+$)/u.test(line.head))
 			);
 		}
 	}
@@ -160,7 +160,7 @@ function* readLines(input: string, stripped: Set<string>): Generator<InputLine> 
 		}
 
 		// Appending files leaves byte order marks in the middle.
-		text = text.replace(/^\u{FEFF}/v, '');
+		text = text.replace(/^\u{FEFF}/u, '');
 		const content = text.trimStart();
 		yield {
 			text,
@@ -230,7 +230,7 @@ const closeSection = (section: OpenSection, stripped: Set<string>): InputSection
 	}
 
 	if (format === 'json' && lines.length > 1 && parseJson(text) === null) {
-		const joined = text.replaceAll(/\r?\n/gv, '');
+		const joined = text.replaceAll(/\r?\n/gu, '');
 		if (parseJson(joined) !== null) {
 			stripped.add('line wrapping');
 			text = joined;

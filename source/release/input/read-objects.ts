@@ -30,7 +30,7 @@ const maxListDepth = 4;
 const watchEventTypes = new Set<string | null>(['ADDED', 'MODIFIED', 'DELETED']);
 
 const getListItemKind = (listKind: string | null): string | null => {
-	const kind = listKind?.replace(/List$/v, '') ?? '';
+	const kind = listKind?.replace(/List$/u, '') ?? '';
 	return kind === '' ? null : kind;
 };
 
@@ -175,10 +175,10 @@ const readJsonValues = (text: string): ParsedValues => {
 type DocumentText = {readonly text: string; readonly line: number};
 
 /** Valid YAML cannot contain an unindented `---` or `...` inside a document, so splitting there is safe. */
-const documentSeparatorPattern = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$))/gmv;
+const documentSeparatorPattern = /^(?:---(?=[\t\n\r ]|$)|\.\.\.[\t ]*(?=\r?\n|$))/gmu;
 
 /** Matches a line that is neither blank nor a comment. */
-const contentLinePattern = /^[\t ]*[^\s#]/mv;
+const contentLinePattern = /^[\t ]*[^\s#]/mu;
 
 /**
  * Splits text at document markers so that each document can be parsed independently. Text after `---` on the same line
@@ -262,7 +262,7 @@ const toNonRecordObject = ({value, kindHint, versionHint}: ExtractedObject): Non
 };
 
 /** Text without any of these keys cannot be a Kubernetes object, so its syntax errors do not matter. */
-const kubernetesKeyPattern = /\b(?:apiVersion|kind|metadata|items|data|stringData|release)["']?[\t ]{0,100}:/v;
+const kubernetesKeyPattern = /\b(?:apiVersion|kind|metadata|items|data|stringData|release)["']?[\t ]{0,100}:/u;
 
 /** Uses the Helm-compatible parser, because kubectl uses the same YAML library as Helm. */
 const readYamlValue = (text: string): ParsedValues => {
@@ -289,7 +289,7 @@ const readYamlValue = (text: string): ParsedValues => {
 
 /** Falls back to YAML if JSON parsing fails, because flow-style YAML also starts with a bracket. */
 const parseDumpDocument = (text: string): ParsedValues => {
-	if (!/^\s*[\[\{]/v.test(text)) {
+	if (!/^\s*[\[\{]/u.test(text)) {
 		return readYamlValue(text);
 	}
 
@@ -298,7 +298,7 @@ const parseDumpDocument = (text: string): ParsedValues => {
 	return yaml.faults.length === 0 && yaml.values.length > 0 ? yaml : json;
 };
 
-const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[\-.0-9a-z]{1,60}\.v\d{1,10}/v;
+const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[\-.0-9a-z]{1,60}\.v\d{1,10}/u;
 
 /** Makes line numbers relative to the file. If the document names a record, the first error is attributed to it. */
 const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: number): readonly DumpParseError[] => {
@@ -317,7 +317,7 @@ const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: numb
  * `raw` is the text of its document, or its JSON if it is a list item.
  */
 export const parseObjectDump = (text: string, origin: string): ParsedObjectDump =>
-	parseDumpSections([{text: text.replace(/^\u{FEFF}/v, ''), line: 1}], origin);
+	parseDumpSections([{text: text.replace(/^\u{FEFF}/u, ''), line: 1}], origin);
 
 /** Like `parseObjectDump`, for several sections of one file. Documents are numbered across all of them. */
 export const parseDumpSections = (sections: readonly DocumentText[], origin: string): ParsedObjectDump => {

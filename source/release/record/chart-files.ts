@@ -27,11 +27,11 @@ export function readChartFiles({json}: Release, isWanted: (path: string) => bool
 
 /** Joins the manifests in the stored chart's `crds/` directory, like `helm show crds`. */
 export const readChartCrds = (release: Release): string =>
-	/"crds[\/\\]/v.test(release.json)
-		? readChartFiles(release, path => /^crds\/.*\.(?:ya?ml|json)$/iv.test(path))
+	/"crds[\/\\]/u.test(release.json)
+		? readChartFiles(release, path => /^crds\/.*\.(?:ya?ml|json)$/iu.test(path))
 				.map(
 					({name, text}) =>
-						`---\n# Source: ${name.replaceAll(/\s/gv, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`,
+						`---\n# Source: ${name.replaceAll(/\s/gu, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`,
 				)
 				.join('')
 		: '';

@@ -100,7 +100,7 @@ const validateRecordTypeAndName = (
 		body === null
 			? ''
 			: `. Decoding it as \`${releaseSecretType}\` also reports an error (${body.code}, layer ` +
-				`${body.layer}): ${body.message.replace(/\.$/v, '')}`;
+				`${body.layer}): ${body.message.replace(/\.$/u, '')}`;
 	const details = {
 		detail: `found \`${hasUnexpectedType ? type : name}\`${bodyErrorSuffix}`,
 		...(labels['owner'] === 'helm'

@@ -24,7 +24,7 @@ const goJsonEscapes: ReadonlyMap<string, string> = new Map([
  * escaped.
  */
 export const toGoJson = (value: JsonValue): string =>
-	JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => goJsonEscapes.get(character)!);
+	JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gu, character => goJsonEscapes.get(character)!);
 
 /** `path` consists of object keys and indexes of existing array elements. */
 export type JsonChange = {readonly path: readonly string[]; readonly value: JsonValue};

@@ -46,7 +46,7 @@ export const foldKeyCase = (key: string): string =>
 	key
 		.replaceAll('\u{17F}', 's')
 		.replaceAll('\u{212A}', 'k')
-		.replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
+		.replaceAll(/[A-Z]+/gu, letters => letters.toLowerCase());
 
 const defineGoStruct = (
 	shared: Readonly<Record<string, GoType>>,

@@ -26,8 +26,8 @@ export const getRecordPayload = (value: ApiObject, kind: RecordKind): string | n
 
 type RecordName = {readonly release: string; readonly revision: number};
 
-const helmRecordNamePattern = /^sh\.helm\.release\.v1\.(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/v;
-const tillerRecordNamePattern = /^(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/v;
+const helmRecordNamePattern = /^sh\.helm\.release\.v1\.(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/u;
+const tillerRecordNamePattern = /^(?<release>.+)\.v(?<revision>[1-9]\d{0,14})$/u;
 
 const matchRecordName = (pattern: RegExp, name: string): RecordName | null => {
 	const groups = pattern.exec(name)?.groups;
@@ -61,14 +61,14 @@ export const readHelm2Metadata = ({labels, name}: StoredObject): Helm2Metadata =
 	const version = labels['VERSION'] ?? '';
 	return {
 		name: labels['NAME'] ?? parsed?.release ?? null,
-		version: /^\d{1,15}$/v.test(version) ? Number(version) : (parsed?.revision ?? null),
+		version: /^\d{1,15}$/u.test(version) ? Number(version) : (parsed?.revision ?? null),
 		status: labels['STATUS'] ?? null,
 	};
 };
 
 /** Every payload written by Helm 3 or 4 starts with the gzip magic bytes, base64-encoded once or twice. */
-const base64GzipPattern = /^\s*H4sI/v;
-const doubleBase64GzipPattern = /^\s*SDRzS/v;
+const base64GzipPattern = /^\s*H4sI/u;
+const doubleBase64GzipPattern = /^\s*SDRzS/u;
 
 /** A missing kind or a metadata-only response does not say whether the object is a Secret or a ConfigMap. */
 const unspecifiedKinds: ReadonlySet<string | null> = new Set([null, 'PartialObjectMetadata']);

@@ -132,7 +132,7 @@ export function unpackSnapshot(bytes: Uint8Array, name: string): Result<Snapshot
 	const readText = (file: string): string => new TextDecoder().decode(files.get(file));
 	const value = parseJson(readText(dataFileName));
 	const format = isMapping(value) ? value['format'] : null;
-	const version = typeof format === 'string' ? /^helm-triage\/snapshot\/v([1-9]\d*)$/v.exec(format)?.[1] : undefined;
+	const version = typeof format === 'string' ? /^helm-triage\/snapshot\/v([1-9]\d*)$/u.exec(format)?.[1] : undefined;
 	if (!isMapping(value) || version === undefined) {
 		return failDamaged(`${dataFileName} is incomplete or has no format version`);
 	}

@@ -237,7 +237,7 @@ async function captureRelease(
 		warnings,
 		findings: summarizeFindings(diagnosis),
 		deniedVerbs: diagnosis.unknown.flatMap(({verb}) =>
-			verb !== null && /^(?:get|list) /v.test(verb) ? [verb] : [],
+			verb !== null && /^(?:get|list) /u.test(verb) ? [verb] : [],
 		),
 		journal: journal.ok ? journal.value : [],
 	});

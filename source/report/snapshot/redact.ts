@@ -30,18 +30,18 @@ import {summarizeTemplates} from '../../values/inspect-chart.ts';
 import {summaryTemplateName} from '../../values/subcharts.ts';
 import type {Exchange, Snapshot} from './archive.ts';
 
-export const placeholderPattern = /[\da-f]{32}-redacted/giv;
+export const placeholderPattern = /[\da-f]{32}-redacted/giu;
 
-const fingerprintsPattern = new RegExp(fingerprintPattern.source, 'gv');
-const digestPattern = /\b[\da-f]{32,128}\b/gv;
-const checksumKeyPattern = /checksum|hash|sha256|secret/iv;
+const fingerprintsPattern = new RegExp(fingerprintPattern.source, 'gu');
+const digestPattern = /\b[\da-f]{32,128}\b/gu;
+const checksumKeyPattern = /checksum|hash|sha256|secret/iu;
 
 /** Base64 of gzip or zip, which the redactor cannot look into. Rancher stores whole objects this way. */
-const compressedPattern = /(?:H4sI|SDRzS|UEsDB)[\w+\/=\-]{16,}(?:\s*\n\s*[\w+\/=]+$)*/gmv;
+const compressedPattern = /(?:H4sI|SDRzS|UEsDB)[\w+\/=\-]{16,}(?:\s*\n\s*[\w+\/=]+$)*/gmu;
 
 /** Triage needs to know whether a template generates values. */
 const templateFunctionPattern =
-	/\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4|lookup|(?:include|template)(?= ))\b/gv;
+	/\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4|lookup|(?:include|template)(?= ))\b/gu;
 
 const toBase64 = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -74,7 +74,7 @@ class SnapshotRedactor {
 	metadata(object: StoredObject): StoredObject {
 		const {labels, annotations} = this.json({labels: object.labels, annotations: object.annotations});
 		const helmLabels = Object.entries(object.labels).filter(([key]) =>
-			/^(?:name|owner|status|version)$/iv.test(key),
+			/^(?:name|owner|status|version)$/iu.test(key),
 		);
 		return {...object, annotations, labels: {...labels, ...Object.fromEntries(helmLabels)}};
 	}
@@ -129,7 +129,7 @@ class SnapshotRedactor {
 	/** Upper case marks a value that could be generated, which the check for regenerated passwords relies on. */
 	#placeholder(secret: string): string {
 		const placeholder = `${this.#hash(secret).slice(0, 32)}-redacted`;
-		return /^[\w+\/=\-]{8,}$/v.test(secret) && /[A-Z]/v.test(secret) ? placeholder.toUpperCase() : placeholder;
+		return /^[\w+\/=\-]{8,}$/u.test(secret) && /[A-Z]/u.test(secret) ? placeholder.toUpperCase() : placeholder;
 	}
 
 	#replaceFingerprints(text: string): string {
@@ -152,12 +152,12 @@ class SnapshotRedactor {
 
 		this.#secrets.set(fingerprint, secret.trim());
 		// The same check skips files, URLs and salted hashes. A line break marks them.
-		return this.#placeholder(secret) + (/\n|:\/\/|\$2[aby]\$/v.test(secret) ? '\n' : '');
+		return this.#placeholder(secret) + (/\n|:\/\/|\$2[aby]\$/u.test(secret) ? '\n' : '');
 	}
 
 	#replaceScalar(original: string, masked: string, key: string, parent: string): string {
 		if (parent === 'binaryData') {
-			return toBase64(this.#placeholder(original.replaceAll(/\s/gv, '')));
+			return toBase64(this.#placeholder(original.replaceAll(/\s/gu, '')));
 		}
 
 		if (checksumKeyPattern.test(key)) {
@@ -192,7 +192,7 @@ class SnapshotRedactor {
 			return `f:${this.#replaceKey(key.slice(2))}`;
 		}
 
-		return key.length >= 8 && /\d/v.test(key) ? this.text(key) : key;
+		return key.length >= 8 && /\d/u.test(key) ? this.text(key) : key;
 	}
 
 	#merge(original: JsonValue, masked: JsonValue, key: string, parent: string): JsonValue {
@@ -278,7 +278,7 @@ class SnapshotRedactor {
 		}
 
 		const text = Buffer.from(data, 'base64').toString();
-		const content = /^crds\/.*\.(?:ya?ml|json)$/iv.test(name)
+		const content = /^crds\/.*\.(?:ya?ml|json)$/iu.test(name)
 			? this.#manifest(text)
 			: [...new Set(text.match(templateFunctionPattern)), this.#placeholder(data)].join(' ');
 		return {name, data: toBase64(content)};

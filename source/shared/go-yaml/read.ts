@@ -158,7 +158,7 @@ const parseDirectives = (composer: Composer): void => {
 		const {kind, text, suffix, start} = takeToken(scan);
 		if (kind === 'tag-handle') {
 			composer.handles.set(text, suffix);
-		} else if (hasVersion || !/^0?1\.0?1$/v.test(text)) {
+		} else if (hasVersion || !/^0?1\.0?1$/u.test(text)) {
 			failParse(composer, hasVersion ? 'duplicate %YAML directive' : 'only YAML version 1.1 is supported', start);
 		} else {
 			hasVersion = true;

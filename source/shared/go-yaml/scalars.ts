@@ -291,7 +291,7 @@ const readEscape = (scan: ScannerState): string | null => {
 	if (
 		length === 0 ||
 		digits.length < length ||
-		!/^\p{ASCII_Hex_Digit}+$/v.test(digits) ||
+		!/^\p{ASCII_Hex_Digit}+$/u.test(digits) ||
 		value > 0x10_ff_ff ||
 		(value >= 0xd8_00 && value <= 0xdf_ff)
 	) {
@@ -371,8 +371,8 @@ const readQuotedRun = (scan: ScannerState, quote: number): QuotedRun => {
 
 /** For each quote style, matches text on one line that needs no decoding. */
 const literalTextPatterns: ReadonlyMap<number, RegExp> = new Map([
-	[charCodes.apostrophe, /[^\n\r'\u{85}\u{2028}\u{2029}]*/vy],
-	[charCodes.quote, /[^\n\r"\\\u{85}\u{2028}\u{2029}]*/vy],
+	[charCodes.apostrophe, /[^\n\r'\u{85}\u{2028}\u{2029}]*/uy],
+	[charCodes.quote, /[^\n\r"\\\u{85}\u{2028}\u{2029}]*/uy],
 ]);
 
 /**

@@ -72,7 +72,7 @@ export const isDigit = (char: number): boolean => char >= charCodes.zero && char
  * Control characters and noncharacters, which Helm rejects anywhere (`control characters are not allowed`). Byte order
  * marks are allowed.
  */
-const forbiddenCharacterPattern = /[^\t\n\r\u{20}-\u{7E}\u{85}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/v;
+const forbiddenCharacterPattern = /[^\t\n\r\u{20}-\u{7E}\u{85}\u{A0}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF}]/u;
 
 /** Returns the offset of the first forbidden character, or -1. */
 export const findForbiddenCharacter = (text: string): number => text.search(forbiddenCharacterPattern);

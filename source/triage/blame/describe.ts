@@ -47,7 +47,7 @@ export const formatField = (resource: ResourceReference, path: FieldPath): strin
 	(
 		`${formatResource(resource)} ` +
 		formatFieldPath(path).replace(
-			/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v,
+			/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/u,
 			'',
 		)
 	).trim();
@@ -57,7 +57,7 @@ export const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): strin
 
 function appearsIn(part: JsonValue, whole: JsonValue): boolean {
 	const normalize = (text: JsonValue): string =>
-		` ${(formatValue(text) ?? '').replaceAll(/[^\w.\-]+/gv, ' ').trim()} `;
+		` ${(formatValue(text) ?? '').replaceAll(/[^\w.\-]+/gu, ' ').trim()} `;
 	return part === null || part === '' || normalize(whole).includes(normalize(part));
 }
 
@@ -77,7 +77,7 @@ function isSwitchFor({path, after}: DiffChange, field: FieldChange): boolean {
 		typeof feature === 'string' &&
 		path.at(-1) === 'enabled' &&
 		field.change === (after === true ? 'added' : 'removed') &&
-		(formatFieldPath(field.path) || field.suspect.resource.name).split(/\W/v).includes(feature)
+		(formatFieldPath(field.path) || field.suspect.resource.name).split(/\W/u).includes(feature)
 	);
 }
 

@@ -10,131 +10,131 @@ export type FailureKind = {
 };
 
 export const nameResolutionErrorPattern =
-	/no such host|\bENOTFOUND|\bEAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|name resolution/iv;
+	/no such host|\bENOTFOUND|\bEAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|name resolution/iu;
 
 export const connectionErrorPattern =
-	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|\bECONN|\bETIMEDOUT|\bEHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iv;
+	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|\bECONN|\bETIMEDOUT|\bEHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iu;
 
 export const authenticationErrorPattern =
-	/authentication ?(?:fail|required|error)|access[ _](?:denied|refused)|wrongpass|noauth|no password|invalid (?:username|password|credentials|token|signature)|unauthorized|decrypt|pg_hba|role \S+ does not exist/iv;
+	/authentication ?(?:fail|required|error)|access[ _](?:denied|refused)|wrongpass|noauth|no password|invalid (?:username|password|credentials|token|signature)|unauthorized|decrypt|pg_hba|role \S+ does not exist/iu;
 
 export const fileModeErrorPattern =
-	/(?:invalid|bad|insecure) permissions|group or world|too open|world.(?:read|writ)able|owner only/iv;
+	/(?:invalid|bad|insecure) permissions|group or world|too open|world.(?:read|writ)able|owner only/iu;
 
 export const lockErrorPattern =
-	/(?:acquire|obtain|get|take|hold|to|not|n't) (?:\w+ ){0,3}lock|\block (?:file|DB|held)|is locked|\block.*(?:unavailable|in use)|another (?:\w+ )?(?:process|instance|server) |already running/iv;
+	/(?:acquire|obtain|get|take|hold|to|not|n't) (?:\w+ ){0,3}lock|\block (?:file|DB|held)|is locked|\block.*(?:unavailable|in use)|another (?:\w+ )?(?:process|instance|server) |already running/iu;
 
 /** The program and its stored data are of different versions. */
 export const dataVersionErrorPattern =
-	/(?:column|relation|table) \S+ (?:.* )?does(?: not|n't) exist|(?:unknown|no such|undefined) ?(?:column|table)|schema|migrat|incompatible|downgrad|(?:newer|later) (?:than|version)|format version|locate revision/iv;
+	/(?:column|relation|table) \S+ (?:.* )?does(?: not|n't) exist|(?:unknown|no such|undefined) ?(?:column|table)|schema|migrat|incompatible|downgrad|(?:newer|later) (?:than|version)|format version|locate revision/iu;
 
 const anyOf = (...patterns: readonly RegExp[]): RegExp =>
-	new RegExp(patterns.map(({source}) => source).join('|'), 'iv');
+	new RegExp(patterns.map(({source}) => source).join('|'), 'iu');
 
-const image = /\.image /v;
-const identity = /runAs(?:User|Group)/v;
-const credentials = /passw|requirepass|[\W_]pass\b|pwd|token|credential|(?:api|secret|access|encryption).?key/iv;
-const address = /host|addr|url\b|uri\b|dsn|endpoint|upstream|proxy_pass|:\/\//iv;
-const port = /(?<![a-z])port|Port|PORT|listen|LISTEN|bind|BIND/v;
-const location = /(?:dir|director|file|socket|\bpid|(?:storage|data|db)\S*path|home)\w*\W{1,4}\//iv;
-const mount = /\.volumeMounts|\.volumes/v;
+const image = /\.image /u;
+const identity = /runAs(?:User|Group)/u;
+const credentials = /passw|requirepass|[\W_]pass\b|pwd|token|credential|(?:api|secret|access|encryption).?key/iu;
+const address = /host|addr|url\b|uri\b|dsn|endpoint|upstream|proxy_pass|:\/\//iu;
+const port = /(?<![a-z])port|Port|PORT|listen|LISTEN|bind|BIND/u;
+const location = /(?:dir|director|file|socket|\bpid|(?:storage|data|db)\S*path|home)\w*\W{1,4}\//iu;
+const mount = /\.volumeMounts|\.volumes/u;
 
 export const failureKinds: readonly FailureKind[] = [
 	{
 		label: 'a read-only file system',
-		error: /read-only file ?system|\bEROFS/iv,
-		settings: [/readOnly/v, mount, location],
+		error: /read-only file ?system|\bEROFS/iu,
+		settings: [/readOnly/u, mount, location],
 	},
 	{
 		label: 'wrong file permissions',
 		error: fileModeErrorPattern,
-		settings: [/fsGroup|defaultMode|\bmode\b|chmod/v, mount],
+		settings: [/fsGroup|defaultMode|\bmode\b|chmod/u, mount],
 	},
 	{
 		label: 'a permission error',
-		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iv,
+		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iu,
 		settings: [
 			identity,
-			anyOf(/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/v, location),
-			/securityContext/v,
+			anyOf(/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/u, location),
+			/securityContext/u,
 		],
 	},
 	{
 		label: 'an authentication failure',
 		error: authenticationErrorPattern,
-		settings: [credentials, /^Secret |secret(?:Key)?Ref|(?<!runAs)user|auth/iv],
-		neighborSettings: anyOf(credentials, /auth|hba|acl/v),
+		settings: [credentials, /^Secret |secret(?:Key)?Ref|(?<!runAs)user|auth/iu],
+		neighborSettings: anyOf(credentials, /auth|hba|acl/u),
 	},
 	{
 		label: 'an RBAC denial',
-		error: /is forbidden|serviceaccount/iv,
-		settings: [/serviceAccount/iv],
-		neighborSettings: /^(?:Cluster)?Role/v,
+		error: /is forbidden|serviceaccount/iu,
+		settings: [/serviceAccount/iu],
+		neighborSettings: /^(?:Cluster)?Role/u,
 	},
 	{
 		label: 'a DNS failure',
 		error: nameResolutionErrorPattern,
-		settings: [/dnsPolicy|dnsConfig|hostNetwork|hostAliases/v, address],
-		neighborSettings: /^Service \s|^NetworkPolicy/v,
+		settings: [/dnsPolicy|dnsConfig|hostNetwork|hostAliases/u, address],
+		neighborSettings: /^Service \s|^NetworkPolicy/u,
 	},
 	{
 		label: 'a connection failure',
 		error: connectionErrorPattern,
-		settings: [port, address, /tls|ssl/iv],
+		settings: [port, address, /tls|ssl/iu],
 		neighborSettings:
-			/^Service (?:\s|spec\.(?:ports|selector))|^NetworkPolicy|replicas \d+ 0|\bport\b|listen|bind|tls/v,
+			/^Service (?:\s|spec\.(?:ports|selector))|^NetworkPolicy|replicas \d+ 0|\bport\b|listen|bind|tls/u,
 	},
 	{
 		label: 'a failure to listen',
-		error: /already in use|\bEADDR|assign requested address|address family|(?:bind|listen).*denied/iv,
-		settings: [/hostNetwork/v, port],
+		error: /already in use|\bEADDR|assign requested address|address family|(?:bind|listen).*denied/iu,
+		settings: [/hostNetwork/u, port],
 		neighborSettings: port,
 	},
 	{
 		label: 'a TLS error',
-		error: /x509|certificate|\b(?:tls|ssl)|PKIX|PEM|HTTPS client/iv,
-		settings: [/tls|ssl|cert|\.(?:crt|pem|key)\b|https|\.scheme/iv],
-		neighborSettings: /tls|ssl|cert|\.crt/iv,
+		error: /x509|certificate|\b(?:tls|ssl)|PKIX|PEM|HTTPS client/iu,
+		settings: [/tls|ssl|cert|\.(?:crt|pem|key)\b|https|\.scheme/iu],
+		neighborSettings: /tls|ssl|cert|\.crt/iu,
 	},
 	{
 		label: 'a timeout',
-		error: /timed out|\btimeout(?:Error)?\b|deadline exceeded/iv,
-		settings: [/timeout|deadline|limits\.cpu/iv],
-		neighborSettings: /^NetworkPolicy/v,
+		error: /timed out|\btimeout(?:Error)?\b|deadline exceeded/iu,
+		settings: [/timeout|deadline|limits\.cpu/iu],
+		neighborSettings: /^NetworkPolicy/u,
 	},
-	{label: 'heap exhaustion', error: /\bheap\b/iv, settings: [/Xmx|heap|old.space|MaxRAM/iv, /limits\.memory/v]},
+	{label: 'heap exhaustion', error: /\bheap\b/iu, settings: [/Xmx|heap|old.space|MaxRAM/iu, /limits\.memory/u]},
 	{
 		label: 'memory exhaustion',
-		error: /\bOOM|(?<!heap )out of memory|\bMemoryError|(?:allocate|enough) memory/iv,
-		settings: [/limits\.memory|Xmx|heap|old.space|maxmemory/iv, /memory|buffer|cache|workers|concurrency/iv],
-		neighborSettings: /maxmemory/v,
+		error: /\bOOM|(?<!heap )out of memory|\bMemoryError|(?:allocate|enough) memory/iu,
+		settings: [/limits\.memory|Xmx|heap|old.space|maxmemory/iu, /memory|buffer|cache|workers|concurrency/iu],
+		neighborSettings: /maxmemory/u,
 	},
 	{
 		label: 'an exhausted limit',
-		error: /too many|too large|not enough|max(?:imum)? number|no space left|slots are reserved/iv,
-		settings: [/max.?(?:conn|client)|connections|pool|size/iv, /replicas|workers|max/iv],
-		neighborSettings: /max.?(?:conn|client)|replicas/iv,
+		error: /too many|too large|not enough|max(?:imum)? number|no space left|slots are reserved/iu,
+		settings: [/max.?(?:conn|client)|connections|pool|size/iu, /replicas|workers|max/iu],
+		neighborSettings: /max.?(?:conn|client)|replicas/iu,
 	},
 	{
 		label: 'a lock conflict',
 		error: lockErrorPattern,
-		settings: [/claimName/v],
-		neighborSettings: /replicas|strategy/v,
+		settings: [/claimName/u],
+		neighborSettings: /replicas|strategy/u,
 	},
 	{
 		label: 'a missing file',
-		error: /no such file|\bENOENT|FileNotFound|directory \S+ does not exist/iv,
-		settings: [anyOf(/subPath|workingDir|\.items/v, location), mount],
+		error: /no such file|\bENOENT|FileNotFound|directory \S+ does not exist/iu,
+		settings: [anyOf(/subPath|workingDir|\.items/u, location), mount],
 	},
 	{
 		label: 'an HTTP error',
-		error: /statuscode: 40\d/v,
-		settings: [/httpGet/v, /prefix|location|(?:base|root|context|external).?(?:url|path)|auth/iv],
+		error: /statuscode: 40\d/u,
+		settings: [/httpGet/u, /prefix|location|(?:base|root|context|external).?(?:url|path)|auth/iu],
 	},
 	{label: 'a mismatch with stored data', error: dataVersionErrorPattern, settings: [image]},
 	{
 		label: 'a mismatch between the program and its settings',
-		error: /exec format|module|ImportError|NoClassDef|shared librar|: not found|command not found|executable|(?:unknown|unrecognized|unsupported) (?:long )?(?:flag|option|argument|directive)|flag provided|no longer/iv,
+		error: /exec format|module|ImportError|NoClassDef|shared librar|: not found|command not found|executable|(?:unknown|unrecognized|unsupported) (?:long )?(?:flag|option|argument|directive)|flag provided|no longer/iu,
 		settings: [image],
 	},
 ];

@@ -78,7 +78,7 @@ export function flattenChange(change: DiffChange): readonly DiffChange[] {
 /** Indexes into the old and new list. `position` is where the difference is in the new list. */
 type ItemPair = {readonly before: number | null; readonly after: number | null; readonly position: number};
 
-const getSettingName = (text: string): string => /[\w.][\w.\-]*/v.exec(text)?.[0] ?? '';
+const getSettingName = (text: string): string => /[\w.][\w.\-]*/u.exec(text)?.[0] ?? '';
 
 /** Pairs each new line or argument with the one that it replaces: by the name of its setting, or else by position. */
 function pairChangedItems(before: readonly string[], after: readonly string[]): readonly ItemPair[] {
@@ -115,7 +115,7 @@ function pairChangedItems(before: readonly string[], after: readonly string[]): 
 
 /** Arguments are compared by position, so an inserted flag would make every later one look changed. */
 function realignArguments(changes: readonly DiffChange[], before: JsonValue, after: JsonValue): readonly DiffChange[] {
-	const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/v.test(formatFieldPath(path));
+	const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/u.test(formatFieldPath(path));
 	const groups = Map.groupBy(changes, change =>
 		isArgument(change) ? formatFieldPath(change.path.slice(0, -1)) : change,
 	);
@@ -148,7 +148,7 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 /** Ports and mounts are identified by their number and path, so changing that looks like a removal and an addition. */
 function mergeReplacedItems(changes: readonly DiffChange[]): readonly DiffChange[] {
 	const groups = Map.groupBy(changes, change => {
-		const list = /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/v.exec(formatFieldPath(change.path))?.[0];
+		const list = /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/u.exec(formatFieldPath(change.path))?.[0];
 		return list === undefined
 			? change
 			: JSON.stringify([list, lookupField(change.after ?? change.before, ['name'])]);

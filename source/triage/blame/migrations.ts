@@ -8,12 +8,12 @@ import type {DecodedRevision} from '../revisions.ts';
 import type {Facts, Workload} from '../types.ts';
 import {listStoredResources} from './scope.ts';
 
-const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :\-]upgrade|upgrade[ \-]?db|alter table/iv;
+const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :\-]upgrade|upgrade[ \-]?db|alter table/iu;
 
 const warning = 'may have migrated data, which a rollback does not undo.';
 
 const migrationLogPattern =
-	/(?:applying|applied|executing|running) (?:[1-9]\d* |database |db )?migration|migrating (?:schema|database)|Running upgrade \w* ->|Applying \w+\.\d{4}_/iv;
+	/(?:applying|applied|executing|running) (?:[1-9]\d* |database |db )?migration|migrating (?:schema|database)|Running upgrade \w* ->|Applying \w+\.\d{4}_/iu;
 
 /** Whether a container has logged a migration, or is meant to run one and has finished. */
 function hasMigrated({logs = []}: Workload, pod: ApiObject, container: ApiObject): boolean {
@@ -22,7 +22,7 @@ function hasMigrated({logs = []}: Workload, pod: ApiObject, container: ApiObject
 		status => status['name'] === name && textAt(status, 'state.terminated.exitCode') === '0',
 	);
 	return (
-		(hasCompleted && migrationPattern.test(`${name} ${getCommandLine(container)}`) && !/wait|check/v.test(name)) ||
+		(hasCompleted && migrationPattern.test(`${name} ${getCommandLine(container)}`) && !/wait|check/u.test(name)) ||
 		logs.some(
 			({source, lines}) =>
 				source.pod === getName(pod) &&

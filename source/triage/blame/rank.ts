@@ -36,7 +36,7 @@ const commonWords = parseWordSet(`
 `);
 
 const isDistinctive = (token: string): boolean =>
-	(token.length > 2 || /^\d\w$/v.test(token)) && !commonWords.has(token);
+	(token.length > 2 || /^\d\w$/u.test(token)) && !commonWords.has(token);
 
 /** Splits text into values, flags, hosts, ports and path segments. */
 const tokenize = (text: string | null): ReadonlySet<string> =>
@@ -44,15 +44,15 @@ const tokenize = (text: string | null): ReadonlySet<string> =>
 		text
 			?.slice(0, maxTextLength)
 			.toLowerCase()
-			.match(/\w(?:[\w.\-]*\w)?/gv),
+			.match(/\w(?:[\w.\-]*\w)?/gu),
 	);
 
 /** Makes `MAX_CONNECTIONS`, `max-connections` and `maxConnections` comparable. */
 const splitWords = (text: string): readonly string[] =>
 	text
-		.replaceAll(/(?<=[a-z])(?=[A-Z])/gv, ' ')
+		.replaceAll(/(?<=[a-z])(?=[A-Z])/gu, ' ')
 		.toLowerCase()
-		.match(/[a-z]+/gv) ?? [];
+		.match(/[a-z]+/gu) ?? [];
 
 type ParsedError = {
 	readonly text: string;
@@ -68,17 +68,17 @@ type ParsedError = {
 
 /** Times, process IDs, error numbers and source locations would match numeric settings by chance. */
 const incidentalNumbersPattern =
-	/\d{4}[\-\/]\d\d[\-\/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[\):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giv;
+	/\d{4}[\-\/]\d\d[\-\/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[\):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giu;
 
 /** The other lines around an error, such as a startup banner, echo settings that work. */
 const complaintPattern =
-	/err|exception|fail|fatal|panic|alert|emerg|warn|invalid|unknown|un(?:able|recognized|expected)|denied|missing|\b(?:no|not|cannot|must|bad)\b|n't|input:|>>>|OOM/iv;
+	/err|exception|fail|fatal|panic|alert|emerg|warn|invalid|unknown|un(?:able|recognized|expected)|denied|missing|\b(?:no|not|cannot|must|bad)\b|n't|input:|>>>|OOM/iu;
 
 function parseError(error: string): ParsedError {
 	const [first = '', ...others] = error.slice(0, maxTextLength).split('\n');
 	const text = [first, ...others.filter(line => complaintPattern.test(line))].join('\n');
 	const message = text.replaceAll(incidentalNumbersPattern, ' ');
-	const locations = text.matchAll(/(?<!\.py", )\bline:? (\d+)|\.(?:conf|cfg|cnf|ya?ml|json|toml|ini|sh): ?(\d+)/gv);
+	const locations = text.matchAll(/(?<!\.py", )\bline:? (\d+)|\.(?:conf|cfg|cnf|ya?ml|json|toml|ini|sh): ?(\d+)/gu);
 	return {
 		text,
 		tokens: tokenize(message),
@@ -90,7 +90,7 @@ function parseError(error: string): ParsedError {
 	};
 }
 
-const isConfigData = ({path}: FieldChange): boolean => /^(?:data|stringData|binaryData)\b/v.test(formatFieldPath(path));
+const isConfigData = ({path}: FieldChange): boolean => /^(?:data|stringData|binaryData)\b/u.test(formatFieldPath(path));
 const getDataKey = (field: FieldChange): string =>
 	isConfigData(field) && typeof field.path[1] === 'string' ? field.path[1] : '';
 
@@ -99,18 +99,18 @@ function getSettingName(field: FieldChange): string {
 	const {path, edit, documents, suspect} = field;
 	const text = edit.after ?? edit.before ?? '';
 	const index = path.at(-1);
-	if (edit.line !== null || (typeof index === 'number' && /^-|^[\w.]+=/v.test(text))) {
-		return /[a-z][\w.\-]*/iv.exec(text)?.[0] ?? '';
+	if (edit.line !== null || (typeof index === 'number' && /^-|^[\w.]+=/u.test(text))) {
+		return /[a-z][\w.\-]*/iu.exec(text)?.[0] ?? '';
 	}
 
 	if (typeof index === 'number') {
 		const previous = lookupField(documents.after?.value ?? null, [...path.slice(0, -1), index - 1])?.value ?? null;
-		return /^--([\w.\-]+)$/v.exec(formatValue(previous) ?? '')?.[1] ?? '';
+		return /^--([\w.\-]+)$/u.exec(formatValue(previous) ?? '')?.[1] ?? '';
 	}
 
 	return path.length === 0
 		? suspect.resource.name
-		: (/\.env\[name=([^\]]+)/v.exec(formatFieldPath(path))?.[1] ?? getDataKey(field));
+		: (/\.env\[name=([^\]]+)/u.exec(formatFieldPath(path))?.[1] ?? getDataKey(field));
 }
 
 /** A token that is still in use elsewhere in the resource, such as the name of the program, says little. */
@@ -118,15 +118,15 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 	const [before, after] = [tokenize(edit.before), tokenize(edit.after)];
 	const changed = [...after.symmetricDifference(before).intersection(error.tokens)];
 	// The application never sees these numbers, so it cannot be quoting them.
-	const isInternal = /Seconds$|Threshold$|replicas$|\.resources\./v.test(formatFieldPath(path));
+	const isInternal = /Seconds$|Threshold$|replicas$|\.resources\./u.test(formatFieldPath(path));
 	const clues = changed
 		.filter(token => isDistinctive(token) && !isInternal)
 		.map(token => {
 			const other = (after.has(token) ? documents.before : documents.after)?.text ?? '';
 			const isWord =
-				/^[a-z]+$/v.test(token) &&
-				!new RegExp(String.raw`["'\/\-]${token}|${token}["':]`, 'iv').test(error.text);
-			const isShared = new RegExp(String.raw`(?<![\w\-])${token}(?![\w\-])`, 'iv').test(other);
+				/^[a-z]+$/u.test(token) &&
+				!new RegExp(String.raw`["'\/\-]${token}|${token}["':]`, 'iu').test(error.text);
+			const isShared = new RegExp(String.raw`(?<![\w\-])${token}(?![\w\-])`, 'iu').test(other);
 			const score =
 				(isWord || token.length === 2 ? 4 : 6) -
 				(isShared ? 2.5 : 0) -
@@ -135,7 +135,7 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 		});
 	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
 	const isQuoted = [edit.after, edit.before]
-		.flatMap(text => text?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/v, '').replaceAll(/^["'\[]|["'\]]?[,;]?$/gv, '') ?? [])
+		.flatMap(text => text?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/u, '').replaceAll(/^["'\[]|["'\]]?[,;]?$/gu, '') ?? [])
 		.some(value => error.text.includes(`"${value}"`) || error.text.includes(`'${value}'`));
 	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes this value'}] : clues;
 }
@@ -159,8 +159,8 @@ function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] 
 
 /** Lists where a changed mount or volume appears in the containers, before and after the change. */
 function listMountPaths({path, documents, edit}: FieldChange): readonly string[] {
-	const field = /\.volume(?:Mount)?s.*/v.exec(formatFieldPath(path))?.[0];
-	const names = new Set(`${field} ${edit.before} ${edit.after}`.split(/[\s",=\]]/v));
+	const field = /\.volume(?:Mount)?s.*/u.exec(formatFieldPath(path))?.[0];
+	const names = new Set(`${field} ${edit.before} ${edit.after}`.split(/[\s",=\]]/u));
 	return (field === undefined ? [] : [documents.before?.value, documents.after?.value])
 		.flatMap(workload => (isApiObject(workload) ? getAllContainers(getPodTemplate(workload)) : []))
 		.flatMap(container => listAt(container, 'volumeMounts'))
@@ -168,17 +168,17 @@ function listMountPaths({path, documents, edit}: FieldChange): readonly string[]
 		.flatMap(mount => textAt(mount, 'mountPath') ?? []);
 }
 
-export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w.\/\-]+/gv) ?? [];
+export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w.\/\-]+/gu) ?? [];
 
 export const mentionsPath = (text: string, directory: string): boolean =>
-	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/v, '')}/`));
+	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/u, '')}/`));
 
 /** A read-only root file system affects every path that is not on a volume, however the application words its error. */
 function findUnwritablePath({path, after, documents}: FieldChange, {text}: ParsedError): string | undefined {
 	if (
 		path.at(-1) !== 'readOnlyRootFilesystem' ||
 		after !== true ||
-		!/writ|creat|mkdir|te?mp|lock|\.pid|denied/iv.test(text)
+		!/writ|creat|mkdir|te?mp|lock|\.pid|denied/iu.test(text)
 	) {
 		return undefined;
 	}
@@ -194,7 +194,7 @@ function findLocationClues(field: FieldChange, error: ParsedError): readonly Clu
 	const {line} = field.edit;
 	const file = getDataKey(field);
 	const isNamed = file.includes('.') && error.text.includes(file);
-	const offset = isNamed ? /\bposition (\d+)/v.exec(error.text)?.[1] : undefined;
+	const offset = isNamed ? /\bposition (\d+)/u.exec(error.text)?.[1] : undefined;
 	const lineNumbers =
 		offset === undefined
 			? error.lineNumbers
@@ -223,7 +223,7 @@ function findLocationClues(field: FieldChange, error: ParsedError): readonly Clu
 const toSettingText = (field: FieldChange): string =>
 	[
 		field.suspect.resource.kind,
-		formatFieldPath(field.path).replace(/(?<=ontainers)\[[^\]]+\]/v, ''),
+		formatFieldPath(field.path).replace(/(?<=ontainers)\[[^\]]+\]/u, ''),
 		field.edit.before?.slice(0, maxTextLength),
 		field.edit.after?.slice(0, maxTextLength),
 		getSettingName(field),
@@ -251,25 +251,25 @@ function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): r
 
 /** A raised limit, a more patient probe or an additional port does not make a running container fail. */
 function isRelaxed({path, before, after}: FieldChange): boolean {
-	if (/\.ports\[[^\]]+\]$/v.test(formatFieldPath(path))) {
+	if (/\.ports\[[^\]]+\]$/u.test(formatFieldPath(path))) {
 		return before === null;
 	}
 
 	const [from, to] = [parseQuantity(before), parseQuantity(after)];
 	return (
-		/\.resources\.|Seconds$|failureThreshold$/v.test(formatFieldPath(path)) &&
+		/\.resources\.|Seconds$|failureThreshold$/u.test(formatFieldPath(path)) &&
 		from !== null &&
 		to !== null &&
 		to > from
 	);
 }
 
-const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/v.test(line ?? '');
+const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/u.test(line ?? '');
 
 /** How often such a change breaks an application, whatever the error. Zero is for routine changes. */
 function getBaseScore(field: FieldChange): number {
 	const path = formatFieldPath(field.path);
-	if (/log.?level|verbos/iv.test(getSettingName(field)) || /annotations|\.requests|Probe|\.ports/v.test(path)) {
+	if (/log.?level|verbos/iu.test(getSettingName(field)) || /annotations|\.requests|Probe|\.ports/u.test(path)) {
 		return 0;
 	}
 
@@ -285,7 +285,7 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
 		return {score: 0, reason: ''};
 	}
 
-	const isNewContainer = field.change === 'added' && /ontainers\[[^\]]+\]$/v.test(formatFieldPath(path));
+	const isNewContainer = field.change === 'added' && /ontainers\[[^\]]+\]$/u.test(formatFieldPath(path));
 	const mentions = [findValueClues, findNameClues, findLocationClues]
 		.flatMap(find => findBest(find(field, error)))
 		.map(clue => (suspect.resource.kind === 'Secret' ? {...clue, reason: 'the error refers to this key'} : clue));

@@ -16,12 +16,12 @@ type StoredResource = ResourceReference & {readonly value: ApiObject};
 const containerInputs =
 	'image$|command|args|env|volumeMounts|securityContext|resources|workingDir|lifecycle|[a-z]+Probe';
 const podInputs =
-	/(?:^|\.)spec\.(?:volumes|initContainers|securityContext|serviceAccount|automount|dns|host|nodeSelector|enableServiceLinks)/v;
+	/(?:^|\.)spec\.(?:volumes|initContainers|securityContext|serviceAccount|automount|dns|host|nodeSelector|enableServiceLinks)/u;
 /** Annotations configure injected sidecars. Checksums and timestamps only force a restart. */
-const podAnnotations = /template\.metadata\.annotations(?!.*(?:checksum|hash|restartedAt|rollme|timestamp))/iv;
-const workloadSettings = /^spec\.(?:replicas|strategy|template\.spec)/v;
+const podAnnotations = /template\.metadata\.annotations(?!.*(?:checksum|hash|restartedAt|rollme|timestamp))/iu;
+const workloadSettings = /^spec\.(?:replicas|strategy|template\.spec)/u;
 
-const toPattern = (text: string): string => text.replaceAll(/\W/gv, '.');
+const toPattern = (text: string): string => text.replaceAll(/\W/gu, '.');
 
 export const listStoredResources = (...releases: readonly Release[]): readonly StoredResource[] =>
 	releases
@@ -44,7 +44,7 @@ function listConfigSuspects(
 				.filter(use => container === null || readers.has(use.container))
 				.map(({keys}) => {
 					const fields = keys?.map(key => toPattern(formatFieldPath(['data', key]))).join('|') ?? 'data.*';
-					return {resource, path: new RegExp(`^(?:string|binary)?(?:${fields})$`, 'iv')};
+					return {resource, path: new RegExp(`^(?:string|binary)?(?:${fields})$`, 'iu')};
 				}),
 		);
 }
@@ -57,7 +57,7 @@ export function listServerSuspects(
 	return resources
 		.filter(({kind, name}) => kind === 'Service' && name === serviceName)
 		.flatMap(service => [
-			{resource: service, path: /^spec/v},
+			{resource: service, path: /^spec/u},
 			...resources
 				.filter(({value}) => selects(service.value, getPodTemplate(value)))
 				.flatMap(resource => [
@@ -78,9 +78,9 @@ export function listApplicationSuspects(
 	const stored = releases[0] && findStoredDocument(releases[0], workload)?.value;
 	const pod = getPodTemplate(isApiObject(stored) ? stored : null);
 	const name = container === null ? String.raw`[^\]]+` : toPattern(container);
-	const ownFields = new RegExp(String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.(?:${containerInputs})))`, 'v');
+	const ownFields = new RegExp(String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.(?:${containerInputs})))`, 'u');
 	// An operator can turn any field of a custom resource into an input.
-	const paths = Object.keys(pod).length === 0 ? [/^spec/v] : [ownFields, podInputs, podAnnotations];
+	const paths = Object.keys(pod).length === 0 ? [/^spec/u] : [ownFields, podInputs, podAnnotations];
 	const inputs = [
 		...paths.map(path => ({resource: workload, path})),
 		...listConfigSuspects(pod, container, resources),
@@ -93,14 +93,14 @@ export function listApplicationSuspects(
 			workload.namespace,
 		),
 	];
-	const servers = new Set([...addresses.flatMap(({service}) => service?.name ?? []), ...text.split(/[^\w\-]+/v)]);
+	const servers = new Set([...addresses.flatMap(({service}) => service?.name ?? []), ...text.split(/[^\w\-]+/u)]);
 	const neighbors = [
 		{resource: workload, path: workloadSettings},
 		...listConfigSuspects(pod, null, resources),
 		...[...servers].flatMap(server => listServerSuspects(server, resources)),
 		...resources
-			.filter(({kind}) => /^(?:(?:Cluster)?Role(?:Binding)?|NetworkPolicy)$/v.test(kind))
-			.map(resource => ({resource, path: /^(?:spec|rules|subjects|roleRef)/v})),
+			.filter(({kind}) => /^(?:(?:Cluster)?Role(?:Binding)?|NetworkPolicy)$/u.test(kind))
+			.map(resource => ({resource, path: /^(?:spec|rules|subjects|roleRef)/u})),
 	];
 	return [
 		...inputs.map((suspect): ScopedSuspect => ({...suspect, relation: 'input'})),

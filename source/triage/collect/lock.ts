@@ -23,7 +23,7 @@ const isLatestChange = ({action, about, result}: AuditEntry, history: History): 
 		return last === null || last.status === 'uninstalled';
 	}
 
-	const {from, to} = /^from (?<from>\d+)(?: to (?<to>\d+))?/v.exec(about ?? '')?.groups ?? {};
+	const {from, to} = /^from (?<from>\d+)(?: to (?<to>\d+))?/u.exec(about ?? '')?.groups ?? {};
 	return last.revision === Number(from) || (last.revision === Number(from) + 1 && isRollbackTo(Number(to), last));
 };
 

@@ -130,7 +130,7 @@ function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: 
 	const warning =
 		failure === undefined
 			? survivesRollback
-			: `Revision ${option.revision} may not work: ${failure.replace(/\.$/v, '')}.`;
+			: `Revision ${option.revision} may not work: ${failure.replace(/\.$/u, '')}.`;
 	return warning === null ? {} : {risk: 'high', isUnsafe: true, warning};
 }
 

@@ -29,7 +29,7 @@ export const getPostEvent = ({history}: Facts): string =>
 /** Helm runs post hooks only after `--wait` has succeeded. */
 export const listBlockedHooks = (facts: Facts): readonly Hook[] =>
 	hasWaitTimedOut(facts)
-		? listHooks(facts, /^post/v).filter(
+		? listHooks(facts, /^post/u).filter(
 				({events, lastRun}) => events.includes(getPostEvent(facts)) && lastRun.startedAt === null,
 			)
 		: [];
@@ -39,7 +39,7 @@ function listSkippedHooks(facts: Facts): readonly Hook[] {
 	const isFailedInstall = getRevisionsVisibleToHelm(facts.history).every(
 		({revision, status}) => revision === 1 && status === 'failed',
 	);
-	return (isFailedInstall ? listHooks(facts, /-install$/v) : []).filter(
+	return (isFailedInstall ? listHooks(facts, /-install$/u) : []).filter(
 		({events, lastRun}) => lastRun.phase !== 'Succeeded' && !events.some(event => event.endsWith('-upgrade')),
 	);
 }
@@ -119,7 +119,7 @@ function adviseOnInstallHooks(facts: Facts, cause: Cause, skipped: readonly Hook
 
 export const adviseOnHooks = (facts: Facts, cause: Cause, advice: Advice): Advice => {
 	const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
-	const deleteHook = isUninstall ? listHooks(facts, /-delete$/v).find(hook => isCauseIn(cause, hook)) : undefined;
+	const deleteHook = isUninstall ? listHooks(facts, /-delete$/u).find(hook => isCauseIn(cause, hook)) : undefined;
 	if (deleteHook !== undefined) {
 		return adviseOnDeleteHook(facts, deleteHook, advice);
 	}

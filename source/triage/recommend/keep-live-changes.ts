@@ -5,20 +5,20 @@ import {findValueKey, formatSetFlag, isPrintable, offerUpgrade, type ValueEdit} 
 /** Hotfixes mostly change a replica count or an image tag, which charts expose under conventional names. */
 function toValueEdit({path, stored, live}: DriftChange): ValueEdit | null {
 	if (path.at(-1) === 'replicas' && typeof stored === 'number' && typeof live === 'number' && live > 0) {
-		return {key: /(?:^|\.)replica(?:s|Count)$/v, from: String(stored), to: live};
+		return {key: /(?:^|\.)replica(?:s|Count)$/u, from: String(stored), to: live};
 	}
 
 	if (path.at(-1) !== 'image' || typeof stored !== 'string' || typeof live !== 'string') {
 		return null;
 	}
 
-	const [before, after] = [stored, live].map(image => /^([^@]+):([\w.\-]+)$/v.exec(image));
-	return before && after && before[1] === after[1] ? {key: /image\.?tag$/iv, from: before[2]!, to: after[2]!} : null;
+	const [before, after] = [stored, live].map(image => /^([^@]+):([\w.\-]+)$/u.exec(image));
+	return before && after && before[1] === after[1] ? {key: /image\.?tag$/iu, from: before[2]!, to: after[2]!} : null;
 }
 
 function buildFlag(facts: Facts, {name}: ObjectDrift, change: DriftChange): string | null {
 	// What a controller set, such as an autoscaler's replica count, does not belong in the values.
-	const edit = /^(?:kubectl|helm$)/v.test(change.blame?.manager ?? '') ? toValueEdit(change) : null;
+	const edit = /^(?:kubectl|helm$)/u.test(change.blame?.manager ?? '') ? toValueEdit(change) : null;
 	const key = edit === null ? null : findValueKey(facts, name, edit);
 	return key === null ? null : formatSetFlag(key, edit!.to);
 }

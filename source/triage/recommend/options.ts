@@ -55,7 +55,7 @@ export const buildKubectlCommand = (
 	const {target} = facts;
 	const context = target?.context ?? null;
 	const flags = [...(context === null ? [] : [`--kube-context=${context}`]), ...(target?.flags ?? [])].map(flag =>
-		flag.replace(/^--kube-([^=]+)/v, (_match, name: string) => `--${kubectlFlagNames[name] ?? name}`),
+		flag.replace(/^--kube-([^=]+)/u, (_match, name: string) => `--${kubectlFlagNames[name] ?? name}`),
 	);
 	const parts = [
 		'kubectl',
@@ -182,7 +182,7 @@ export const buildWaitOption = (needs: string, effect: string): Option => ({
 /** Without this flag, the next command would take the lock for an active one. */
 function listLockFlags({clientDead, lock, history}: Facts): readonly string[] {
 	const isUnfinished = lock !== null || getLastRevision(history)?.status === 'uninstalling';
-	return isUnfinished && clientDead !== null ? [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gv, ' ')}`] : [];
+	return isUnfinished && clientDead !== null ? [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gu, ' ')}`] : [];
 }
 
 /** Builds a helm-triage command for the diagnosed release, or for `other`. */

@@ -54,11 +54,11 @@ function planDeletion({kind, live, desired}: ReleaseResource): Deletion | undefi
 /** Offers the deletion of the rejected resources, or the upgrade once they are gone. */
 export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 	const errors = (failed.description ?? '')
-		.split(/ && |\n(?=server-side apply)/v)
-		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/v.test(text));
+		.split(/ && |\n(?=server-side apply)/u)
+		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/u.test(text));
 	const isRejected = ({kind, name}: ResourceReference): boolean =>
 		errors.some(text =>
-			text.matchAll(/(\w+)[\w.]* "([^"]+)" is invalid/gv).some(match => match[1] === kind && match[2] === name),
+			text.matchAll(/(\w+)[\w.]* "([^"]+)" is invalid/gu).some(match => match[1] === kind && match[2] === name),
 		);
 	if (isRollback(failed) || getForeignOwnedResources(facts).length > 0) {
 		return null;

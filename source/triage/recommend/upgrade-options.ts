@@ -63,7 +63,7 @@ function explainMissingChart(release: Release, needed = listNeededSubcharts(rele
 }
 
 export const listValueFlags = (flags: readonly string[]): readonly string[] =>
-	flags.filter(flag => /^--(?:set|set-string|unset|values-from)=/v.test(flag));
+	flags.filter(flag => /^--(?:set|set-string|unset|values-from)=/u.test(flag));
 
 /** Returns what an upgrade with these flags would change, once it has been rendered. */
 export const findTrial = ({values}: Facts, flags: readonly string[]): Outcome | undefined =>
@@ -138,8 +138,8 @@ export function formatSetFlag(key: string, value: JsonValue): string | null {
 			: null;
 	}
 
-	const flag = /^(?:true|false|null|[+\-]?\d+)$/iv.test(value) ? '--set-string' : '--set';
-	return value.length > maxValueLength ? null : `${flag}=${key}=${value.replaceAll(/[,\\]|^\{/gv, String.raw`\$&`)}`;
+	const flag = /^(?:true|false|null|[+\-]?\d+)$/iu.test(value) ? '--set-string' : '--set';
+	return value.length > maxValueLength ? null : `${flag}=${key}=${value.replaceAll(/[,\\]|^\{/gu, String.raw`\$&`)}`;
 }
 
 export const isPrintable = ({redactor}: Facts, flag: string | null): flag is string =>

@@ -21,7 +21,7 @@ function formatTitle({history}: Facts, summary: string, states: readonly Cause[]
 	}
 
 	const outcome = states.some(({rule}) => rule === 'wait-timed-out') ? 'timed out' : 'failed';
-	return `${formatOperation(last)} ${outcome}: ${summary.replace(/^Hook /v, 'hook ')}.`;
+	return `${formatOperation(last)} ${outcome}: ${summary.replace(/^Hook /u, 'hook ')}.`;
 }
 
 function listEvidence(

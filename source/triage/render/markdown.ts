@@ -33,7 +33,7 @@ const formatShellCodeBlock = (lines: readonly string[]): string => {
 		2,
 		...lines.flatMap(line =>
 			line
-				.matchAll(/`+/gv)
+				.matchAll(/`+/gu)
 				.map(([ticks]) => ticks.length)
 				.toArray(),
 		),

@@ -16,10 +16,10 @@ const maxSearchedLength = 100_000;
 const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]{0,200})?@)`;
 const portPattern = String.raw`(?::|["']?(?: \([\d.]+\))?,? (?:port[ =]|-p ))(?<port>\d{2,5})\b`;
 const hostPrefixPattern = [
-	/:\/\/(?:[^\s\/]{1,200}@)?/v,
-	/(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))/v,
-	/(?:server (?:at|on)|upstream|address) (?=["'])/v,
-	/(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) /v,
+	/:\/\/(?:[^\s\/]{1,200}@)?/u,
+	/(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))/u,
+	/(?:server (?:at|on)|upstream|address) (?=["'])/u,
+	/(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) /u,
 ]
 	.map(({source}) => source)
 	.join('|');
@@ -29,21 +29,21 @@ const addressPatterns = [
 	`${hostPattern}${portPattern}`,
 	`(?:${hostPrefixPattern})["']?${hostPattern}`,
 	String.raw`${hostPattern}(?<=\.svc(?:\.cluster\.local)?)`,
-].map(pattern => new RegExp(pattern, 'gv'));
+].map(pattern => new RegExp(pattern, 'gu'));
 
-const sourceLocationPattern = /\.(?:go|[cm]?js|ts|py|rb|rs|java|php|cc?|conf|cfg|ya?ml)$/v;
-const publicDomainPattern = /\.(?:com|org|net|io|co|cloud|local|internal|example|invalid)$/v;
+const sourceLocationPattern = /\.(?:go|[cm]?js|ts|py|rb|rs|java|php|cc?|conf|cfg|ya?ml)$/u;
+const publicDomainPattern = /\.(?:com|org|net|io|co|cloud|local|internal|example|invalid)$/u;
 
 function toServiceName(host: string, namespace: string | null): Address['service'] {
-	const [shortName = '', suffix] = host.split(/\.svc\b/v);
+	const [shortName = '', suffix] = host.split(/\.svc\b/u);
 	// The name of a StatefulSet's pod precedes that of its Service.
-	const labels = shortName.replace(/^[^.]+-\d+\.(?=.)/v, '').split('.');
+	const labels = shortName.replace(/^[^.]+-\d+\.(?=.)/u, '').split('.');
 	if (suffix !== undefined) {
 		const [name = '', scope = namespace] = shortName.split('.').slice(-2);
 		return {namespace: scope, name};
 	}
 
-	return labels.length > 2 || host === 'localhost' || /^\d/v.test(host) || publicDomainPattern.test(host)
+	return labels.length > 2 || host === 'localhost' || /^\d/u.test(host) || publicDomainPattern.test(host)
 		? null
 		: {namespace: labels[1] ?? namespace, name: labels[0]!};
 }
@@ -77,7 +77,7 @@ export const getCommandLine = (container: ApiObject): string =>
 		.filter(part => typeof part === 'string')
 		.join(' ')
 		.replaceAll(
-			/\$[\(\{]?(\w+)[\)\}]?/gv,
+			/\$[\(\{]?(\w+)[\)\}]?/gu,
 			(text, variable: string) =>
 				textAt(
 					listAt(container, 'env').find(({name}) => name === variable),

@@ -90,7 +90,7 @@ async function readCrds(
 	const incomplete = resources.filter(
 		({apiVersion, state, changes}) =>
 			getApiGroup(apiVersion).includes('.') &&
-			!/^(?:rbac\.authorization|\w+)\.k8s\.io\//v.test(apiVersion) &&
+			!/^(?:rbac\.authorization|\w+)\.k8s\.io\//u.test(apiVersion) &&
 			(state === 'missing' || changes.length > 0),
 	);
 	const text = releases.length === 0 ? '' : readChartCrds(releases[0]!);

@@ -32,13 +32,13 @@ export const isUnavailableError = (text: string): boolean =>
 	[
 		connectionErrorPattern,
 		nameResolutionErrorPattern,
-		/timed out|waiting for|no response|(?:HTTP|status|")\D{1,8}50[0234]\b/iv,
+		/timed out|waiting for|no response|(?:HTTP|status|")\D{1,8}50[0234]\b/iu,
 	].some(pattern => pattern.test(text));
 
 const isClientError = (text: string): boolean =>
 	isUnavailableError(text) ||
 	authenticationErrorPattern.test(text) ||
-	/x509|certificate|too many (?:clients|conn)|maxmemory|READONLY/v.test(text);
+	/x509|certificate|too many (?:clients|conn)|maxmemory|READONLY/u.test(text);
 
 /** Lists the addresses in a client's error and in its configuration. Null for any other failure. */
 export function listClientAddresses(
@@ -94,7 +94,7 @@ function resolveAddress(
 	}
 
 	// `db.example` is more likely a domain than a Service in a namespace that has none.
-	if (services === undefined || (services.length === 0 && /^[^.]+\.[^.]+$/v.test(host))) {
+	if (services === undefined || (services.length === 0 && /^[^.]+\.[^.]+$/u.test(host))) {
 		return null;
 	}
 
@@ -116,7 +116,7 @@ export function findDependencies(facts: Facts, cause: Cause, lists = facts.relat
 	}
 
 	// An error without an address often names the client library, as in `redis.exceptions.ConnectionError`.
-	const words = new Set(cause.error?.text.toLowerCase().split(/[^a-z]+/v));
+	const words = new Set(cause.error?.text.toLowerCase().split(/[^a-z]+/u));
 	const isMentioned = ({service: {name}}: Dependency): boolean =>
 		name !== cause.resource.name &&
 		name.split('-').some(word => words.has(word) && !['server', 'service', facts.release.name].includes(word));

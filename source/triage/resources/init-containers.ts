@@ -22,10 +22,10 @@ const serviceNamePattern = String.raw`(?<name>[a-z][\da-z\-]{0,62})`;
 
 /** A short name is a host only where a well-known client takes one. */
 const hostPatterns: readonly RegExp[] = [
-	new RegExp(String.raw`(?<=[\s"'\/=@])${serviceNamePattern}\.(?<namespace>[\da-z\-]{1,63})\.svc\b`, 'gv'),
+	new RegExp(String.raw`(?<=[\s"'\/=@])${serviceNamePattern}\.(?<namespace>[\da-z\-]{1,63})\.svc\b`, 'gu'),
 	new RegExp(
 		String.raw`(?:\bnc (?:-\w+ (?:\d+ )?){1,4}|\bnslookup |\b(?:pg_isready|psql|mysql\w*|mariadb\S*|redis-cli|mongo\w*) [^;\n]{0,60}?(?:-h ?|--host[ =])|wait-for\S* (?=\S+:\d)|(?<!s3|gs|file|unix)://(?:[^\s\/@]+@)?|/dev/tcp/)"?${serviceNamePattern}(?=[\s"';\/]|:\d|$)`,
-		'gv',
+		'gu',
 	),
 ];
 

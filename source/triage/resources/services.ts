@@ -21,7 +21,7 @@ export function selects(service: ApiObject | null, pod: ApiObject): boolean {
 export const isHeadless = ({live}: ReleaseResource): boolean => textAt(live, 'spec.clusterIP') === 'None';
 export const getTargetPort = (port: ApiObject): string => textAt(port, 'targetPort') ?? textAt(port, 'port') ?? '';
 export const getProtocol = (port: ApiObject): string => textAt(port, 'protocol') ?? 'TCP';
-export const isNumeric = (port: string): boolean => /^\d+$/v.test(port);
+export const isNumeric = (port: string): boolean => /^\d+$/u.test(port);
 export const listContainerPorts = (pod: ApiObject): readonly ApiObject[] =>
 	getContainers(pod).flatMap(container => listAt(container, 'ports'));
 

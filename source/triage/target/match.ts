@@ -31,7 +31,7 @@ const maxGeneratedNameLength = 63;
 export const listOwnerKinds = (kind: string): readonly string[] => Object.keys(nameSuffixes[kind] ?? {});
 
 export const looksLikePodName = (name: string): boolean =>
-	name.length === maxGeneratedNameLength || new RegExp(String.raw`-(?:\d+|${randomSuffix})$`, 'v').test(name);
+	name.length === maxGeneratedNameLength || new RegExp(String.raw`-(?:\d+|${randomSuffix})$`, 'u').test(name);
 
 /** Whether the owner's controller could have given the resource its name. */
 export const isNamedAfter = ({kind, name}: NamedResource, owner: NamedResource): boolean => {
@@ -42,8 +42,8 @@ export const isNamedAfter = ({kind, name}: NamedResource, owner: NamedResource):
 	}
 
 	const rest = name.slice(prefix.length);
-	const isCut = name.length === maxGeneratedNameLength && new RegExp(String.raw`^\d*${generated}+$`, 'v').test(rest);
-	return isCut || new RegExp(`^${suffix}$`, 'v').test(rest);
+	const isCut = name.length === maxGeneratedNameLength && new RegExp(String.raw`^\d*${generated}+$`, 'u').test(rest);
+	return isCut || new RegExp(`^${suffix}$`, 'u').test(rest);
 };
 
 /** Parses a URL, or a dotted host name with an optional port and path. */
@@ -63,7 +63,7 @@ const listIngressRoutes = (object: Mapping): readonly Route[] =>
 			object,
 			host: textAt(rule, 'host') ?? '',
 			// Controllers accept regular expressions, of which only the literal start can be compared.
-			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[\(\[*?$]).*/v, ''),
+			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[\(\[*?$]).*/u, ''),
 			service: textAt(entry, 'backend.service.name'),
 		}));
 	});
@@ -86,9 +86,9 @@ export const findRoutes = (objects: readonly Mapping[], {hostname, pathname}: UR
 		object['kind'] === 'Ingress' ? listIngressRoutes(object) : listHttpRoutes(object),
 	);
 	const exact = routes.filter(({host}) => host === hostname);
-	const forHost = exact.length > 0 ? exact : routes.filter(({host}) => host === hostname.replace(/^[^.]+/v, '*'));
+	const forHost = exact.length > 0 ? exact : routes.filter(({host}) => host === hostname.replace(/^[^.]+/u, '*'));
 	const forPath = forHost.filter(
-		({path}) => pathname !== '/' && `${pathname}/`.startsWith(path.replace(/\/?$/v, '/')),
+		({path}) => pathname !== '/' && `${pathname}/`.startsWith(path.replace(/\/?$/u, '/')),
 	);
 	const longest = Math.max(...forPath.map(({path}) => path.length));
 	return forPath.length > 0 ? forPath.filter(({path}) => path.length === longest) : forHost;

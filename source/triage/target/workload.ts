@@ -37,7 +37,7 @@ export const findManager = ({path, objects}: TriageTarget): string | null => {
 	const label = getLabels(top)['app.kubernetes.io/managed-by'];
 	const writers = parseFieldManagerEntries(objectAt(top, 'metadata'))
 		.filter(({subresource, manager}) => subresource === null && manager !== 'kube-controller-manager')
-		.map(({manager}) => manager.replace(/^kubectl-.*/v, 'kubectl'));
+		.map(({manager}) => manager.replace(/^kubectl-.*/u, 'kubectl'));
 	// `helm template | kubectl apply` leaves this label too.
 	return label !== undefined && label !== 'Helm' ? label : [...new Set(writers)].join(', ') || null;
 };

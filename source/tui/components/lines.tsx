@@ -62,7 +62,7 @@ const applyStyle = (text: string, {color, bold, dimColor}: TextStyle): string =>
 };
 
 /** Ink expands tabs and places zero-width characters itself. */
-const needsInkLayoutPattern = /[\p{Control}\p{Default_Ignorable_Code_Point}\p{Mark}]/v;
+const needsInkLayoutPattern = /[\p{Control}\p{Default_Ignorable_Code_Point}\p{Mark}]/u;
 
 /**
  * A line is already cut to its width, so Ink only lays out a placeholder, which `Transform` replaces. Measuring and

@@ -59,7 +59,7 @@ const dropLeadingColumns = (text: SafeText, columns: number): SafeText => {
 };
 
 /** Matches leading spaces and a marker such as `-`, `+` or `▲`. */
-const lineMarkerPattern = /^ *[+\-!<>▲◆✔✖] /v;
+const lineMarkerPattern = /^ *[+\-!<>▲◆✔✖] /u;
 
 /** Wraps a line and aligns continuation rows with the text after its marker. */
 const wrapWithHangingIndent = (text: SafeText, availableColumns: number): readonly SafeText[] => {
@@ -73,7 +73,7 @@ const wrapWithHangingIndent = (text: SafeText, availableColumns: number): readon
 
 /** Scrolls a diff line horizontally while keeping its marker visible. */
 const scrollAfterMarker = (text: SafeText, left: number): SafeText => {
-	const {length} = lineMarkerPattern.exec(text)?.[0] ?? /^ {0,2}/v.exec(text)![0];
+	const {length} = lineMarkerPattern.exec(text)?.[0] ?? /^ {0,2}/u.exec(text)![0];
 	return joinSafeText([sliceSafeText(text, 0, length), dropLeadingColumns(sliceSafeText(text, length), left)]);
 };
 

@@ -2,10 +2,10 @@ import {sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import type {Tone} from '../state/model.ts';
 import {piece, type TextPiece} from './span.ts';
 
-const indentPattern = /^ *(?:- +)*/v;
-const keyPattern = /^(?:"[^"]*"|'[^']*'|[^\s"#'\[\{]\S*):(?: +|$)/v;
-const quotedPattern = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')/v;
-const literalPattern = /^(?:true|false|null|~|-?\d+(?:\.\d+)?) *$/v;
+const indentPattern = /^ *(?:- +)*/u;
+const keyPattern = /^(?:"[^"]*"|'[^']*'|[^\s"#'\[\{]\S*):(?: +|$)/u;
+const quotedPattern = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')/u;
+const literalPattern = /^(?:true|false|null|~|-?\d+(?:\.\d+)?) *$/u;
 
 /** Longer lines are embedded data. */
 const maxHighlightedLength = 2000;
@@ -19,7 +19,7 @@ function tokenize(line: string): ReadonlyArray<readonly [Tone, number]> {
 	const keyStart = indentPattern.exec(line)![0].length;
 	const valueStart = keyStart + (keyPattern.exec(line.slice(keyStart))?.[0].length ?? 0);
 	const quoteEnd = valueStart + (quotedPattern.exec(line.slice(valueStart))?.[0].length ?? 0);
-	const comment = line.slice(quoteEnd).search(/(?:^| )#/v);
+	const comment = line.slice(quoteEnd).search(/(?:^| )#/u);
 	const valueEnd = comment === -1 ? line.length : quoteEnd + comment;
 	const valueTone = literalPattern.test(line.slice(valueStart, valueEnd)) ? 'odd' : 'plain';
 	return [

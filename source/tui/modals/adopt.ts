@@ -21,7 +21,7 @@ const submitAdoption: Form['submit'] = ([resources = '', manifest = '', log = ''
 	}
 
 	const request = createAdoptRequest({
-		objects: resources.match(/\S+/gv) ?? [],
+		objects: resources.match(/\S+/gu) ?? [],
 		manifest: manifest || null,
 		log: log || null,
 		direction: 'adopt',

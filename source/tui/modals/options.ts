@@ -30,7 +30,7 @@ const listFields = ({request, policies}: OptionsInput): readonly FormField[] => 
 	return [
 		{
 			label: 'Timeout',
-			...readSetting(({timeout}) => formatGoDuration(timeout.value).replaceAll(/^0m|(?<=[1-9]0*m)0s$/gv, '')),
+			...readSetting(({timeout}) => formatGoDuration(timeout.value).replaceAll(/^0m|(?<=[1-9]0*m)0s$/gu, '')),
 			help: 'The limit for each wait and each hook, such as 90s or 10m.',
 		},
 		{

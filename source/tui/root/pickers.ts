@@ -24,7 +24,7 @@ export const openNamespacePicker = ({location}: UiSettings, known: readonly stri
 	id: 'namespace',
 	choices: toNamespaceChoices([location.namespace, ...known]),
 	current: location.allNamespaces ? allNamespaces : location.namespace,
-	unlisted: /^[\da-z](?:[\d\-a-z]{0,61}[\da-z])?$/v,
+	unlisted: /^[\da-z](?:[\d\-a-z]{0,61}[\da-z])?$/u,
 	note,
 });
 
@@ -57,6 +57,6 @@ export function bindPickers({contexts}: UiSettings, busyReason: string | null): 
 			? 'the demo and local files have no kube contexts'
 			: contexts.ok
 				? null
-				: contexts.problem.message.replace(/\.$/v, '');
+				: contexts.problem.message.replace(/\.$/u, '');
 	return [bind('namespace', {unavailable: busyReason}), bind('context', {unavailable: busyReason ?? contextReason})];
 }

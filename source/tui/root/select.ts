@@ -99,7 +99,7 @@ const selectHelmVersion = ({helm: {found, problem}, environment}: RootState): To
 
 	if (found !== null) {
 		const tone: Tone = found.supported ? 'quiet' : 'attention';
-		return withTone(`helm ${found.version.replace(/^v/v, '')}${found.supported ? '' : ', unsupported'}`, tone);
+		return withTone(`helm ${found.version.replace(/^v/u, '')}${found.supported ? '' : ', unsupported'}`, tone);
 	}
 
 	return problem === null ? withTone('helm …', 'quiet') : withTone('no Helm', 'attention');

@@ -5,14 +5,14 @@
 import {getDisplayWidth} from '../../shared/text-layout.ts';
 
 // eslint-disable-next-line no-control-regex -- color sequences start with ESC
-const colorPattern = /\u{1B}\[[\d;]*m/gv;
+const colorPattern = /\u{1B}\[[\d;]*m/gu;
 
 /** @public The build plugin imports this. */
 export const measureStyledText = (text: string): number => getDisplayWidth(text.replaceAll(colorPattern, ''));
 
 /** Whether Ink's filter for control sequences would leave the text as it is. */
 export const hasOnlyColors = (text: string): boolean =>
-	!/[\p{Control}\p{Mark}]/v.test(text.replaceAll(colorPattern, ''));
+	!/[\p{Control}\p{Mark}]/u.test(text.replaceAll(colorPattern, ''));
 
 type InkOperation =
 	| {readonly type: 'clip' | 'unclip'}
@@ -28,7 +28,7 @@ export type InkOutput = {readonly height: number; readonly operations: readonly 
 
 /** Ink drops or resizes zero-width characters, and carries colors across line breaks. */
 const needsCells = (text: string): boolean =>
-	/[\p{Default_Ignorable_Code_Point}\p{Mark}]/v.test(text) || (text.includes('\n') && text.includes('\u{1B}'));
+	/[\p{Default_Ignorable_Code_Point}\p{Mark}]/u.test(text) || (text.includes('\n') && text.includes('\u{1B}'));
 
 /** Concatenates a frame whose texts are written left to right without overlap. Returns null for any other frame. */
 export const joinRows = ({

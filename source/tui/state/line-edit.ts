@@ -36,8 +36,8 @@ export const pasteIntoInput = (line: TextInput, text: string): TextInput =>
 	insertAtCaret(
 		line,
 		text
-			.split(/[\n\r]/v)
-			.map(part => part.replaceAll(/\p{Control}/gv, '').trim())
+			.split(/[\n\r]/u)
+			.map(part => part.replaceAll(/\p{Control}/gu, '').trim())
 			.filter(part => part !== '')
 			.join(' '),
 	);

@@ -8,7 +8,7 @@ export const errorCauses: CauseEntries = {
 			'no revision was written.',
 		fix: 'Add the key to the Secret, or pass its value to the chart',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /secret "[^"]+" does not contain the key/iv,
+		pattern: /secret "[^"]+" does not contain the key/iu,
 	},
 	'password-required': {
 		title: 'The chart requires the current passwords',
@@ -17,7 +17,7 @@ export const errorCauses: CauseEntries = {
 			'written.',
 		fix: 'Pass the passwords from the live Secret, or point the chart at an existing Secret',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /PASSWORDS ERROR/iv,
+		pattern: /PASSWORDS ERROR/iu,
 	},
 	'chart-check-failed': {
 		title: 'The chart rejected its values',
@@ -26,14 +26,14 @@ export const errorCauses: CauseEntries = {
 			'no revision was written.',
 		fix: 'Set or correct the value that the message names, and read the upgrade notes of the chart',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /execution error at|error calling (?:required|fail)/iv,
+		pattern: /execution error at|error calling (?:required|fail)/iu,
 	},
 	'values-schema': {
 		title: 'The values do not match the chart schema',
 		meaning: 'Helm validates values against values.schema.json. Nothing was applied and no revision was written.',
 		fix: 'Correct each listed value, and drop --reuse-values if the chart version changed',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /specifications of the schema/iv,
+		pattern: /specifications of the schema/iu,
 	},
 	'template-value-missing': {
 		title: 'A template reads a value that is not set',
@@ -42,14 +42,14 @@ export const errorCauses: CauseEntries = {
 			'no revision was written.',
 		fix: 'Set the value, or replace --reuse-values with --reset-then-reuse-values',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /nil pointer evaluating|map has no entry for key/iv,
+		pattern: /nil pointer evaluating|map has no entry for key/iu,
 	},
 	'template-yaml': {
 		title: 'A template renders invalid YAML',
 		meaning: 'The line number refers to the rendered output. Nothing was applied and no revision was written.',
 		fix: 'Check indentation and quoting in the output of helm template --debug',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /YAML parse error on/iv,
+		pattern: /YAML parse error on/iu,
 	},
 	'template-error': {
 		title: 'A template fails to render',
@@ -58,7 +58,7 @@ export const errorCauses: CauseEntries = {
 			'Nothing was applied and no revision was written.',
 		fix: 'Reproduce it with helm template --debug, and fix the last template or value in the message',
 		rules: ['values-lost', 'object-invalid'],
-		pattern: /parse error (?:at|in)|render error in|executing "[^"]+" at <|error calling/iv,
+		pattern: /parse error (?:at|in)|render error in|executing "[^"]+" at <|error calling/iu,
 	},
 	'kube-version': {
 		title: 'The chart does not support this Kubernetes version',
@@ -67,7 +67,7 @@ export const errorCauses: CauseEntries = {
 			'written.',
 		fix: 'Use a compatible chart version, or end the constraint in -0 if the cluster version has a vendor suffix',
 		rules: ['object-invalid'],
-		pattern: /chart requires kube/iv,
+		pattern: /chart requires kube/iu,
 	},
 	'duplicate-key': {
 		title: 'A list has a duplicate entry',
@@ -75,14 +75,14 @@ export const errorCauses: CauseEntries = {
 			'Kubernetes merges lists such as env and ports by key, so an entry that occurs twice breaks the update.',
 		fix: 'Remove the duplicate from the chart or values, then check that the live resource kept the other entry',
 		rules: ['object-invalid'],
-		pattern: /order in patch list|duplicate entries for key/iv,
+		pattern: /order in patch list|duplicate entries for key/iu,
 	},
 	'blank-value': {
 		title: 'A field rendered empty because its value is blank',
 		meaning: 'The template printed nothing after the key, which YAML reads as null. Nothing was applied.',
 		fix: 'Set the value behind that field, or pipe it through quote in the template',
 		rules: ['object-invalid'],
-		pattern: /unknown object type "nil" in (?<subject>[\w\-.\[\]]*\w)/iv,
+		pattern: /unknown object type "nil" in (?<subject>[\w\-.\[\]]*\w)/iu,
 	},
 	'merge-key-missing': {
 		title: 'A list entry lacks a required key',
@@ -90,28 +90,28 @@ export const errorCauses: CauseEntries = {
 			'Kubernetes merges this list by that key. It is missing or misspelled in the entry that the message prints.',
 		fix: 'Correct the key, including its case; if the deployed revision has the mistake, roll back to one without it',
 		rules: ['object-invalid'],
-		pattern: /does not contain declared merge key: (?<subject>\w+)/iv,
+		pattern: /does not contain declared merge key: (?<subject>\w+)/iu,
 	},
 	'post-render-failed': {
 		title: 'The post-renderer failed',
 		meaning: 'The chart rendered, but a patch or program that edits the result failed. Nothing was applied.',
 		fix: 'Check that the targets and paths of the post-renderer exist in this chart version',
 		rules: ['object-invalid'],
-		pattern: /running post.render/iv,
+		pattern: /running post.render/iu,
 	},
 	'force-needs-server-side': {
 		title: '--force-conflicts needs server-side apply',
 		meaning: 'This release uses client-side apply, as every release installed by Helm 3 does.',
 		fix: 'Add --server-side=true, or drop --force-conflicts',
 		rules: ['mixed-writers'],
-		pattern: /forceConflicts enabled when serverSideApply disabled/iv,
+		pattern: /forceConflicts enabled when serverSideApply disabled/iu,
 	},
 	'force-needs-client-side': {
 		title: '--force-replace needs client-side apply',
 		meaning: 'Helm 4 cannot replace resources and apply them server-side in one operation.',
 		fix: 'Drop --force or --force-replace, or use it with --server-side=false and without --force-conflicts',
 		rules: ['mixed-writers'],
-		pattern: /and force replace together/iv,
+		pattern: /and force replace together/iu,
 	},
 	'uninstall-incomplete': {
 		title: 'The uninstall finished with an error',
@@ -120,14 +120,14 @@ export const errorCauses: CauseEntries = {
 			'Resources may be left behind.',
 		fix: 'Run helm-triage triage with the name of the release to find its leftover resources',
 		rules: ['uninstall-stuck'],
-		pattern: /uninstallation completed with \d+ error\(s\): (?!.*purge)(?<subject>etcdserver: [a-z ]+)?/iv,
+		pattern: /uninstallation completed with \d+ error\(s\): (?!.*purge)(?<subject>etcdserver: [a-z ]+)?/iu,
 	},
 	'flux-nothing-to-uninstall': {
 		title: 'Flux tried to uninstall a release that has no record',
 		meaning: 'The install probably failed before Helm wrote a record. The real error is that earlier one.',
 		fix: 'Find the install error earlier in the log or in the events of the HelmRelease',
 		rules: ['history-hole'],
-		pattern: /Helm uninstall failed.*Release not loaded/v,
+		pattern: /Helm uninstall failed.*Release not loaded/u,
 	},
 	'crd-outdated': {
 		title: 'The installed CRD is probably older than the chart',
@@ -137,7 +137,7 @@ export const errorCauses: CauseEntries = {
 			'the spelling of the field',
 		rules: ['object-invalid'],
 		pattern:
-			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iv,
+			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iu,
 	},
 	'api-service-unavailable': {
 		title: 'An aggregated APIService is unavailable',
@@ -147,7 +147,7 @@ export const errorCauses: CauseEntries = {
 			'uninstalled',
 		check: ['kubectl', 'get', 'apiservices'],
 		rules: ['cluster-blocks'],
-		pattern: /complete list of server APIs/iv,
+		pattern: /complete list of server APIs/iu,
 	},
 	'credentials-rejected': {
 		title: 'The cluster credentials are missing or expired',
@@ -155,14 +155,14 @@ export const errorCauses: CauseEntries = {
 		fix: 'Log in again or update the credential plugin, then retry',
 		check: ['kubectl', 'auth', 'whoami'],
 		rules: ['cluster-blocks', 'forbidden'],
-		pattern: /provide credentials|getting credentials|exec plugin|must be logged in|: Unauthorized/iv,
+		pattern: /provide credentials|getting credentials|exec plugin|must be logged in|: Unauthorized/iu,
 	},
 	'certificate-untrusted': {
 		title: 'The API server certificate is not trusted',
 		meaning: 'The certificate has expired, names another host or is not signed by the CA in the kubeconfig.',
 		fix: 'Fetch a current kubeconfig, and check the clock and any TLS proxy',
 		rules: ['cluster-blocks'],
-		pattern: /x509:/iv,
+		pattern: /x509:/iu,
 	},
 	'kubeconfig-missing': {
 		title: 'The cluster is unreachable because no kubeconfig was loaded',
@@ -170,14 +170,14 @@ export const errorCauses: CauseEntries = {
 		fix: 'Set KUBECONFIG or the provider configuration for the user that runs Helm',
 		check: ['kubectl', 'config', 'get-contexts'],
 		rules: ['cluster-blocks'],
-		pattern: /no configuration has been provided|(?:localhost|127\.0\.0\.1):8080\b/iv,
+		pattern: /no configuration has been provided|(?:localhost|127\.0\.0\.1):8080\b/iu,
 	},
 	'etcd-full': {
 		title: 'The etcd database is full',
 		meaning: 'The cluster rejects all writes.',
 		fix: 'Have the cluster administrator compact and defragment etcd and clear its alarm',
 		rules: ['cluster-blocks'],
-		pattern: /database space exceeded/iv,
+		pattern: /database space exceeded/iu,
 	},
 	'control-plane-transient': {
 		title: 'The control plane was temporarily unavailable',
@@ -188,7 +188,7 @@ export const errorCauses: CauseEntries = {
 		check: ['kubectl', 'get', '--raw=/readyz?verbose'],
 		rules: ['cluster-blocks'],
 		pattern:
-			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iv,
+			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iu,
 	},
 	'cluster-unreachable': {
 		title: 'The cluster is unreachable',
@@ -197,14 +197,14 @@ export const errorCauses: CauseEntries = {
 		check: ['kubectl', 'cluster-info'],
 		rules: ['cluster-blocks'],
 		pattern:
-			/cluster unreachable|reachability check|unable to connect to the server|right host or port|dial tcp|handshake timeout/iv,
+			/cluster unreachable|reachability check|unable to connect to the server|right host or port|dial tcp|handshake timeout/iu,
 	},
 	'tiller-unavailable': {
 		title: 'Helm 2 cannot use Tiller',
 		meaning: 'Tiller is missing, not ready or older than the client.',
 		fix: 'Check which helm is on PATH; for Helm 2, check the Tiller namespace and version',
 		rules: ['cluster-blocks'],
-		pattern: /find (?:a ready )?tiller|incompatible versions client/iv,
+		pattern: /find (?:a ready )?tiller|incompatible versions client/iu,
 	},
 	'release-not-found': {
 		title: 'The release was not found',
@@ -214,7 +214,7 @@ export const errorCauses: CauseEntries = {
 		fix: 'Check the name, --namespace, --kube-context and HELM_DRIVER, or install the release',
 		check: ['helm-triage', 'list', '--all-namespaces'],
 		rules: ['history-hole'],
-		pattern: /release:? (?:"[^"]+" )?not found/iv,
+		pattern: /release:? (?:"[^"]+" )?not found/iu,
 	},
 	'resource-not-in-manifest': {
 		title: 'A live resource is missing from the current manifest',
@@ -223,14 +223,14 @@ export const errorCauses: CauseEntries = {
 			'with. A keep policy or failed upgrade left it behind.',
 		fix: 'Run the rollback again or use a newer Helm; for an upgrade, back up and delete the resource first',
 		rules: ['mixed-writers'],
-		pattern: /no \w+ with the name "[^"]+" found/iv,
+		pattern: /no \w+ with the name "[^"]+" found/iu,
 	},
 	'service-account-missing': {
 		title: 'The ServiceAccount does not exist',
 		meaning: 'The controller cannot create pods. Pre-install hooks run before ordinary chart resources exist.',
 		fix: 'Create the ServiceAccount or correct serviceAccountName; for a hook, make it an earlier hook',
 		rules: ['mixed-writers'],
-		pattern: /error looking up service account/iv,
+		pattern: /error looking up service account/iu,
 	},
 	'wait-ended-early': {
 		title: 'Helm stopped waiting because a resource had failed',
@@ -238,7 +238,7 @@ export const errorCauses: CauseEntries = {
 			"This is not a timeout. Helm 4's watcher gives up on a failed resource, even if the failing pods are old ones.",
 		fix: 'Run triage to see why the pods fail; to replace pods that were already failing, use --wait=legacy',
 		rules: ['wait-timed-out'],
-		pattern: /^(?!.*context deadline exceeded).*not ready\. status: Failed/iv,
+		pattern: /^(?!.*context deadline exceeded).*not ready\. status: Failed/iu,
 	},
 	'not-recognized': {
 		title: 'The cause of the failure is not recognized',
@@ -246,6 +246,6 @@ export const errorCauses: CauseEntries = {
 		fix: 'Read the original error at the end of the message',
 		rules: ['wait-timed-out'],
 		pattern:
-			/^(?!.*(?:timed? ?out|deadline|not ready|rate limiter|funnel|stalled)).*(?:being set|rolling back the release)/iv,
+			/^(?!.*(?:timed? ?out|deadline|not ready|rate limiter|funnel|stalled)).*(?:being set|rolling back the release)/iu,
 	},
 };

@@ -7,7 +7,7 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Provide it in the namespace of the HelmRelease',
 		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
 		rules: ['object-invalid'],
-		pattern: /chart values reference/iv,
+		pattern: /chart values reference/iu,
 	},
 	'flux-no-rollback-target': {
 		title: 'Flux is stalled with no successful release to roll back to',
@@ -15,7 +15,7 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Fix the error in the Released condition, then reconcile the HelmRelease with --force',
 		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
 		rules: ['no-deployed-release'],
-		pattern: /missing target release|MissingRollbackTarget/iv,
+		pattern: /missing target release|MissingRollbackTarget/iu,
 	},
 	'flux-retries-exhausted': {
 		title: 'Flux has stopped retrying',
@@ -23,7 +23,7 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Fix the error in the Released condition, then reconcile the HelmRelease with --reset',
 		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
 		rules: ['failed-but-serving'],
-		pattern: /retries|attempt\(s\)/iv,
+		pattern: /retries|attempt\(s\)/iu,
 	},
 	'flux-dependency': {
 		title: 'Flux is waiting for a dependency',
@@ -31,7 +31,7 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Triage the dependency that the message names',
 		check: ['flux', 'get', 'helmreleases', '--all-namespaces'],
 		rules: ['not-ready'],
-		pattern: /dependency \S+ is not ready/iv,
+		pattern: /dependency \S+ is not ready/iu,
 	},
 	'flux-source': {
 		title: 'Flux cannot fetch the chart',
@@ -39,7 +39,7 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Check the chart name, version and repository credentials',
 		check: ['flux', 'get', 'sources', 'all', '--all-namespaces'],
 		rules: ['not-ready'],
-		pattern: /(?:HelmChart|OCIRepository) \S+ is not ready/iv,
+		pattern: /(?:HelmChart|OCIRepository) \S+ is not ready/iu,
 	},
 	'flux-release-failed': {
 		title: 'Flux fails before Helm writes a revision',

@@ -28,7 +28,7 @@ const isTlsUnavailable = (error: Error): boolean => error.message.includes('does
 const shouldSwitchTls = (sslmode: string, error: Error & {readonly code?: string}): boolean =>
 	sslmode === 'allow'
 		? error.code?.startsWith('28') === true
-		: sslmode === 'prefer' && (isTlsUnavailable(error) || /CERT|UNABLE_TO_VERIFY/v.test(error.code ?? ''));
+		: sslmode === 'prefer' && (isTlsUnavailable(error) || /CERT|UNABLE_TO_VERIFY/u.test(error.code ?? ''));
 
 const classifyError = (error: Error): ErrorClass => {
 	if (error instanceof DatabaseError) {

@@ -48,7 +48,7 @@ const failInvalid = (reason: string): ReturnType<typeof fail> =>
 const parseUrl = (text: string): Settings | null => {
 	try {
 		const {hostname, port, username, password, pathname, searchParams} = new URL(text);
-		const host = hostname.replaceAll(/[\[\]]/gv, '');
+		const host = hostname.replaceAll(/[\[\]]/gu, '');
 		return Object.fromEntries([
 			...Object.entries({host, port, user: username, password, dbname: pathname.slice(1)})
 				.filter(([, value]) => value !== '')
@@ -60,14 +60,14 @@ const parseUrl = (text: string): Settings | null => {
 	}
 };
 
-const pairPattern = /(?<key>[\w.]+)\s*=\s*(?:'(?<quoted>(?:\\.|[^'\\])*)'|(?!')(?<plain>(?:\\.|[^\s\\])*))\s*/gvy;
+const pairPattern = /(?<key>[\w.]+)\s*=\s*(?:'(?<quoted>(?:\\.|[^'\\])*)'|(?!')(?<plain>(?:\\.|[^\s\\])*))\s*/guy;
 
 const parsePairs = (text: string): Settings | null =>
 	text.replaceAll(pairPattern, '') === ''
 		? Object.fromEntries(
 				[...text.matchAll(pairPattern)].map(({groups = {}}) => [
 					groups['key']!,
-					(groups['quoted'] ?? groups['plain']!).replaceAll(/\\(?<escaped>.)/gv, '$<escaped>'),
+					(groups['quoted'] ?? groups['plain']!).replaceAll(/\\(?<escaped>.)/gu, '$<escaped>'),
 				]),
 			)
 		: null;
@@ -104,7 +104,7 @@ const buildServerOptions = (settings: Settings): string =>
 	[
 		settings['options'] ?? [],
 		...sessionParameters.map(key =>
-			settings[key] === undefined ? [] : `-c ${key}=${settings[key].replaceAll(/[\s\\]/gv, String.raw`\$&`)}`,
+			settings[key] === undefined ? [] : `-c ${key}=${settings[key].replaceAll(/[\s\\]/gu, String.raw`\$&`)}`,
 		),
 	]
 		.flat()
@@ -117,7 +117,7 @@ export const readDatabaseSettings = (environment: Settings): Result<DatabaseSett
 		return failInvalid('is not set');
 	}
 
-	const parsed = /^postgres(?:ql)?:\/\//v.test(text) ? parseUrl(text) : parsePairs(text);
+	const parsed = /^postgres(?:ql)?:\/\//u.test(text) ? parseUrl(text) : parsePairs(text);
 	if (parsed === null) {
 		return failInvalid('is malformed');
 	}
@@ -134,7 +134,7 @@ export const readDatabaseSettings = (environment: Settings): Result<DatabaseSett
 		return failInvalid('names several hosts or a service, so Helm might not use the database that a plan read');
 	}
 
-	if (!/^\d+$/v.test(port) || Number(port) > 65_535) {
+	if (!/^\d+$/u.test(port) || Number(port) > 65_535) {
 		return failInvalid('has an invalid port');
 	}
 

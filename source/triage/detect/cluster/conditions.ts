@@ -7,43 +7,43 @@ import {createEvidence} from '../evidence.ts';
 /** Error pattern, cause, fix and cause code for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
 const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string, string]> = [
 	[
-		/exceeded quota|failed quota/iv,
+		/exceeded quota|failed quota/iu,
 		'the namespace quota is exhausted',
 		'a higher ResourceQuota or lower usage',
 		'quota-exceeded',
 	],
 	[
-		/denied the request/iv,
+		/denied the request/iu,
 		'an admission webhook denied the request',
 		"the change that the webhook's message asks for",
 		'admission-denied',
 	],
 	[
-		/failed calling webhook|failed to call webhook|no endpoints available/iv,
+		/failed calling webhook|failed to call webhook|no endpoints available/iu,
 		'an admission webhook did not respond',
 		'ready pods behind the webhook',
 		'webhook-unavailable',
 	],
 	[
-		/validatingadmissionpolicy/iv,
+		/validatingadmissionpolicy/iu,
 		'an admission policy denied the request',
 		"the change that the policy's message asks for",
 		'admission-denied',
 	],
 	[
-		/violates podsecurity/iv,
+		/violates podsecurity/iu,
 		'Pod Security admission denied the request',
 		"pods that meet the namespace's Pod Security level",
 		'pod-security',
 	],
 	[
-		/being terminated/iv,
+		/being terminated/iu,
 		'the namespace is being deleted',
 		'a recreated or different namespace',
 		'namespace-terminating',
 	],
 	[
-		/no matches for kind|crds? /iv,
+		/no matches for kind|crds? /iu,
 		'the cluster does not serve a kind',
 		'the missing CRDs installed',
 		'kind-not-served',

@@ -8,12 +8,12 @@ import {getStorageResource} from '../../../release/record/storage-object.ts';
  * the cluster scope` (verified on Kubernetes 1.37.2).
  */
 const rbacDenialPattern =
-	/\bUser "(?<user>[^"]+)" cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)" (?:in the namespace "(?<namespace>[^"]+)"|at the cluster scope)/v;
+	/\bUser "(?<user>[^"]+)" cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)" (?:in the namespace "(?<namespace>[^"]+)"|at the cluster scope)/u;
 
 /** Extracts the user and missing permission from an RBAC error. Returns null for other text. */
 export const parseDeniedPermission = (text: string): (Permission & {readonly user: string}) | null => {
 	const {user, verb, resource, group, namespace} =
-		rbacDenialPattern.exec(text.replaceAll(/\s+/gv, ' '))?.groups ?? {};
+		rbacDenialPattern.exec(text.replaceAll(/\s+/gu, ' '))?.groups ?? {};
 	return user === undefined || verb === undefined || resource === undefined
 		? null
 		: {

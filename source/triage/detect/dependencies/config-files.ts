@@ -17,7 +17,7 @@ import type {Cause} from '../types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 const emptyInputPattern =
-	/\(char 0\)|unexpected end of (?:JSON|file|input)|unexpected EOF|is empty|empty (?:file|config)|NoneType|no PEM|any PEM|no start line/iv;
+	/\(char 0\)|unexpected end of (?:JSON|file|input)|unexpected EOF|is empty|empty (?:file|config)|NoneType|no PEM|any PEM|no start line/iu;
 
 /** Helm writes to an unchanged resource only if someone else has edited it. */
 function wasResetByHelm(facts: Facts, config: ReleaseResource): boolean {

@@ -105,7 +105,7 @@ function blameUpstream(
 	const history = upstream && facts.related?.upstreams.get(formatReleaseAddress(upstream));
 	const blame = history ? blameServer({...facts, history}, service, `${port ?? ''} ${error?.text}`, since) : null;
 	// Why pods are not ready is for the triage of their own release to say.
-	return isDown && !blame?.changes.some(({path}) => /^spec\.(?:replicas|selector)/v.test(path)) ? null : blame;
+	return isDown && !blame?.changes.some(({path}) => /^spec\.(?:replicas|selector)/u.test(path)) ? null : blame;
 }
 
 const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
@@ -170,7 +170,7 @@ const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boole
 		.filter(entry => isError(entry))
 		.some(({time, message, request}) => {
 			const mayBeRouting =
-				request !== null || isUnavailableError(message) || /starting up|loading/iv.test(message);
+				request !== null || isUnavailableError(message) || /starting up|loading/iu.test(message);
 			return (time ?? Infinity) > readyAt + (mayBeRouting ? maxRoutingDelayMs : 1000);
 		});
 

@@ -62,7 +62,7 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 	return explainFailure(cause, {
 		code: 'claim-shared',
 		summary: `${formatResource(workload)} cannot get ${lock}, which pod ${getName(holder)} also mounts`,
-		suspects: [{resource: cause.resource, path: /^spec\.replicas|\.volumes/v}],
+		suspects: [{resource: cause.resource, path: /^spec\.replicas|\.volumes/u}],
 		fixes: [buildChartFix('Run one replica, or give each pod a claim of its own')],
 		avoid: ['Do not delete the lock file: two writers would corrupt the data.'],
 	});
@@ -71,17 +71,17 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 const volumeStates: ReadonlyArray<readonly [error: RegExp, state: string, fix: string]> = [
 	[fileModeErrorPattern, 'The file modes are stored on', 'Restore the file modes with chmod in an init container'],
 	[
-		/no space left|disk (?:is )?full|quota exceeded/iv,
+		/no space left|disk (?:is )?full|quota exceeded/iu,
 		'There is no space left on',
 		'Expand the claim, or free space on it',
 	],
 	[
-		/corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed/iv,
+		/corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed/iu,
 		'The damaged files are on',
 		'Repair the data, or restore it from a backup',
 	],
 	[
-		/(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iv,
+		/(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iu,
 		'The lock file is stored on',
 		'Check that no other pod uses the claim, then remove the lock file',
 	],
@@ -93,7 +93,7 @@ function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure): C
 	// Undoing a changed mount leads back to other files, and the previous version may be able to read these.
 	if (
 		fix === undefined ||
-		changes.some(({path}) => /\.volume|\.image$/v.test(path) && pattern !== fileModeErrorPattern)
+		changes.some(({path}) => /\.volume|\.image$/u.test(path) && pattern !== fileModeErrorPattern)
 	) {
 		return null;
 	}

@@ -43,7 +43,7 @@ const maxErrorLength = 240;
 
 /** Redacts first, because a secret is no longer recognized once it has been cut. The evidence has the full text. */
 export function shortenFluxError({redactor}: Facts, message: string): string {
-	const text = redactor.text(message).replace(/^Helm \w+ failed for release \S+ with chart \S+: /v, '');
+	const text = redactor.text(message).replace(/^Helm \w+ failed for release \S+ with chart \S+: /u, '');
 	return text.length > maxErrorLength
 		? `${text.slice(0, maxErrorLength / 2)}…${text.slice(-maxErrorLength / 2)}`
 		: text;
@@ -139,7 +139,7 @@ function describeEarlyFailure(facts: Facts, flux: FluxFacts, meaning: string): F
 	const [code, what, field] = failuresByReason.get(reason) ?? [
 		'flux-release-failed',
 		`cannot ${helmRelease.action} the release`,
-		/post.?render/iv.test(message) ? 'spec.postRenderers' : 'the chart and values',
+		/post.?render/iu.test(message) ? 'spec.postRenderers' : 'the chart and values',
 	];
 	const reset = buildFluxOption(facts, flux, 'reset', 'Clears an error that remains although its cause is fixed.');
 	if (isErrorOutdated(flux)) {

@@ -22,8 +22,8 @@ export function hasRecoveredSinceTimeout(facts: Facts): boolean {
 	const error = last?.description ?? '';
 	return (
 		last?.status === 'failed' &&
-		/deadline exceeded|timed out|timeout waiting|context canceled|unlocked from stale/v.test(error) &&
-		!/(?:pre|post)-(?:install|upgrade|rollback)/v.test(error) &&
+		/deadline exceeded|timed out|timeout waiting|context canceled|unlocked from stale/u.test(error) &&
+		!/(?:pre|post)-(?:install|upgrade|rollback)/u.test(error) &&
 		score?.differs === 0 &&
 		score.ready === score.objects
 	);

@@ -40,7 +40,7 @@ type ValuesLayer = {
 
 function parseLayer(text: string, targetPath: ValuePath | null): JsonValue | undefined {
 	if (targetPath !== null) {
-		return text === '' ? {} : replaceValue({}, targetPath, text.replace(/^(["'])(.*)\1$/sv, '$2'));
+		return text === '' ? {} : replaceValue({}, targetPath, text.replace(/^(["'])(.*)\1$/su, '$2'));
 	}
 
 	const parsed = parseHelmYaml(text);
@@ -114,7 +114,7 @@ function compareCharts({helmRelease, source}: FluxFacts, good: Release, bad: Rel
 			: `${kind} ${textAt(live, 'spec.chartRef.namespace') ?? namespace}/${textAt(live, 'spec.chartRef.name')}`;
 	// A range can resolve to any version. Flux appends a digest or commit as build metadata.
 	const [wanted, failed] = [textAt(kind === null ? live : source, field), bad.chart.version].map(
-		version => /^v?(\d+\.\d+\.\d+(?:-[\w\-.]+)?)(?:\+\S+)?$/v.exec(version ?? '')?.[1],
+		version => /^v?(\d+\.\d+\.\d+(?:-[\w\-.]+)?)(?:\+\S+)?$/u.exec(version ?? '')?.[1],
 	);
 	const [before, after] = [good.chart.version, bad.chart.version];
 	const remains = wanted === undefined ? null : wanted === failed;

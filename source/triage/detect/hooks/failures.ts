@@ -10,7 +10,7 @@ export const detectHookFailed: Detector = facts => {
 		return [];
 	}
 
-	const isPostHook = /post-(?:install|upgrade|rollback)/v.test(failure.parsed.text);
+	const isPostHook = /post-(?:install|upgrade|rollback)/u.test(failure.parsed.text);
 	const hook = formatResourceForTitle(failure.parsed.object, 'a hook');
 	return [
 		createFailureCause(facts, failure, {

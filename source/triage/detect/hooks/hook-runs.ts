@@ -79,7 +79,7 @@ type PostHookStatus = 'open' | 'unknown' | 'done' | 'none';
 
 /** Returns the operation as hook events name it: `upgrade` for `pending-upgrade`. */
 export const getPendingOperation = ({status}: Pick<Revision, 'status'>): string =>
-	(status ?? '').replace(/^pending-/v, '');
+	(status ?? '').replace(/^pending-/u, '');
 
 type HookRunContext = {
 	readonly live: LiveHook | undefined;

@@ -27,11 +27,11 @@ import type {
  * name (`helm`, `helm3`, `helm-v4`) on resources.
  */
 const isHelmClientManager = (manager: string): boolean =>
-	isHelmRecordManager(manager) || /^helm(?:[\-.34_].*)?$/v.test(manager);
+	isHelmRecordManager(manager) || /^helm(?:[\-.34_].*)?$/u.test(manager);
 
 /** Controllers write continuously, so their activity says nothing about a Helm client. */
 const controllerManagerPattern =
-	/^kube-|controller|operator|injector|autoscaler|scheduler|kubelet|kwok|keda|karpenter|pilot-discovery|vpa-/v;
+	/^kube-|controller|operator|injector|autoscaler|scheduler|kubelet|kwok|keda|karpenter|pilot-discovery|vpa-/u;
 
 /** Ignores status and scale updates, which controllers make whether or not a deploy is running. */
 const indicatesClientActivity = ({manager, subresource}: FieldManagerEntry): boolean =>

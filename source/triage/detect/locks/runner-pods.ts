@@ -112,7 +112,7 @@ const runnerKinds: readonly RunnerKind[] = [
 		manager: 'crossplane-helm-provider',
 		is: pod =>
 			getPodLabel(pod, 'pkg.crossplane.io/provider').includes('provider-helm') ||
-			hasImage(pod, /\/provider-helm(?:-controller)?[:@]/v),
+			hasImage(pod, /\/provider-helm(?:-controller)?[:@]/u),
 	},
 	{
 		label: 'a GitLab runner',
@@ -123,7 +123,7 @@ const runnerKinds: readonly RunnerKind[] = [
 				'job.runner.gitlab.com/',
 				'project.runner.gitlab.com/',
 				'manager.runner.gitlab.com/',
-			) || /^runner-.+-project-\d+-concurrent-/v.test(pod.name),
+			) || /^runner-.+-project-\d+-concurrent-/u.test(pod.name),
 	},
 	{
 		label: 'a GitHub Actions runner',
@@ -131,7 +131,7 @@ const runnerKinds: readonly RunnerKind[] = [
 		is: pod =>
 			getPodLabel(pod, 'app.kubernetes.io/component') === 'runner' ||
 			hasMetadataKeyPrefix(pod, 'actions-ephemeral', 'runner-deployment-name', 'runner-pod') ||
-			hasImage(pod, /\/actions-runner[:@]/v),
+			hasImage(pod, /\/actions-runner[:@]/u),
 	},
 	{
 		label: 'a Terraform agent',
@@ -139,12 +139,12 @@ const runnerKinds: readonly RunnerKind[] = [
 		is: pod =>
 			hasMetadataKeyPrefix(pod, 'infra.contrib.fluxcd.io/', 'tf.galleybytes.com/') ||
 			pod.name.endsWith('-tf-runner') ||
-			hasImage(pod, /(?:^|\/)(?:tfc-agent|terraform|opentofu|tf-runner|atlantis)[:@]/v),
+			hasImage(pod, /(?:^|\/)(?:tfc-agent|terraform|opentofu|tf-runner|atlantis)[:@]/u),
 	},
 	{
 		label: 'a Pulumi agent',
 		namespaces: ['pulumi-kubernetes-operator'],
-		is: pod => hasMetadataKeyPrefix(pod, 'auto.pulumi.com/') || hasImage(pod, /(?:^|\/)pulumi(?:-[a-z]+)?[:@]/v),
+		is: pod => hasMetadataKeyPrefix(pod, 'auto.pulumi.com/') || hasImage(pod, /(?:^|\/)pulumi(?:-[a-z]+)?[:@]/u),
 	},
 	{
 		label: 'an Argo Workflows step',
@@ -173,8 +173,8 @@ const runnerKinds: readonly RunnerKind[] = [
 		label: 'a pod that runs Helm',
 		namespaces: [],
 		is: pod =>
-			pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/v.test(command)) ||
-			hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/v),
+			pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/u.test(command)) ||
+			hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/u),
 	},
 ];
 
@@ -232,7 +232,7 @@ const findFirstPositional = (tokens: readonly string[]): string | null =>
 
 /** Whether a shell command runs Helm to modify this release. */
 const isHelmCommandForRelease = (call: string, release: string): boolean => {
-	const tokens = call.split(/[\s"']+/v).filter(token => token !== '');
+	const tokens = call.split(/[\s"']+/u).filter(token => token !== '');
 	const helm = tokens.findIndex(token => token === 'helm' || token.endsWith('/helm'));
 	const verb = helm === -1 ? -1 : tokens.findIndex((token, index) => index > helm && mutatingHelmCommands.has(token));
 	return verb !== -1 && findFirstPositional(tokens.slice(verb + 1)) === release;
@@ -241,7 +241,7 @@ const isHelmCommandForRelease = (call: string, release: string): boolean => {
 /** Whether a pod names the release in a Helm command or in the k3s Helm controller's label. */
 const podTargetsRelease = ({commands, labels}: PodFacts, {release}: HelmClientQuery): boolean =>
 	labels[k3sChartLabel] === release ||
-	commands.some(command => command.split(/\n|;|&+|\|+/v).some(call => isHelmCommandForRelease(call, release)));
+	commands.some(command => command.split(/\n|;|&+|\|+/u).some(call => isHelmCommandForRelease(call, release)));
 
 const wasRunningAt = ({started, ended}: PodFacts, createdAt: number): boolean =>
 	started !== null &&

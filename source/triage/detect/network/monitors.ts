@@ -20,7 +20,7 @@ function findMismatch(
 		const labels = mapAt(live, 'spec.selector.matchLabels');
 		const hasOperands = listManifestResources(facts).some(
 			({apiVersion, kind}) =>
-				/\.(?!k8s\.io\/)\w+\.\w+\/|^\w+\.\w+\//v.test(apiVersion) && !/Monitor$|Rule$/v.test(kind),
+				/\.(?!k8s\.io\/)\w+\.\w+\/|^\w+\.\w+\//u.test(apiVersion) && !/Monitor$|Rule$/u.test(kind),
 		);
 		return !hasOperands && (labels['app.kubernetes.io/instance'] ?? labels['release']) === facts.release.name
 			? [
@@ -67,8 +67,8 @@ export const detectMonitorsWithoutTargets: Detector = facts =>
 			impact: {level: 'risk', summary: 'Prometheus collects no metrics through it.'},
 			evidence: services.slice(0, 2).map(item => observe(item, `labels: ${formatLabels(getLabels(item.live))}`)),
 			suspects: [
-				suspect(monitor, /^spec\.(?:selector|namespaceSelector|endpoints)/v),
-				...services.map(item => suspect(item, /^spec\.ports|^metadata\.labels(?!.*(?:chart|version))/v)),
+				suspect(monitor, /^spec\.(?:selector|namespaceSelector|endpoints)/u),
+				...services.map(item => suspect(item, /^spec\.ports|^metadata\.labels(?!.*(?:chart|version))/u)),
 			],
 			fixes: [buildChartFix(mismatch[1])],
 			prefersFix: true,

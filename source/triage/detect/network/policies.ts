@@ -83,7 +83,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 			code: 'autoscaler-target-missing',
 			reason: 'FailedGetScale',
 			summary: `${formatResource(autoscaler)} cannot find its target ${formatResource(target)}`,
-			suspects: [suspect(autoscaler, /^spec\.scaleTargetRef/v), suspect(target)],
+			suspects: [suspect(autoscaler, /^spec\.scaleTargetRef/u), suspect(target)],
 			fixes: [...patches, buildChartFix('Correct scaleTargetRef')],
 		});
 	}
@@ -101,7 +101,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 			code: 'autoscaler-request-missing',
 			reason: condition?.reason ?? null,
 			summary: `${formatResource(autoscaler)} cannot scale: container ${missing.container} has no ${missing.resource} request`,
-			suspects: [suspect(workload, /\.resources\b/v), suspect(autoscaler, /^spec\.metrics/v)],
+			suspects: [suspect(workload, /\.resources\b/u), suspect(autoscaler, /^spec\.metrics/u)],
 			fixes: [buildChartFix(`Set resources.requests.${missing.resource} for container ${missing.container}`)],
 			prefersFix: true,
 		});
@@ -157,8 +157,8 @@ function detectUnmatchedSelector(facts: Facts, policy: ReleaseResource): Cause |
 							},
 				evidence: [observe(policy, `${path} is ${JSON.stringify(objectAt(policy.live, path))}`)],
 				suspects: [
-					suspect(policy, /^spec\.(?:podSelector|selector)/v),
-					...former.map(item => suspect(item, /^spec\.template\.metadata\.labels/v)),
+					suspect(policy, /^spec\.(?:podSelector|selector)/u),
+					...former.map(item => suspect(item, /^spec\.template\.metadata\.labels/u)),
 				],
 				fixes: [buildChartFix(`Make the selector of ${formatResource(policy)} match the pod labels`)],
 				prefersFix: true,
@@ -178,7 +178,7 @@ function detectBlockedEvictions(facts: Facts, budget: ReleaseResource): Cause | 
 				evidence: [observe(budget, `requires all ${expected} pods to be available`)],
 				fixes: [
 					offerValueEdit(facts, budget.name, {
-						key: /minAvailable$/iv,
+						key: /minAvailable$/iu,
 						from: textAt(budget.live, 'spec.minAvailable') ?? 'unset',
 						to: expected - 1,
 					}) ?? buildChartFix('Lower minAvailable, raise maxUnavailable or add a replica'),
@@ -221,7 +221,7 @@ function detectMissingGoverningService(facts: Facts, statefulSet: ReleaseResourc
 		text
 			.split(`${statefulSet.name}-`)
 			.slice(1)
-			.some(rest => /^\d+\.[a-z]/v.test(rest));
+			.some(rest => /^\d+\.[a-z]/u.test(rest));
 	const isFailing = health !== null && health.status !== 'ready' && health.log.some(line => usesPodDns(line));
 	const isUsed = isFailing || listManifestResources(facts).some(({document}) => usesPodDns(document!.text));
 	return isUsed || findStored(facts, service) !== null

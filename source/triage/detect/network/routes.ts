@@ -39,7 +39,7 @@ import {
 import {isSameResource} from '../pods/workloads.ts';
 import type {Cause, Detector} from '../types.ts';
 
-const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks)/v;
+const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks)/u;
 
 /** Finds the path of an object inside another by identity. */
 function findPath(root: unknown, target: ApiObject): readonly string[] | null {
@@ -123,7 +123,7 @@ function detectMissingReference(facts: Facts, route: ReleaseResource, reference:
 	const isDeclared = isInManifest(facts, reference);
 	const isSecret = reference.kind === 'Secret';
 	const isIssued =
-		/cert-manager\.io|tls-acme/v.test(Object.keys(getAnnotations(route.live)).join(',')) ||
+		/cert-manager\.io|tls-acme/u.test(Object.keys(getAnnotations(route.live)).join(',')) ||
 		listReleaseResources(facts, 'Certificate').length > 0;
 	// An unfinished operation or a certificate issuer may not have created it yet.
 	if (
@@ -136,14 +136,14 @@ function detectMissingReference(facts: Facts, route: ReleaseResource, reference:
 	const [code, path, impact]: [string, RegExp, Cause['impact']] = isSecret
 		? [
 				'tls-secret-missing',
-				/^spec\.(?:tls|listeners)/v,
+				/^spec\.(?:tls|listeners)/u,
 				{level: 'risk', summary: "HTTPS fails or uses the controller's default certificate."},
 			]
 		: reference.kind === 'Service'
 			? ['backend-service-missing', backendFields, describeBackendImpact(route, reference)]
 			: [
 					'gateway-missing',
-					/^spec\.(?:parentRefs|gatewayClassName)/v,
+					/^spec\.(?:parentRefs|gatewayClassName)/u,
 					{level: 'outage', summary: 'No traffic arrives through that Gateway.'},
 				];
 	return createCause({
@@ -199,7 +199,7 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 				`ports: ${formatNames(ports.map(item => `${textAt(item, 'port')} (${textAt(item, 'name') ?? 'unnamed'})`))}`,
 			),
 		],
-		suspects: [suspect(route, backendFields), suspect(backend, /^spec\.ports/v)],
+		suspects: [suspect(route, backendFields), suspect(backend, /^spec\.ports/u)],
 		fixes: [
 			replacement &&
 				buildPatchFix(
@@ -209,7 +209,7 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 					...updateBackends(route, backend, 'port', isIngress(route) ? {number} : number),
 				),
 			offerValueEdit(facts, route.name, {
-				key: /(?:ingress|route).*port/iv,
+				key: /(?:ingress|route).*port/iu,
 				from: port ?? '',
 				to: replacement === undefined ? null : number,
 			}) ?? buildChartFix(`Correct the backend port of ${formatResource(route)}`),
@@ -248,7 +248,7 @@ function detectNoListener(route: ReleaseResource, parent: Reference, gateway: Ap
 				`listeners: ${formatNames(all.map(item => `${textAt(item, 'name')} (port ${textAt(item, 'port')})`))}`,
 			),
 		],
-		suspects: [suspect(route, /^spec\.parentRefs/v), suspect(parent, /^spec\.listeners/v)],
+		suspects: [suspect(route, /^spec\.parentRefs/u), suspect(parent, /^spec\.listeners/u)],
 		fixes: [
 			buildChartFix(
 				`Match the parentRefs of ${formatResource(route)} to the listeners and allowedRoutes of the Gateway`,
@@ -314,7 +314,7 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 			summary: 'It has no address, so probably no ingress controller serves it.',
 		},
 		evidence: [observe(ingress, `available IngressClasses: ${formatNames(names)}`)],
-		suspects: [suspect(ingress, /ingressClassName|ingress\.class/v)],
+		suspects: [suspect(ingress, /ingressClassName|ingress\.class/u)],
 		fixes: [
 			replacement &&
 				buildPatchFix(facts, `Use IngressClass ${getName(replacement)}`, ingress, [
@@ -324,7 +324,7 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 			(classes.length === 0
 				? null
 				: offerValueEdit(facts, ingress.name, {
-						key: /ingress.*class(?:Name)?$/iv,
+						key: /ingress.*class(?:Name)?$/iu,
 						from: wanted ?? '',
 						to: replacement === undefined ? null : getName(replacement),
 					})) ??
@@ -364,7 +364,7 @@ function detectControllerRejection(facts: Facts, route: ReleaseResource): Cause 
 				evidence: [
 					event === undefined ? observe(route, `${problem.reason}: ${problem.message}`) : quoteEvent(event),
 				],
-				suspects: [suspect(route, /^(?:spec|metadata\.annotations)/v)],
+				suspects: [suspect(route, /^(?:spec|metadata\.annotations)/u)],
 				fixes: [
 					buildInspection(
 						problem.reason === 'RefNotPermitted'

@@ -30,7 +30,7 @@ function isPortMentioned(facts: Facts, pod: ApiObject, port: string): boolean {
 		startupProbe,
 	]);
 	const files = listReleaseResources(facts, 'ConfigMap').map(({live}) => live['data']);
-	return new RegExp(String.raw`(?<![\d.])${port}(?!\d)`, 'v').test(JSON.stringify([settings, files]));
+	return new RegExp(String.raw`(?<![\d.])${port}(?!\d)`, 'u').test(JSON.stringify([settings, files]));
 }
 
 export function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
@@ -61,7 +61,7 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	const unused = listContainerPorts(pods[0]!).filter(
 		candidate =>
 			!usedPorts.some(port => findContainerPort(pods[0]!, port) === candidate) &&
-			!/metric|health|probe|prom|admin/v.test(textAt(candidate, 'name') ?? ''),
+			!/metric|health|probe|prom|admin/u.test(textAt(candidate, 'name') ?? ''),
 	);
 	const port = broken.find(
 		item =>
@@ -105,14 +105,14 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 					),
 			),
 		],
-		suspects: [suspect(service, /^spec\.ports/v), ...workloads.map(workload => suspect(workload, /\.ports\b/v))],
+		suspects: [suspect(service, /^spec\.ports/u), ...workloads.map(workload => suspect(workload, /\.ports\b/u))],
 		fixes: [
 			corrected !== null &&
 				buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
 					['spec', 'ports', ports.indexOf(port), 'targetPort'],
 					value,
 				]),
-			offerValueEdit(facts, service.name, {key: /targetPort$/iv, from: target, to: value}) ??
+			offerValueEdit(facts, service.name, {key: /targetPort$/iu, from: target, to: value}) ??
 				buildChartFix(`Make the targetPort of ${formatResource(service)} match a container port`),
 		],
 	});
@@ -170,9 +170,9 @@ export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause 
 		},
 		evidence: [observe(service, `no NetworkPolicy in the namespace allows ingress to pod port ${targets}`)],
 		suspects: [
-			...own.map(policy => suspect(policy, /^spec/v)),
-			suspect(service, /^spec\.ports/v),
-			...service.workloads.map(workload => suspect(workload, /\.ports\b/v)),
+			...own.map(policy => suspect(policy, /^spec/u)),
+			suspect(service, /^spec\.ports/u),
+			...service.workloads.map(workload => suspect(workload, /\.ports\b/u)),
 		],
 		fixes: [
 			buildChartFix(

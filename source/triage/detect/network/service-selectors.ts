@@ -35,11 +35,11 @@ import {
 import type {Cause} from '../types.ts';
 
 /** Labels that an application or controller sets at run time, for example on the elected leader. */
-const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iv;
+const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iu;
 
 /** Operators use their own prefix, as in `longhorn.io/admission-webhook`. Charts set the standard ones. */
 const isOperatorLabel = (key: string): boolean =>
-	key.includes('/') && !/^(?:app\.kubernetes\.io|helm\.sh)\//v.test(key);
+	key.includes('/') && !/^(?:app\.kubernetes\.io|helm\.sh)\//u.test(key);
 
 /** Whether the workload matches the selector, apart from labels that its pods probably get at run time. */
 function awaitsRuntimeLabels(facts: Facts, service: Service, workload: Workload): boolean {
@@ -169,8 +169,8 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 				.map(workload => observe(workload, `pods have ${describeMismatch(workload)}`)),
 		],
 		suspects: [
-			suspect(service, /^spec\.selector/v),
-			...[...candidates, ...removed].map(workload => suspect(workload, /^spec\.template\.metadata\.labels/v)),
+			suspect(service, /^spec\.selector/u),
+			...[...candidates, ...removed].map(workload => suspect(workload, /^spec\.template\.metadata\.labels/u)),
 		],
 		fixes: [
 			target &&
@@ -215,8 +215,8 @@ export function detectOverbroadSelector(service: Service): Cause | null {
 		impact: {level: 'degraded', summary: 'The share of requests that reaches those pods fails.'},
 		evidence: [observe(service, `selects ${formatLabels(mapAt(live, 'spec.selector'))}`)],
 		suspects: [
-			suspect(service, /^spec\.selector/v),
-			...unrelated.map(workload => suspect(workload, /^spec\.template\.metadata\.labels/v)),
+			suspect(service, /^spec\.selector/u),
+			...unrelated.map(workload => suspect(workload, /^spec\.template\.metadata\.labels/u)),
 		],
 		fixes: [buildChartFix(`Add a component label to the selector of ${formatResource(service)} and to its pods`)],
 	});

@@ -85,7 +85,7 @@ export const detectPendingLoadBalancers: Detector = facts =>
 					? observe(service, 'EXTERNAL-IP is pending; the cluster may have no load balancer controller')
 					: quoteEvent(event),
 			],
-			suspects: [suspect(service, /^(?:spec\.(?:type|loadBalancer|ports)|metadata\.annotations)/v)],
+			suspects: [suspect(service, /^(?:spec\.(?:type|loadBalancer|ports)|metadata\.annotations)/u)],
 			fixes: [
 				buildInspection(
 					event === undefined
@@ -94,7 +94,7 @@ export const detectPendingLoadBalancers: Detector = facts =>
 					buildDescribeCommand(facts, service),
 					'Shows what the controller reports. It retries by itself, so no upgrade is needed.',
 				),
-				offerValueEdit(facts, service.name, {key: /type$/iv, from: 'LoadBalancer', to: 'ClusterIP'}) ??
+				offerValueEdit(facts, service.name, {key: /type$/iu, from: 'LoadBalancer', to: 'ClusterIP'}) ??
 					buildChartFix('Use a ClusterIP or NodePort Service'),
 			],
 			explains: [service],

@@ -21,13 +21,13 @@ import {quoteUnknownError} from './failure.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
 const timeoutPattern =
-	/timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|progress deadline exceeded/iv;
+	/timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|progress deadline exceeded/iu;
 
 /** Helm 4 gives up at once on a resource that has failed, such as a StatefulSet with a crashing pod. */
-const unfinishedWaitPattern = /^(?!.*status: Failed).*not ready\. status:/isv;
+const unfinishedWaitPattern = /^(?!.*status: Failed).*not ready\. status:/isu;
 
 /** A hook timeout produces the same errors, with one of these prefixes. */
-const hookFailurePattern = /hooks failed:|failed (?:pre|post)-/iv;
+const hookFailurePattern = /hooks failed:|failed (?:pre|post)-/iu;
 
 const isWaitTimeout = ({description}: Revision): boolean =>
 	description !== null &&

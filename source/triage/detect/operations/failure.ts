@@ -28,7 +28,7 @@ const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => ob
 
 /** Matches release storage errors, which always concern the release namespace (`pkg/storage/driver`, Helm 3 and 4). */
 const storageErrorPattern =
-	/(?:query|list|get|create|update|delete):\s+failed\s+to\s+(?:query|list|get|create|update|delete)\b/iv;
+	/(?:query|list|get|create|update|delete):\s+failed\s+to\s+(?:query|list|get|create|update|delete)\b/iu;
 
 /** Rules out errors that name another release, this release in another namespace, or another namespace's records. */
 const mayConcernRelease = (logError: ExplainFinding, target: ReleaseReference): boolean => {
@@ -76,7 +76,7 @@ const recordedFailureRules: ReadonlySet<RuleId> = new Set([
 
 /** Matches errors that Helm reports while it applies resources or runs hooks. */
 const applyErrorPattern =
-	/cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iv;
+	/cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iu;
 
 /**
  * Whether this error always leaves a release record. If that record is missing, the log is not about the latest
@@ -177,10 +177,10 @@ export const findOperationFailure = (facts: Facts, ruleId: RuleId): OperationFai
 };
 
 const operationPatterns: ReadonlyArray<readonly [RegExp, string]> = [
-	[/installation\s+failed|continue with install|helm install/iv, 'Install'],
-	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iv, 'Upgrade'],
-	[/rollback "|helm rollback/iv, 'Rollback'],
-	[/uninstall/iv, 'Uninstall'],
+	[/installation\s+failed|continue with install|helm install/iu, 'Install'],
+	[/upgrade\s+failed|continue with update|upgrade "|helm upgrade/iu, 'Upgrade'],
+	[/rollback "|helm rollback/iu, 'Rollback'],
+	[/uninstall/iu, 'Uninstall'],
 ];
 
 /** Without a record, the operation is inferred from the error text. */
@@ -234,7 +234,7 @@ export const buildFailureEvidence = (
 };
 
 export const lowercaseFirst = (text: string): string =>
-	text.replace(/^(?!Flux|Helm)./v, letter => letter.toLowerCase());
+	text.replace(/^(?!Flux|Helm)./u, letter => letter.toLowerCase());
 
 function offerUpgradeAfterFailure(
 	facts: Facts,
@@ -316,7 +316,7 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 
 /** An error that no rule recognizes is still the best description of the failure. Returns the end of a summary. */
 export function quoteUnknownError({redactor}: Facts, revision: Revision): string {
-	const error = /^\w+ "[^"]*" failed: (.+)/sv.exec(redactor.text(revision.description ?? ''))?.[1];
+	const error = /^\w+ "[^"]*" failed: (.+)/su.exec(redactor.text(revision.description ?? ''))?.[1];
 	const isRecognized = (parseRevisionError(revision)?.confidence ?? 'cannot-tell') !== 'cannot-tell';
 	return error === undefined || isRecognized ? '' : `. Helm reported: ${shortenError(error)}`;
 }

@@ -12,14 +12,14 @@ import {detectRejection, findRejectedResource} from './rejection.ts';
 /** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */
 function matchRejectedField(kind: string, path: string | null): RegExp | null {
 	if (kind === 'StatefulSet' && path === 'spec') {
-		return /^spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy)/v;
+		return /^spec\.(?:selector|serviceName|volumeClaimTemplates|podManagementPolicy)/u;
 	}
 
 	// Requests are validated against limits, so either may be wrong.
-	const parts = path?.replace(/(?<=\.resources)\..*/v, '').split(/\[[^\]]*\]/v);
+	const parts = path?.replace(/(?<=\.resources)\..*/u, '').split(/\[[^\]]*\]/u);
 	return parts === undefined
 		? null
-		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gv, '.')).join('.*')}`, 'v');
+		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gu, '.')).join('.*')}`, 'u');
 }
 
 function blameRejectedField(facts: Facts, failure: OperationFailure): Blame | null {
@@ -64,7 +64,7 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const blame = blameRejectedField(facts, failure);
 	const {path} = failure.parsed;
-	const field = path === 'spec' ? (/^spec\.\w+/v.exec(blame?.changes[0]?.path ?? '')?.[0] ?? path) : path;
+	const field = path === 'spec' ? (/^spec\.\w+/u.exec(blame?.changes[0]?.path ?? '')?.[0] ?? path) : path;
 	return createFieldCause(facts, failure, blame, {
 		problem: `${field ?? 'a field'} of ${object} is immutable`,
 		meaning:
@@ -86,7 +86,7 @@ export const detectObjectInvalid = detectRejection('object-invalid', (facts, fai
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const reason =
 		extractRejectionReason(failure.parsed.text) ??
-		/apply failed for object .*?Kind=\w+: (?!.* is invalid)(.+)/v.exec(failure.parsed.text)?.[1] ??
+		/apply failed for object .*?Kind=\w+: (?!.* is invalid)(.+)/u.exec(failure.parsed.text)?.[1] ??
 		null;
 	const details = [failure.parsed.path, reason].filter(part => part !== null);
 	return createFieldCause(facts, failure, blameRejectedField(facts, failure), {
@@ -111,7 +111,7 @@ const canForce = ({helm}: Facts, {revision: failed}: OperationFailure): boolean 
 	failed !== null &&
 	!(helm.known && helm.value.major < 4) &&
 	explainLog(failed.description ?? '').every(
-		({row, manager}) => row === 'apply-conflict' && /^(?:kubectl|k9s)/v.test(manager ?? ''),
+		({row, manager}) => row === 'apply-conflict' && /^(?:kubectl|k9s)/u.test(manager ?? ''),
 	);
 
 /** Rolling back to the failed revision completes the upgrade without the chart, unless hooks have yet to run. */

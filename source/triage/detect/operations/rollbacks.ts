@@ -72,7 +72,7 @@ const checkMissingTarget: Detector = facts => {
 
 	const {history} = facts;
 	const requestedRevision =
-		/release has no (?<number>\d{1,9}) version/v.exec(failure.parsed.text)?.groups?.['number'] ?? null;
+		/release has no (?<number>\d{1,9}) version/u.exec(failure.parsed.text)?.groups?.['number'] ?? null;
 	const isMissing = requestedRevision !== null && getRevisionByNumber(history, Number(requestedRevision)) === null;
 	const {revision: to, why} = recommendRevision(history, facts.apis);
 	return reportState(facts, {

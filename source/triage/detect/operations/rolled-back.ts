@@ -17,10 +17,10 @@ const maxRollbackDelayMs = 5000;
 
 /** The suffixes that controllers append to the names of ReplicaSets and pods. */
 const generatedSuffixes: Readonly<Record<string, RegExp>> = {
-	Deployment: /^-[\db-df-hj-np-tv-z]{6,10}(?:-[\da-z]{5})?$/v,
-	StatefulSet: /^-\d+$/v,
-	DaemonSet: /^-[\da-z]{5}$/v,
-	Job: /^-[\da-z]{5}$/v,
+	Deployment: /^-[\db-df-hj-np-tv-z]{6,10}(?:-[\da-z]{5})?$/u,
+	StatefulSet: /^-\d+$/u,
+	DaemonSet: /^-[\da-z]{5}$/u,
+	Job: /^-[\da-z]{5}$/u,
 };
 
 /** The pods are gone, so only their names connect their events to a workload. */
@@ -33,13 +33,13 @@ export const isAbout = ({about}: EventRecord, {kind, namespace, name}: ResourceR
 
 /** Most specific first. Probes and scheduling also fail briefly during healthy rollouts. */
 const eventPriority = [
-	/^Failed Failed to pull/v,
-	/^(?:Failed|FailedCreate|ProvisioningFailed) /v,
-	/^BackOff /v,
-	/^Failed(?:Mount|Attach)/v,
-	/^Unhealthy /v,
-	/^FailedScheduling /v,
-	/^(?!FailedToUpdateEndpoint|FailedGet|FailedCompute)/v,
+	/^Failed Failed to pull/u,
+	/^(?:Failed|FailedCreate|ProvisioningFailed) /u,
+	/^BackOff /u,
+	/^Failed(?:Mount|Attach)/u,
+	/^Unhealthy /u,
+	/^FailedScheduling /u,
+	/^(?!FailedToUpdateEndpoint|FailedGet|FailedCompute)/u,
 ];
 
 const listImages = (workload: unknown): readonly string[] =>
@@ -97,9 +97,9 @@ export const detectRolledBackUpgrade: Detector = facts => {
 	// Redact first: a secret is no longer recognized once it has been cut or its whitespace has changed.
 	const error = facts.redactor
 		.text(failed.description ?? '')
-		.replace(/^Upgrade "[^"]*" failed: /v, '')
-		.replaceAll(/\s+/gv, ' ');
-	const event = /timed out|deadline|not ready|hook/iv.test(error) ? ranked[0] : undefined;
+		.replace(/^Upgrade "[^"]*" failed: /u, '')
+		.replaceAll(/\s+/gu, ' ');
+	const event = /timed out|deadline|not ready|hook/iu.test(error) ? ranked[0] : undefined;
 	const resource = event && resources.find(candidate => isAbout(event, candidate));
 	return [
 		createCause({
@@ -145,4 +145,4 @@ const truncateReason = (text: string): string =>
 	(text.length > maxReasonLength
 		? `${text.slice(0, maxReasonLength / 2)}…${text.slice(-maxReasonLength / 2)}`
 		: text
-	).replace(/\.$/v, '');
+	).replace(/\.$/u, '');

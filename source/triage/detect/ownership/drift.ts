@@ -62,7 +62,7 @@ const buildResourceDriftEvidence = (object: ObjectDrift): readonly Evidence[] =>
 	const {address, state, why, changes} = object;
 	return state === 'differs'
 		? changes.map(change => buildFieldDriftEvidence(object, change))
-		: [createEvidence(`${formatResource(object)}: ${(why ?? state).replace(/\.$/v, '')}`, address)];
+		: [createEvidence(`${formatResource(object)}: ${(why ?? state).replace(/\.$/u, '')}`, address)];
 };
 
 const formatDriftTitle = (revision: number | null, objects: readonly ObjectDrift[], worst: string): string => {

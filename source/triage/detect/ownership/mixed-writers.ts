@@ -107,7 +107,7 @@ const maxListedPatchedResources = 3;
  * Matches errors about incompatible flags or flags of another Helm version. This rule's other errors concern resources.
  */
 const flagErrorPattern =
-	/server-?side|force|unknown (?:shorthand )?flag|none of the others|invalid (?:argument|wait input)|apply method/iv;
+	/server-?side|force|unknown (?:shorthand )?flag|none of the others|invalid (?:argument|wait input)|apply method/iu;
 
 const describeWriterFailure = (failure: OperationFailure): Parameters<typeof createFailureCause>[2] =>
 	flagErrorPattern.test(failure.parsed.text)

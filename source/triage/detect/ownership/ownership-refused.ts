@@ -15,16 +15,16 @@ import type {Detector} from '../types.ts';
 type ReportedOwner = 'another' | 'nobody' | 'unknown';
 
 const parseReportedOwner = (text: string): ReportedOwner => {
-	if (/release-name" must equal|current value is/v.test(text)) {
+	if (/release-name" must equal|current value is/u.test(text)) {
 		return 'another';
 	}
 
 	return text.includes('missing key "meta.helm.sh/release-name"') ? 'nobody' : 'unknown';
 };
 
-const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/u;
 
-const owningNamespacePattern = /release-namespace" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
+const owningNamespacePattern = /release-namespace" must equal "[^"]*": current value is "(?<name>[^"]+)"/u;
 
 /** Two installations of a chart collide on its cluster-scoped resources. */
 const describeSecondInstallation = (object: string): Partial<FailureDetails> => ({

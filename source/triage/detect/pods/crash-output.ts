@@ -13,43 +13,43 @@ const maxErrorLength = 180;
 const maxQuotedEntries = 3;
 
 const kubeletPrefixPattern =
-	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/v;
-const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/v;
+	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/u;
+const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/u;
 
 /** Errors that read alike in most applications. The first match gives the fix. */
 const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
-	[/exec format error/iv, "Use an image for the node's architecture, or set a kubernetes.io/arch nodeSelector"],
+	[/exec format error/iu, "Use an image for the node's architecture, or set a kubernetes.io/arch nodeSelector"],
 	[
-		/read-only file ?system|no usable temp/iv,
+		/read-only file ?system|no usable temp/iu,
 		'Mount a writable volume, such as an emptyDir, at the path in the error',
 	],
-	[/(?:bind|listen)\b.*permission denied/iv, 'Listen on a port above 1023, or add the NET_BIND_SERVICE capability'],
+	[/(?:bind|listen)\b.*permission denied/iu, 'Listen on a port above 1023, or add the NET_BIND_SERVICE capability'],
 	[
-		/permission denied(?! (?:for|to) )|\bEACCES\b|not writ[ae]+ble|AccessDeniedException: \//iv,
+		/permission denied(?! (?:for|to) )|\bEACCES\b|not writ[ae]+ble|AccessDeniedException: \//iu,
 		"Give the container's user access to the path: set fsGroup or runAsUser, or mount a writable volume",
 	],
-	[/operation not permitted/iv, 'Allow the operation in the securityContext, or disable the step that needs it'],
-	[/no space left/iv, 'Expand the volume, or free space on it'],
-	[/address already in use|EADDRINUSE/iv, 'Use a port that is free in the pod, or on the node with hostNetwork'],
-	[/address family not supported/iv, "Listen on an address of the cluster's IP family"],
+	[/operation not permitted/iu, 'Allow the operation in the securityContext, or disable the step that needs it'],
+	[/no space left/iu, 'Expand the volume, or free space on it'],
+	[/address already in use|EADDRINUSE/iu, 'Use a port that is free in the pod, or on the node with hostNetwork'],
+	[/address family not supported/iu, "Listen on an address of the cluster's IP family"],
 	[
-		/(?:invalid|pars|NumberFormat|integer).*tcp:\/\/\d|tcp:\/\/\d.*(?:invalid|not a valid)/iv,
+		/(?:invalid|pars|NumberFormat|integer).*tcp:\/\/\d|tcp:\/\/\d.*(?:invalid|not a valid)/iu,
 		"Set enableServiceLinks: false, because a Service's _PORT variable overrides a setting",
 	],
 	[
-		/authentication failed|access denied for|WRONGPASS|\bNOAUTH\b/iv,
+		/authentication failed|access denied for|WRONGPASS|\bNOAUTH\b/iu,
 		'Set the credentials that the server expects; a database keeps those from its first start',
 	],
-	[/x509:|certificate verify failed|PKIX path/iv, "Trust the server's CA, or reissue its certificate"],
+	[/x509:|certificate verify failed|PKIX path/iu, "Trust the server's CA, or reissue its certificate"],
 	[nameResolutionErrorPattern, 'Correct the host name in the values, or create its Service'],
-	[/no matches for kind/iv, 'Install the CRD, or use a version of the application that supports this cluster'],
-	[/files are incompatible/iv, 'Run the version that wrote the data, and migrate the data before upgrading'],
+	[/no matches for kind/iu, 'Install the CRD, or use a version of the application that supports this cluster'],
+	[/files are incompatible/iu, 'Run the version that wrote the data, and migrate the data before upgrading'],
 	[
-		/(?:pars|load|validat)\w* config|invalid config|(?:unknown|unrecognized) (?:long )?(?:flag|option|field|argument|setting|directive)|flag provided but/iv,
+		/(?:pars|load|validat)\w* config|invalid config|(?:unknown|unrecognized) (?:long )?(?:flag|option|field|argument|setting|directive)|flag provided but/iu,
 		'Correct the rejected setting in the values or chart, then upgrade',
 	],
 	[
-		/is required|must (?:be )?(?:set|provide|specif)|is (?:not set|missing)|missing required/iv,
+		/is required|must (?:be )?(?:set|provide|specif)|is (?:not set|missing)|missing required/iu,
 		'Provide the missing setting in the values, then upgrade',
 	],
 	[connectionErrorPattern, 'Correct the address in the values, or restore the server behind it'],
@@ -64,9 +64,9 @@ export const isConnectionError = (message: string): boolean => connectionErrorPa
 /** Keeps both ends, because wrapped errors end with their cause. Redact first: a cut secret is not recognized. */
 export function shortenError(text: string, maxLength = maxErrorLength): string {
 	const error = text
-		.replaceAll(/\s+/gv, ' ')
+		.replaceAll(/\s+/gu, ' ')
 		.trim()
-		.replace(/ ?[!.?]+$/v, '');
+		.replace(/ ?[!.?]+$/u, '');
 	return error.length > maxLength
 		? `${error.slice(0, maxLength / 2)}…${error.slice(-maxLength / 2)}`.toWellFormed()
 		: error;
@@ -124,7 +124,7 @@ function findOngoingError(log: readonly LogEntry[]): LogEntry | null {
 	const {cause = null, errors = []} = findErrorTrend(log, {now: null, startedAt: null}) ?? {};
 	if (
 		cause === null ||
-		log.slice(log.indexOf(cause)).some(({message}) => /(?<!not )\b(?:re)?connected\b/iv.test(message))
+		log.slice(log.indexOf(cause)).some(({message}) => /(?<!not )\b(?:re)?connected\b/iu.test(message))
 	) {
 		return null;
 	}

@@ -15,17 +15,17 @@ const referenceFields = {
 
 /** The wording of the kubelet, the scheduler and admission plugins for a reference that does not resolve. */
 const missingResourcePatterns: ReadonlyArray<readonly [kind: string, pattern: RegExp]> = [
-	['Secret', /secrets? "([^"]+)" not found/iv],
-	['ConfigMap', /configmaps? "([^"]+)" not found/iv],
-	['ServiceAccount', /serviceaccounts? "([^"]+)" not found/iv],
-	['PersistentVolumeClaim', /persistentvolumeclaims? "([^"]+)" not found/iv],
-	['PriorityClass', /no PriorityClass with name (\S+) was found/v],
-	['RuntimeClass', /RuntimeClass "([^"]+)" not found/v],
+	['Secret', /secrets? "([^"]+)" not found/iu],
+	['ConfigMap', /configmaps? "([^"]+)" not found/iu],
+	['ServiceAccount', /serviceaccounts? "([^"]+)" not found/iu],
+	['PersistentVolumeClaim', /persistentvolumeclaims? "([^"]+)" not found/iu],
+	['PriorityClass', /no PriorityClass with name (\S+) was found/u],
+	['RuntimeClass', /RuntimeClass "([^"]+)" not found/u],
 ];
 
 export function classifyMissingReference(reason: string | null, text: string): PodFailure | null {
 	const [, key, owner, ownerName] =
-		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s\/]+\/([\w.\-]+)/v.exec(text) ?? [];
+		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s\/]+\/([\w.\-]+)/u.exec(text) ?? [];
 	if (owner !== undefined && ownerName !== undefined) {
 		return {
 			...referenceFields,
@@ -71,7 +71,7 @@ export function classifyCreationFailure(text: string): PodFailure {
 		message: `cannot create pods: ${why}`,
 		fix,
 	});
-	const level = capture(/violates PodSecurity "([^":]+)/v, text);
+	const level = capture(/violates PodSecurity "([^":]+)/u, text);
 	if (level !== null) {
 		return {
 			...reject(
@@ -83,7 +83,7 @@ export function classifyCreationFailure(text: string): PodFailure {
 		};
 	}
 
-	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.\-]+)/v.exec(text) ?? [];
+	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.\-]+)/u.exec(text) ?? [];
 	if (quota !== undefined) {
 		return {
 			...(outcome === 'exceeded'
@@ -103,7 +103,7 @@ export function classifyCreationFailure(text: string): PodFailure {
 		};
 	}
 
-	if (/(?:usage|ratio) per (?:Container|Pod)/v.test(text)) {
+	if (/(?:usage|ratio) per (?:Container|Pod)/u.test(text)) {
 		return {
 			...reject(
 				'limit-range',
@@ -114,7 +114,7 @@ export function classifyCreationFailure(text: string): PodFailure {
 		};
 	}
 
-	const webhook = capture(/failed calling webhook "([^"]+)"/v, text);
+	const webhook = capture(/failed calling webhook "([^"]+)"/u, text);
 	if (webhook !== null) {
 		return {
 			...reject(
@@ -127,14 +127,14 @@ export function classifyCreationFailure(text: string): PodFailure {
 	}
 
 	const policy = capture(
-		/(admission webhook "[^"]+"|ValidatingAdmissionPolicy '[^']+'|security context constraint)/v,
+		/(admission webhook "[^"]+"|ValidatingAdmissionPolicy '[^']+'|security context constraint)/u,
 		text,
 	);
 	return policy === null
 		? (classifyMissingReference(reason, text) ?? {
 				...reject(
 					'pod-rejected',
-					text.replace(/^.*? is (?:forbidden|invalid): /v, ''),
+					text.replace(/^.*? is (?:forbidden|invalid): /u, ''),
 					'Correct the pod template',
 				),
 				...allFields,
@@ -192,21 +192,21 @@ const schedulerReasons: ReadonlyArray<
 	}
 > = [
 	{
-		pattern: /anti-affinity rules/v,
+		pattern: /anti-affinity rules/u,
 		label: 'no node satisfies pod anti-affinity',
 		appliesToAllNodes: true,
 		fix: 'Relax the anti-affinity, allow maxUnavailable: 1, or add a node',
 		podFields: ['affinity', 'replicas', 'strategy'],
 	},
 	{
-		pattern: /pod affinity rules/v,
+		pattern: /pod affinity rules/u,
 		label: 'no node satisfies pod affinity',
 		appliesToAllNodes: true,
 		fix: 'Start the pods that it must run beside, or relax the affinity',
 		podFields: ['affinity'],
 	},
 	{
-		pattern: /topology spread/v,
+		pattern: /topology spread/u,
 		label: 'no node satisfies its topology spread constraints',
 		appliesToAllNodes: true,
 		describe: describeField('topologySpreadConstraints', 'topologyKey'),
@@ -214,39 +214,39 @@ const schedulerReasons: ReadonlyArray<
 		podFields: ['topologySpreadConstraints', 'replicas'],
 	},
 	{
-		pattern: /unbound (?:immediate )?PersistentVolumeClaim|available persistent volumes|enough free storage/v,
+		pattern: /unbound (?:immediate )?PersistentVolumeClaim|available persistent volumes|enough free storage/u,
 		label: 'a PersistentVolumeClaim is unbound',
 		describe: describeField('volumes', 'persistentVolumeClaim.claimName'),
 		fix: 'Provide a volume or StorageClass for the PersistentVolumeClaim',
 		podFields: ['volumes'],
 	},
 	{
-		pattern: /volume node affinity|PersistentVolume's node affinity|no available volume zone/v,
+		pattern: /volume node affinity|PersistentVolume's node affinity|no available volume zone/u,
 		label: 'volume node affinity conflict',
 		fix: "Make a node available in the volume's zone",
 		podFields: ['volumes', 'affinity', 'nodeSelector'],
 	},
 	{
-		pattern: /max volume count/v,
+		pattern: /max volume count/u,
 		label: 'nodes exceed their max volume count',
 		fix: 'Add a node',
 		podFields: ['volumes', 'replicas'],
 	},
 	{
-		pattern: /ReadWriteOncePod/v,
+		pattern: /ReadWriteOncePod/u,
 		label: 'its ReadWriteOncePod volume is in use',
 		fix: 'Use one replica and the Recreate strategy',
 		podFields: ['volumes', 'replicas', 'strategy'],
 	},
 	{
-		pattern: /Insufficient [\w.\/\-]*\w|Too many pods/gv,
+		pattern: /Insufficient [\w.\/\-]*\w|Too many pods/gu,
 		describe: describeRequests,
 		fix: 'Lower the resource requests or replicas, or add node capacity',
 		containerFields: ['resources'],
 		podFields: ['replicas', 'resources'],
 	},
 	{
-		pattern: /free ports/v,
+		pattern: /free ports/u,
 		label: 'its host port is in use on every eligible node',
 		describe: pod =>
 			getContainers(pod)
@@ -259,7 +259,7 @@ const schedulerReasons: ReadonlyArray<
 		podFields: ['hostNetwork', 'replicas', 'strategy'],
 	},
 	{
-		pattern: /node affinity\/selector|node selector/v,
+		pattern: /node affinity\/selector|node selector/u,
 		label: 'no node matches its node selector or affinity',
 		appliesToAllNodes: true,
 		describe: describeNodeSelection,
@@ -267,11 +267,11 @@ const schedulerReasons: ReadonlyArray<
 		podFields: ['nodeSelector', 'affinity', 'tolerations'],
 	},
 	{
-		pattern: /(?:untolerated )?taint(?: \{[^\}]*\})?/gv,
+		pattern: /(?:untolerated )?taint(?: \{[^\}]*\})?/gu,
 		fix: 'Add a toleration, or remove the taint',
 		podFields: ['tolerations', 'nodeSelector', 'affinity'],
 	},
-	{pattern: /were unschedulable/v, label: 'the nodes are cordoned', fix: 'Uncordon or add a node'},
+	{pattern: /were unschedulable/u, label: 'the nodes are cordoned', fix: 'Uncordon or add a node'},
 ];
 
 export function describeSchedulingFailure({code, reason, detail}: PodProblem, pod: ApiObject): PodFailure {
@@ -286,7 +286,7 @@ export function describeSchedulingFailure({code, reason, detail}: PodProblem, po
 		};
 	}
 
-	const text = detail.split(/\.? preemption:/v)[0]!;
+	const text = detail.split(/\.? preemption:/u)[0]!;
 	const matches = schedulerReasons.filter(({pattern}) => text.search(pattern) !== -1);
 	const [main] = matches;
 	// Nodes that a later filter rejected passed the earlier ones, so "no node" is only true of the last.

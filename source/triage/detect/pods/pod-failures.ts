@@ -20,24 +20,24 @@ type FailureContext = PodProblem & {
 };
 
 const pullErrors: ReadonlyArray<readonly [pattern: RegExp, label: string, fix: string]> = [
-	[/toomanyrequests|too many requests|rate limit/iv, 'rate limited', 'Authenticate to the registry or use a mirror'],
+	[/toomanyrequests|too many requests|rate limit/iu, 'rate limited', 'Authenticate to the registry or use a mirror'],
 	[
-		/no match for platform|no matching manifest/iv,
+		/no match for platform|no matching manifest/iu,
 		"not built for the node's platform",
 		"Use an image for the node's architecture",
 	],
 	[
-		/unauthorized|denied|forbidden|authoriz|no basic auth/iv,
+		/unauthorized|denied|forbidden|authoriz|no basic auth/iu,
 		'access denied',
 		'Check the image name and the credentials in imagePullSecrets',
 	],
-	[/x509|HTTP response to HTTPS/v, 'TLS error', "Make the nodes trust the registry's certificate"],
+	[/x509|HTTP response to HTTPS/u, 'TLS error', "Make the nodes trust the registry's certificate"],
 	[
-		/no such host|i\/o timeout|connection refused/v,
+		/no such host|i\/o timeout|connection refused/u,
 		'registry unreachable',
 		"Check the registry name and the nodes' access to it",
 	],
-	[/not ?found|manifest unknown/iv, 'not found', 'Push the image, or set one that exists'],
+	[/not ?found|manifest unknown/iu, 'not found', 'Push the image, or set one that exists'],
 ];
 
 function describeImagePull({container: {spec, events}, reason, detail}: FailureContext): Description {
@@ -51,7 +51,7 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 		label === 'not found'
 			? null
 			: capture(
-					/\(([\w.\-]+)/v,
+					/\(([\w.\-]+)/u,
 					events.find(event => event.reason === 'FailedToRetrieveImagePullSecret')?.message ?? '',
 				);
 	const why = secret === null ? label : `pull Secret ${secret} is missing`;
@@ -62,7 +62,7 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 		fix: secret === null ? fix : `Create the image pull Secret ${secret}`,
 		containerFields: ['image'],
 		...((why === undefined || why === 'not found') && {
-			valueEdit: {key: /tag$/iv, field: 'image', from: image.split(':').at(-1)!, to: null},
+			valueEdit: {key: /tag$/iu, field: 'image', from: image.split(':').at(-1)!, to: null},
 		}),
 		podFields: label === 'not found' ? [] : ['imagePullSecrets', 'serviceAccount'],
 		...(secret !== null && {dependency: {kind: 'Secret', name: secret}}),
@@ -70,8 +70,8 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 }
 
 function describeMountFailure({pod, reason, detail = ''}: FailureContext): Description {
-	const volume = capture(/for volume "([^"]+)"/v, detail);
-	const key = capture(/non-existent (?:config|secret) key: (\S+)/v, detail);
+	const volume = capture(/for volume "([^"]+)"/u, detail);
+	const key = capture(/non-existent (?:config|secret) key: (\S+)/u, detail);
 	const source = listAt(pod, 'spec.volumes').find(({name}) => name === volume);
 	const secret = textAt(source, 'secret.secretName');
 	const name = secret ?? textAt(source, 'configMap.name');
@@ -101,9 +101,9 @@ function describeStartError({reason, detail = ''}: FailureContext): Description 
 		};
 	}
 
-	const command = capture(/exec: \\?"([^"\\]+)/v, detail);
+	const command = capture(/exec: \\?"([^"\\]+)/u, detail);
 	if (command !== null) {
-		const why = capture(/(not found|no such file|permission denied|is a directory)/v, detail);
+		const why = capture(/(not found|no such file|permission denied|is a directory)/u, detail);
 		return {
 			message: `cannot run command ${command}${why === null ? '' : `: ${why}`} (${reason})`,
 			fix: 'Correct the command or the image',
@@ -133,13 +133,13 @@ function describeOomKill({container: {memoryLimit: limit}}: FailureContext): Des
 		};
 	}
 
-	const doubled = limit.replace(/^[\d.]+/v, amount => String(Number(amount) * 2));
+	const doubled = limit.replace(/^[\d.]+/u, amount => String(Number(amount) * 2));
 	return {
 		...common,
 		message: `is OOMKilled at its ${limit} memory limit`,
 		fix: `Raise the memory limit above ${limit}`,
 		valueEdit: {
-			key: /^(?!.*request).*memory(?:Limit)?$/iv,
+			key: /^(?!.*request).*memory(?:Limit)?$/iu,
 			field: 'resources.limits.memory',
 			from: limit,
 			to: doubled,
@@ -162,7 +162,7 @@ function describeExit({code, container: {lastRun, title}}: FailureContext): Desc
 }
 
 function describeEviction({node, detail = ''}: FailureContext): Description {
-	const shortage = capture(/(?:low on resource: |had condition: \[)([\w\-]+)/v, detail);
+	const shortage = capture(/(?:low on resource: |had condition: \[)([\w\-]+)/u, detail);
 	return shortage === null
 		? {
 				message: `has Evicted pods: ${detail}`,

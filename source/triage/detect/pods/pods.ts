@@ -83,17 +83,17 @@ const hasHelmStopped = ({history, lock}: Facts): boolean =>
 
 function listSuspects(workload: Workload, {failure, pod}: Observation): readonly Suspect[] {
 	const {containerFields = [], podFields = [], dependency} = failure;
-	const name = pod?.container?.replaceAll(/[^\w\-]/gv, '.') ?? String.raw`[^\]]+`;
+	const name = pod?.container?.replaceAll(/[^\w\-]/gu, '.') ?? String.raw`[^\]]+`;
 	const fields = [
 		...containerFields.map(field => String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.${field}))`),
 		...podFields.map(field => String.raw`(?:^|\.)spec\.${field}`),
-	].map((path): Suspect => ({resource: workload, path: new RegExp(path, 'v')}));
+	].map((path): Suspect => ({resource: workload, path: new RegExp(path, 'u')}));
 	if (dependency === undefined) {
 		return fields;
 	}
 
 	return [
-		{resource: {...dependency, namespace: workload.namespace}, path: /^(?:data|stringData|binaryData|spec)/v},
+		{resource: {...dependency, namespace: workload.namespace}, path: /^(?:data|stringData|binaryData|spec)/u},
 		...fields.map(field => (failure.code.startsWith('missing-') ? {...field, mentions: dependency.name} : field)),
 	];
 }
@@ -278,7 +278,7 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 	const hasLastingError = entries.some(
 		entry =>
 			isError(entry) &&
-			!/retry|waiting|starting|loading|warming/iv.test(entry.message) &&
+			!/retry|waiting|starting|loading|warming/iu.test(entry.message) &&
 			facts.now! - (entry.time ?? 0) < minUnreadyMs,
 	);
 	if (

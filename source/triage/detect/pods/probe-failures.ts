@@ -8,7 +8,7 @@ import {capture} from './placement-failures.ts';
 import type {PodFailure} from '../types.ts';
 
 const listeningPattern =
-	/\b(?:listen\w*|serving|(?:running|started) (?:on|at))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iv;
+	/\b(?:listen\w*|serving|(?:running|started) (?:on|at))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;
 
 /** Completes "fails its readiness probe", as in ` on port 80, path /healthz`. */
 function describeTarget(container: ApiObject, type: ProbeType): string {
@@ -19,7 +19,7 @@ function describeTarget(container: ApiObject, type: ProbeType): string {
 	}
 
 	const command = getStringList(objectAt(container, `${type}Probe.exec`), 'command').join(' ');
-	return /^.{1,60}$/v.test(command) ? ` "${command}"` : '';
+	return /^.{1,60}$/u.test(command) ? ` "${command}"` : '';
 }
 
 export function suggestPort(
@@ -38,7 +38,7 @@ export function suggestPort(
 	return {
 		fix: `Correct the ${type}Probe: it checks port ${probed.port}, but the ${source} ${actual}`,
 		valueEdit: {
-			key: /probe.*port$/iv,
+			key: /probe.*port$/iu,
 			field: `${type}Probe.${probed.handler}.port`,
 			from: probed.port,
 			to: Number(actual),
@@ -48,15 +48,15 @@ export function suggestPort(
 
 function suggestFix(field: string, error: string): string {
 	const fixes: ReadonlyArray<readonly [RegExp, string]> = [
-		[/statuscode: 40[13]/v, `Point the ${field} at a path that needs no authentication`],
-		[/statuscode: 404/v, `Point the ${field} at a path that the application serves`],
+		[/statuscode: 40[13]/u, `Point the ${field} at a path that needs no authentication`],
+		[/statuscode: 404/u, `Point the ${field} at a path that the application serves`],
 		[
-			/statuscode: 400|HTTPS client|malformed HTTP/v,
+			/statuscode: 400|HTTPS client|malformed HTTP/u,
 			`Match the scheme and Host header of the ${field} to the application`,
 		],
-		[/deadline exceeded|timed out/v, `Raise timeoutSeconds of the ${field}, or give the container more CPU`],
+		[/deadline exceeded|timed out/u, `Raise timeoutSeconds of the ${field}, or give the container more CPU`],
 		[
-			/^(?:Liveness|Startup).*refused/v,
+			/^(?:Liveness|Startup).*refused/u,
 			'Allow more time with a startupProbe, or correct the port and address that the application listens on',
 		],
 	];
@@ -69,7 +69,7 @@ export function describeProbeFailure(
 	log: readonly LogEntry[],
 ): PodFailure {
 	const type = code.replace('-probe', '') as ProbeType;
-	const result = capture(/(statuscode: \d+|connection refused|deadline exceeded|timed out)/v, detail);
+	const result = capture(/(statuscode: \d+|connection refused|deadline exceeded|timed out)/u, detail);
 	const field = `${type}Probe.httpGet.path`;
 	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`;
 	return {
@@ -78,9 +78,9 @@ export function describeProbeFailure(
 		message: `fails its ${type} probe${describeTarget(container, type)}${outcome}`,
 		...(result === null && {detail}),
 		fix: suggestFix(`${type}Probe`, detail),
-		...(/refused|strconv|port .*not found/v.test(detail) && suggestPort(container, type, log)),
+		...(/refused|strconv|port .*not found/u.test(detail) && suggestPort(container, type, log)),
 		...(result === 'statuscode: 404' && {
-			valueEdit: {key: /probe.*path$/iv, field, from: textAt(container, field) ?? '/', to: null},
+			valueEdit: {key: /probe.*path$/iu, field, from: textAt(container, field) ?? '/', to: null},
 		}),
 		containerFields: [`${type}Probe`, 'startupProbe', 'ports'],
 		isApplicationError: true,

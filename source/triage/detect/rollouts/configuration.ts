@@ -92,7 +92,7 @@ const describeStaleUse = ({pod, started, revision, workload}: StaleUse) =>
 		`pod ${getName(pod)} has run since ${formatUtcTime(started)} and read the data of revision ${revision.revision}`,
 	);
 
-const randomFunctionPattern = /\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4)\b/v;
+const randomFunctionPattern = /\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4)\b/u;
 
 /** Lists the changed keys that no value accounts for. Certificates and salted hashes may change freely. */
 function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revision): readonly string[] {
@@ -103,11 +103,11 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 	}
 
 	const values = JSON.stringify([release.config, release.chartValues]);
-	const path = secret.document?.source?.replace(/^[^\/]*\//v, '');
+	const path = secret.document?.source?.replace(/^[^\/]*\//u, '');
 	const template = readChartFiles(release, name => name === path)[0]?.text;
 	const isRandom = randomFunctionPattern.test(template ?? '');
 	// Subcharts and library charts are not stored, so the shape of the value has to decide.
-	const mayBeRandom = template === undefined || /\b(?:include|template) /v.test(template);
+	const mayBeRandom = template === undefined || /\b(?:include|template) /u.test(template);
 	const [before, after] = [readConfigData(findStored(facts, secret, since)), readConfigData(secret.desired)];
 	return changed.filter(key => {
 		const [old = '', value = ''] = [before.get(key), after.get(key)];
@@ -116,12 +116,12 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 		);
 		const isUnrelated =
 			value.split('').filter((character, index) => character !== old[index]).length > value.length / 2;
-		const looksRandom = old.length === value.length && /^[\w+\/=\-]{8,}$/v.test(value) && /[A-Z]/v.test(value);
+		const looksRandom = old.length === value.length && /^[\w+\/=\-]{8,}$/u.test(value) && /[A-Z]/u.test(value);
 		return (
 			old !== '' &&
 			!isSupplied &&
 			isUnrelated &&
-			!/\n|:\/\/|\$2[aby]\$/v.test(value) &&
+			!/\n|:\/\/|\$2[aby]\$/u.test(value) &&
 			(isRandom || (mayBeRandom && looksRandom))
 		);
 	});
@@ -198,7 +198,7 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 				observe(workload, 'has a persistent volume that may have been initialized with the old value'),
 			),
 		],
-		suspects: [suspect(secret, /^(?:data|stringData)/v)],
+		suspects: [suspect(secret, /^(?:data|stringData)/u)],
 		fixes: failing.length > 0 || persistent.length > 0 || consumers.length > 1 ? [rollback, pin] : [pin, rollback],
 		prefersFix: true,
 		explains: failing,
@@ -209,7 +209,7 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 }
 
 const hasReloader = (pod: ApiObject): boolean =>
-	getContainers(pod).some(({name, image, args}) => /reload|watch/iv.test(JSON.stringify([name, image, args])));
+	getContainers(pod).some(({name, image, args}) => /reload|watch/iu.test(JSON.stringify([name, image, args])));
 
 export const buildRestartFix = (facts: Facts, workloads: readonly string[], effect: string): Option => ({
 	...buildFix(

@@ -229,7 +229,7 @@ function detectUnsupportedFields(facts: Facts, crd: CrdPair): Cause | null {
 		code: 'field-not-in-crd',
 		resource: first.resource,
 		summary: `${formatResource(first.resource)} sets ${names}, which the installed CRD ${crd.name} does not accept`,
-		suspects: [suspect(first.resource, /^spec/v)],
+		suspects: [suspect(first.resource, /^spec/u)],
 		fixes: crd.stored === null && templated === undefined ? [update, correction] : [correction],
 	});
 }
@@ -242,7 +242,7 @@ function detectUnappliedCrds(facts: Facts, crds: readonly CrdPair[]): Cause | nu
 				health.status !== 'ready' &&
 				health.log.some(
 					line =>
-						/no matches for kind|could not find the requested resource|unknown field|not found|\bCRD\b/v.test(
+						/no matches for kind|could not find the requested resource|unknown field|not found|\bCRD\b/u.test(
 							line,
 						) &&
 						(line.includes(name) || line.includes(textAt(stored, 'spec.names.kind') ?? name)),

@@ -59,7 +59,7 @@ export const detectErasedEnv: Detector = facts =>
 /** Duplicates are valid, and are reported only once they have broken a patch or a server-side apply. */
 export const detectRejectedDuplicateEnv: Detector = facts => {
 	const description = getHelmError(facts);
-	const error = /\$setElementOrder|duplicate entries for key|may not be specified when `value` is not empty/v.exec(
+	const error = /\$setElementOrder|duplicate entries for key|may not be specified when `value` is not empty/u.exec(
 		description,
 	)?.[0];
 	return (error === undefined ? [] : listManifestResources(facts)).flatMap(resource => {

@@ -50,7 +50,7 @@ function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 		evidence: [
 			observe(service, `not found in namespace ${service.namespace}; Services of the release: ${existing}`),
 		],
-		suspects: [suspect(service), suspect(workload, /initContainers(?:$|\[[^\]]+\](?:$|\.(?:command|args|env)))/v)],
+		suspects: [suspect(service), suspect(workload, /initContainers(?:$|\[[^\]]+\](?:$|\.(?:command|args|env)))/u)],
 		fixes: [buildChartFix(`Correct the host ${service.name}, or create a Service with that name`)],
 		explains: [workload],
 		symptoms: findStored(facts, service) === null ? [] : ['objects-deleted-by-upgrade'],
@@ -61,10 +61,10 @@ const setupTasks = ['migrat', 'schema', 'bootstrap'];
 
 /** Errors about something that has not been set up, and the names of hooks that would do it. */
 const missingSetup: ReadonlyArray<readonly [error: RegExp, task: RegExp]> = [
-	[/no matches for kind|could not find the requested resource|\bCRDs?\b/v, /crd/v],
+	[/no matches for kind|could not find the requested resource|\bCRDs?\b/u, /crd/u],
 	[
-		/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such table|(?:pending|unapplied) migration/iv,
-		/migrat|schema|init|setup|db/v,
+		/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such table|(?:pending|unapplied) migration/iu,
+		/migrat|schema|init|setup|db/u,
 	],
 ];
 
@@ -149,7 +149,7 @@ function detectUnmountedClaim(facts: Facts, claim: ReleaseResource): Cause | nul
 	const isMountedLater = [
 		...hooks.map(({manifest}) => manifest),
 		...listReleaseResources(facts, 'CronJob').map(({document}) => document?.text ?? ''),
-	].some(text => text.matchAll(/claimName\W+([\w.\-]+)/gv).some(([, name]) => name === claim.name));
+	].some(text => text.matchAll(/claimName\W+([\w.\-]+)/gu).some(([, name]) => name === claim.name));
 	return createCause({
 		code: 'claim-not-mounted',
 		rule: 'storage-unavailable',
@@ -177,7 +177,7 @@ function detectLingeringSidecar(facts: Facts, job: Workload): Cause | null {
 	if (
 		running.length === 0 ||
 		running.length === statuses.length ||
-		!running.every(name => /proxy|sidecar|agent|envoy|daprd/v.test(name)) ||
+		!running.every(name => /proxy|sidecar|agent|envoy|daprd/u.test(name)) ||
 		!isPastGracePeriod(facts, job.live)
 	) {
 		return null;

@@ -13,7 +13,7 @@ const impact = {level: 'blocked', summary: 'Helm stopped before it had created a
 const symptoms = ['no-deployed-release', 'failed-but-serving', 'object-invalid'] as const;
 
 function detectMissingNamespace(facts: Facts, resources: readonly ManifestObject[], error: string): Cause | null {
-	const name = /namespaces "([^"]+)" not found/v.exec(error)?.[1];
+	const name = /namespaces "([^"]+)" not found/u.exec(error)?.[1];
 	const resource = resources.find(({namespace}) => namespace === name);
 	if (name === undefined || resource === undefined) {
 		return null;
@@ -26,7 +26,7 @@ function detectMissingNamespace(facts: Facts, resources: readonly ManifestObject
 		'Delete the namespace.',
 	);
 	const move = offerValueEdit(facts, resource.name, {
-		key: /namespace(?:Override)?$/iv,
+		key: /namespace(?:Override)?$/iu,
 		from: name,
 		to: getTargetNamespace(facts.release),
 	});

@@ -37,7 +37,7 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 	}
 
 	const name = formatResource(resource);
-	const shared = {rule: 'drift', resource, suspects: [suspect(resource, /^spec\.replicas$/v)]} as const;
+	const shared = {rule: 'drift', resource, suspects: [suspect(resource, /^spec\.replicas$/u)]} as const;
 	if (typeof replicas === 'number') {
 		return createCause({
 			...shared,
@@ -62,18 +62,18 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 }
 
 const isError = ({type, reason}: Condition): boolean =>
-	/Err|Fail|Invalid|NotFound|Degraded|Stalled|Denied/v.test(type + reason);
+	/Err|Fail|Invalid|NotFound|Degraded|Stalled|Denied/u.test(type + reason);
 
 /** Lists the conditions that report a problem. Errors come first, and `Ready` last, because it sums up the others. */
 function listFailingConditions(live: ApiObject): readonly Condition[] {
 	const rank = (condition: Condition): number => (isError(condition) ? 0 : 2) + Number(condition.type === 'Ready');
 	return getConditions(live)
 		.filter(condition =>
-			/(?<!No)(?:Err|Fail|Invalid)|Degraded|Stalled|Denied|^(?:Not|Un)/v.test(condition.type)
+			/(?<!No)(?:Err|Fail|Invalid)|Degraded|Stalled|Denied|^(?:Not|Un)/u.test(condition.type)
 				? hasStatus(condition, 'True')
 				: hasStatus(condition, 'False') &&
 					(isError(condition) ||
-						/Ready|Available|Healthy|Synced|Valid|Accepted|Programmed|Reconciled|Succe/v.test(
+						/Ready|Available|Healthy|Synced|Valid|Accepted|Programmed|Reconciled|Succe/u.test(
 							condition.type,
 						)),
 		)
@@ -114,7 +114,7 @@ function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 			...conditions.slice(1).map(condition => observe(resource, formatCondition(condition))),
 			...health.events.slice(0, 2).map(event => createEvidence(`${event.reason}: ${event.message}`, name)),
 		],
-		suspects: [suspect(resource, /^spec/v)],
+		suspects: [suspect(resource, /^spec/u)],
 		fixes: [
 			{
 				...offerRetry(facts, 'Upgrade only if the fix is in the chart or values.'),

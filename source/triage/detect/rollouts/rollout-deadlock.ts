@@ -60,7 +60,7 @@ function describeConflict({events}: Workload, pod: ApiObject, replicas: number):
 	// With more replicas, stopping one old pod does not release the volume.
 	return replicas === 1 &&
 		events.some(
-			({about, message}) => about.name === getName(pod) && /Multi-Attach|Waiting for detach/v.test(message),
+			({about, message}) => about.name === getName(pod) && /Multi-Attach|Waiting for detach/u.test(message),
 		)
 		? 'a volume that the old pod still uses (Multi-Attach error)'
 		: null;
@@ -114,7 +114,7 @@ export function createDeadlockCause(
 		fixes: [
 			{...patch, effect: `${downtime} ${patch.effect}`},
 			offerValueEdit(facts, workload.name, {
-				key: /rollingUpdate\.maxUnavailable$/v,
+				key: /rollingUpdate\.maxUnavailable$/u,
 				from: textAt(workload.live, 'spec.strategy.rollingUpdate.maxUnavailable') ?? '',
 				to: 1,
 			}) ?? buildChartFix('Set maxUnavailable: 1 or the Recreate strategy'),
@@ -136,7 +136,7 @@ function removeRollingUpdate(facts: Facts, {desired, name}: ReleaseResource): Op
 		return offerUpgrade(facts, {effect});
 	}
 
-	const key = findValueKey(facts, name, {key: /\.type$/v, from: 'Recreate'})?.replace(/type$/v, 'rollingUpdate');
+	const key = findValueKey(facts, name, {key: /\.type$/u, from: 'Recreate'})?.replace(/type$/u, 'rollingUpdate');
 	const title = 'Set rollingUpdate to null';
 	return key === undefined
 		? buildChartFix(title)

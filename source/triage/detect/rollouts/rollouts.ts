@@ -202,7 +202,7 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 					]),
 			!isOnDelete &&
 				offerValueEdit(facts, rollout.name, {
-					key: /partition$/iv,
+					key: /partition$/iu,
 					from: String(getPartition(rollout.live)),
 					to: 0,
 				}),
@@ -238,7 +238,7 @@ function detectPausedRollout(facts: Facts, rollout: Rollout): Cause | null {
 				pods.filter(pod => listImageDifferences(rollout, pod).length > 0),
 			),
 		],
-		suspects: [suspect(rollout, /^spec\.paused/v)],
+		suspects: [suspect(rollout, /^spec\.paused/u)],
 		fixes: [
 			buildFix(
 				`Resume ${formatResource(rollout)}`,
@@ -278,7 +278,7 @@ function detectNoEligibleNodes(facts: Facts, rollout: Rollout): Cause | null {
 						`desiredNumberScheduled is 0; nodeSelector: ${formatLabels(mapAt(after, 'nodeSelector')) || 'none'}`,
 					),
 				],
-				suspects: [suspect(rollout, /\.(?:nodeSelector|affinity|tolerations)/v)],
+				suspects: [suspect(rollout, /\.(?:nodeSelector|affinity|tolerations)/u)],
 				fixes: [buildChartFix(`Correct the ${formatNames(changed)} of ${formatResource(rollout)}`)],
 			});
 }

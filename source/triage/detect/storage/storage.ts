@@ -92,7 +92,7 @@ function offerExistingClass(
 ): readonly Option[] {
 	const replacement = classes.length === 1 ? classes[0] : findDefaultClass(classes);
 	const to = replacement === undefined ? null : getName(replacement);
-	const option = offerValueEdit(facts, claim.name, {key: /class(?:Name)?$/iv, from, to});
+	const option = offerValueEdit(facts, claim.name, {key: /class(?:Name)?$/iu, from, to});
 	return option === null
 		? []
 		: [{...option, needs: `the unbound claim deleted first${option.needs === null ? '' : `; ${option.needs}`}`}];
@@ -347,8 +347,8 @@ export const detectStorageProblems: Detector = facts => {
 			],
 			suspects: isPending
 				? [
-						suspect(claim, /^spec/v),
-						...blocked.map(workload => suspect(workload, /persistentVolumeClaim|volumeClaimTemplates/v)),
+						suspect(claim, /^spec/u),
+						...blocked.map(workload => suspect(workload, /persistentVolumeClaim|volumeClaimTemplates/u)),
 					]
 				: [],
 			explains: diagnosis.impact?.level === 'risk' ? [] : [...claims, ...blocked],

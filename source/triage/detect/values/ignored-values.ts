@@ -67,7 +67,7 @@ export function offerMisplacedValues(
 	facts: Facts,
 	{containerFields = []}: Pick<PodFailure, 'containerFields'>,
 ): Option | null {
-	const fields = new Set<unknown>(containerFields.flatMap(field => /^\w+/v.exec(field) ?? []));
+	const fields = new Set<unknown>(containerFields.flatMap(field => /^\w+/u.exec(field) ?? []));
 	const ignored = listIgnoredValues(facts).filter(({intended}) => intended?.path.some(key => fields.has(key)));
 	return ignored.length === 0 ? null : offerCorrection(facts, ignored);
 }

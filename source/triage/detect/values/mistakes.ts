@@ -91,7 +91,7 @@ function reportRejectedField(facts: Facts, release: Release, document: ManifestD
 export const detectRejectedTypes: Detector = facts => {
 	const release = getLatestRelease(facts);
 	const error = release?.status === 'failed' ? (release.description ?? '') : '';
-	return release === null || !/unmarshal|expect|\btype\b/v.test(error)
+	return release === null || !/unmarshal|expect|\btype\b/u.test(error)
 		? []
 		: splitManifest(joinManifests(release))
 				.filter(({kind}) => kind !== null && error.includes(kind))
@@ -139,7 +139,7 @@ const traceNumericTags = ({release}: ValuesSubject, causes: readonly Cause[]): r
 			({path, value}) =>
 				typeof value === 'number' &&
 				!Number.isInteger(value) &&
-				/(?:tag|version)$/iv.test(formatValuePath(path)) &&
+				/(?:tag|version)$/iu.test(formatValuePath(path)) &&
 				causes.some(({code}) => code === 'image-pull') &&
 				mentionsValue(release.manifest, value),
 		)
@@ -158,8 +158,8 @@ export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): read
 	}
 
 	const {release} = subject;
-	const rejection = /(?: is invalid: |merge key: |omits key field ).*/sv.exec(release.description ?? '')?.[0] ?? '';
-	const rejectedWords = new Set<unknown>(rejection.match(/\w+/gv));
+	const rejection = /(?: is invalid: |merge key: |omits key field ).*/su.exec(release.description ?? '')?.[0] ?? '';
+	const rejectedWords = new Set<unknown>(rejection.match(/\w+/gu));
 	const errors = [rejection, ...causes.flatMap(({error}) => error?.text ?? [])];
 	const mistakes = [
 		...traceDroppedItems(subject, errors),

@@ -10,14 +10,14 @@ import type {Detector} from '../types.ts';
 import {getValuesSubject} from './ignored-values.ts';
 
 const hasVersion = (text: string, version: string | null): boolean =>
-	text.match(/\d+(?:\.\d+)*/gv)?.includes(/\d+(?:\.\d+)*/v.exec(version ?? '')?.[0] ?? '') ?? false;
+	text.match(/\d+(?:\.\d+)*/gu)?.includes(/\d+(?:\.\d+)*/u.exec(version ?? '')?.[0] ?? '') ?? false;
 
 /** Finds a default that keeps an image at the app version of the earlier chart. */
 function findStaleImage(
 	{chart, chartValues, config, manifest}: Release,
 	origin: Release,
 ): {readonly key: string; readonly image: string} | undefined {
-	const images = (manifest.match(/(?<=\bimage: *["']?)[\w.\-\/:]+/gv) ?? []).filter(
+	const images = (manifest.match(/(?<=\bimage: *["']?)[\w.\-\/:]+/gu) ?? []).filter(
 		image => !hasVersion(image, chart.appVersion),
 	);
 	return listLeaves(chartValues, false).flatMap(({path, value}) => {

@@ -84,7 +84,7 @@ const findLostValues = (before: Release, after: Release): readonly LostValue[] =
 const maxInlineValueLength = 60;
 
 const canPrintUnquoted = (text: string): boolean =>
-	text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/v.test(text);
+	text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/u.test(text);
 
 const formatInlineString = (text: string): string | null => {
 	if (canPrintUnquoted(text)) {
@@ -173,8 +173,8 @@ const hadFailingPods = ({related}: Facts, {before, after}: RevisionPair): boolea
 		event =>
 			event.at >= (parseTimestamp(before.revision.created) ?? Infinity) &&
 			event.at <= (parseTimestamp(after.revision.created) ?? 0) &&
-			(/^(?:Failed|FailedCreate|BackOff)$/v.test(event.reason) ||
-				(/^Failed(?:Scheduling|Mount)$/v.test(event.reason) && event.count >= minRepeatedWarnings)) &&
+			(/^(?:Failed|FailedCreate|BackOff)$/u.test(event.reason) ||
+				(/^Failed(?:Scheduling|Mount)$/u.test(event.reason) && event.count >= minRepeatedWarnings)) &&
 			getReleaseResources(before.release).some(resource => isAbout(event, resource)),
 	);
 

@@ -215,11 +215,11 @@ function updateLogs(state: LogsState, event: ScreenEvent, context: ScreenContext
 }
 
 function getLineTone(line: string): Tone {
-	if (/\b(?:error|fatal|panic|exception)\b/iv.test(line)) {
+	if (/\b(?:error|fatal|panic|exception)\b/iu.test(line)) {
 		return 'bad';
 	}
 
-	return /\bwarn(?:ing)?\b/iv.test(line) ? 'attention' : 'plain';
+	return /\bwarn(?:ing)?\b/iu.test(line) ? 'attention' : 'plain';
 }
 
 function selectNotice({containers, selected, log, release}: LogsState): NoticeModel {

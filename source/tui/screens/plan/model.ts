@@ -165,7 +165,7 @@ function toRowModel({
 			...row,
 			cells: [changeLabels[change] ?? change, fields === undefined ? address : shortenAddress(address)],
 			// The details pane has the container's name.
-			text: `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`,
+			text: `${first.replace(/^containers\[.*?\]\./u, '')}${others.length === 0 ? '' : `, ${others.length} more`}`,
 		};
 	}
 

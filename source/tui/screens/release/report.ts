@@ -11,7 +11,7 @@ export const askForReportPath = ({name}: ReleaseName, now: number): Intent => ({
 		steps: [{prompt: 'file:', expected: null}],
 	},
 	// The name comes from a release record, which could contain a path.
-	suggestion: `incident-${name.replaceAll(/[^\w\-]/gv, '-')}-${formatUtcTime(now).replaceAll(/[\-:]|\.\d+/gv, '')}.md`,
+	suggestion: `incident-${name.replaceAll(/[^\w\-]/gu, '-')}-${formatUtcTime(now).replaceAll(/[\-:]|\.\d+/gu, '')}.md`,
 });
 
 export function describeReportProgress(report: EffectReport<string>): readonly Intent[] {

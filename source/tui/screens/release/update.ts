@@ -38,7 +38,7 @@ const handleActionAnswer = (
 		return null;
 	}
 
-	const request = parsePositionals(action, answer.match(/\S+/gv) ?? []);
+	const request = parsePositionals(action, answer.match(/\S+/gu) ?? []);
 	if (!request.ok) {
 		return withIntents(state, {
 			kind: 'flash',

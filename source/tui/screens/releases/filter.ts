@@ -62,7 +62,7 @@ const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {
 export const filterReleaseRows = (rows: readonly RowWithHealth[], filter: string): readonly RowWithHealth[] => {
 	const terms = filter
 		.toLowerCase()
-		.split(/\s+/v)
+		.split(/\s+/u)
 		.map(term => parseTerm(term))
 		.filter(term => term !== null);
 	return terms.length === 0 ? rows : rows.filter(row => terms.every(matches => matches(row)));

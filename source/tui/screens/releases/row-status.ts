@@ -32,7 +32,7 @@ const defaultHelmDescriptions = new Set([
 const shortenDescription = (description: string | null): string =>
 	description === null || defaultHelmDescriptions.has(description)
 		? ''
-		: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
+		: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
 
 const formatTimeUntilStale = ({created}: ReleaseSummary, {now, staleAfter}: LockClock): string => {
 	const since = parseTimestamp(created);
@@ -77,7 +77,7 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 			what:
 				description === ''
 					? 'operation failed'
-					: /^(?:failed )?(?:pre|post)-\w+(?: hooks failed)?:/v.test(description)
+					: /^(?:failed )?(?:pre|post)-\w+(?: hooks failed)?:/u.test(description)
 						? 'hook failed'
 						: description,
 		};

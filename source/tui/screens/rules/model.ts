@@ -36,7 +36,7 @@ const getPageSize = ({height}: ScreenContext): number => Math.max(height - 9, 3)
 
 /** Every word must occur in the rule or its team notes. Matches in the visible columns come first. */
 function searchRules(query: string, notes: TeamNotes): readonly Rule[] {
-	const words = query.toLowerCase().split(/\s+/v);
+	const words = query.toLowerCase().split(/\s+/u);
 	const matches = (...texts: readonly string[]): boolean =>
 		words.every(word => texts.some(text => text.toLowerCase().includes(word)));
 	const inColumns = runbookRules.filter(({id, severity, title}) => matches(id, severity, title));

@@ -216,7 +216,7 @@ const getTimelineNode = ({description, record}: Revision, index: number, count: 
 };
 
 const stripFailurePrefix = (text: string): string =>
-	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
+	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
 
 const summarizeRevision = ({scar, fault, description, mismatches}: Revision, changes = ''): string => {
 	if (scar !== null) {
@@ -315,7 +315,7 @@ const formatRevisionDetails = (
 	const message = fault === null ? (description ?? '') : fault.message;
 	const parts = [
 		changes,
-		message.replaceAll(/\s+/gv, ' ').trim(),
+		message.replaceAll(/\s+/gu, ' ').trim(),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
 		...(completed === null && skipReason === null && fault === null && message !== ''
 			? ['unknown whether it completed']
