@@ -25,6 +25,7 @@ const layers = [
 	'gitops',
 	'release',
 	'manifest',
+	'graph',
 	'config',
 	'redact',
 	'kubernetes',
@@ -33,13 +34,24 @@ const layers = [
 	'shared',
 ];
 
+/** Each stage of a diagnosis may import only earlier ones. The first entry includes what all stages share. */
+const triageStages = [
+	/^triage\/(?:(?:causes|collect|facts|options|ownership|resources)\/|(?:revisions|types)\.ts)/v,
+	/^triage\/detect\//v,
+	/^triage\/link\//v,
+	/^triage\/blame\//v,
+	/^triage\/recommend\//v,
+	/^triage\/render\//v,
+	/^triage\/(?:target\/|(?:evaluate|pipeline|watch-lock)\.ts)/v,
+];
+
 /** Code that may touch the operating system. Everything else gets its I/O and clock from the session. */
 const systemAccess =
 	/^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|watch\/process\.|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
 
 /** Decisions: synchronous functions of collected facts. */
 const decisions =
-	/^(?:triage\/(?:detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
+	/^(?:triage\/(?:causes|facts|options|detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
 
 const pureBuiltIns = new Set(['node:buffer', 'node:crypto', 'node:path', 'node:util', 'node:zlib']);
 
@@ -59,6 +71,7 @@ const imports = files.flatMap(from =>
 
 /** Entry points at the top of `source/` are above every layer. */
 const getLayer = (file: string) => layers.indexOf(file.split('/')[0]!);
+const getStage = (file: string) => triageStages.findIndex(stage => stage.test(file));
 
 describe('imports', () => {
 	it('assigns every folder to a layer', () => {
@@ -67,6 +80,14 @@ describe('imports', () => {
 
 	it('never imports a higher layer', () => {
 		expect(imports.filter(({from, to, isLocal}) => isLocal && getLayer(to) < getLayer(from))).toEqual([]);
+	});
+
+	it('assigns every triage file to a stage', () => {
+		expect(files.filter(file => file.startsWith('triage/') && getStage(file) === -1)).toEqual([]);
+	});
+
+	it('never imports a later triage stage', () => {
+		expect(imports.filter(({from, to}) => from.startsWith('triage/') && getStage(to) > getStage(from))).toEqual([]);
 	});
 
 	it('wires in the offline backends only at start-up', () => {

@@ -4,7 +4,7 @@ import {mkdtemp, readFile, rm, writeFile} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Finding} from '../../source/triage/types.ts';
 import {resource, toManifestText, type Manifest} from '../../test/support/builders/manifests.ts';
 import {at, buildStored} from '../../test/support/builders/record.ts';

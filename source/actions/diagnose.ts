@@ -9,7 +9,7 @@ import {
 	type ReleaseFacts,
 	type TriagedRelease,
 	type TriageQuery,
-} from '../triage/collect/facts.ts';
+} from '../triage/pipeline.ts';
 import {triage} from '../triage/evaluate.ts';
 import {forcesConflicts, runsRollback, type RollbackCheck} from '../triage/recommend/assess.ts';
 import type {Facts, Option, Triage} from '../triage/types.ts';

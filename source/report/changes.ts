@@ -12,8 +12,8 @@ import {getStringField} from '../shared/json.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
-import {collectReleaseFacts} from '../triage/collect/facts.ts';
-import {getWorkloads} from '../triage/detect/pods/workloads.ts';
+import {collectReleaseFacts} from '../triage/pipeline.ts';
+import {getWorkloads} from '../triage/facts/workloads.ts';
 import type {Facts} from '../triage/types.ts';
 import {describeOutcome, listChanges} from './summary.ts';
 

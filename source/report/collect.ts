@@ -16,7 +16,7 @@ import type {Session} from '../session/types.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {formatUtcTime} from '../shared/time.ts';
-import {collectReleaseFacts, createEmptyHistory, type TriagedRelease, triageRelease} from '../triage/collect/facts.ts';
+import {collectReleaseFacts, createEmptyHistory, type TriagedRelease, triageRelease} from '../triage/pipeline.ts';
 import {
 	listExecutedCommands,
 	listFollowUpTasks,

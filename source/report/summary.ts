@@ -6,7 +6,7 @@ import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
 import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
-import type {TriagedRelease} from '../triage/collect/facts.ts';
+import type {TriagedRelease} from '../triage/pipeline.ts';
 import {isSeenReady} from '../triage/render/view.ts';
 import {
 	listOutcomeDetails,

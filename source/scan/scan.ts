@@ -14,7 +14,7 @@ import {mergeGenerators} from '../shared/concurrency.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
-import {collectReleaseFacts} from '../triage/collect/facts.ts';
+import {collectReleaseFacts} from '../triage/pipeline.ts';
 import {triage} from '../triage/evaluate.ts';
 import {severitiesDescending} from '../triage/link/rank.ts';
 import {impactLevels, type Finding, type Impact} from '../triage/types.ts';

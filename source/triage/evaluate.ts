@@ -1,6 +1,6 @@
 import {blameChanges} from './blame/blame.ts';
 import {detectCauses} from './detect/registry.ts';
-import type {Cause} from './detect/types.ts';
+import type {Cause} from './causes/types.ts';
 import {linkCauses} from './link/link.ts';
 import {rankDiagnoses} from './link/rank.ts';
 import type {RollbackCheck} from './recommend/assess.ts';

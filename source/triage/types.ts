@@ -15,10 +15,10 @@ import type {ReadFailure} from '../session/read-errors.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './collect/cluster-conditions.ts';
-import type {GitOpsSubjectFacts} from './detect/gitops/facts.ts';
-import type {ValuesSubjectFacts} from './detect/values/facts.ts';
-import type {UnfinishedHelmRun} from './detect/locks/local-helm.ts';
-import type {RunnerSearchResult, SampleComparison} from './detect/locks/types.ts';
+import type {GitOpsSubjectFacts} from './facts/gitops.ts';
+import type {ValuesSubjectFacts} from './facts/values.ts';
+import type {UnfinishedHelmRun} from './facts/locks/local-helm.ts';
+import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
 import type {RelatedResources} from './resources/types.ts';
 

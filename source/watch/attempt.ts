@@ -3,7 +3,7 @@ import {isBatchKind} from '../health/owned-pods.ts';
 import {getRollbackTarget, isRollbackTo} from '../release/history/revisions.ts';
 import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
-import {getWorkloads, isSameResource} from '../triage/detect/pods/workloads.ts';
+import {getWorkloads, isSameResource} from '../triage/facts/workloads.ts';
 import {triage} from '../triage/evaluate.ts';
 import {describeChanges} from '../triage/render/view.ts';
 import type {Facts, Finding, Triage} from '../triage/types.ts';

@@ -5,7 +5,7 @@ import {createMarkdownWriter} from '../shared/markdown.ts';
 import {drainSteps} from '../shared/progress.ts';
 import type {AppError, Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
-import type {TriagedRelease} from '../triage/collect/facts.ts';
+import type {TriagedRelease} from '../triage/pipeline.ts';
 import type {Triage} from '../triage/types.ts';
 import {
 	describeFailure,

@@ -14,8 +14,8 @@ import type {ApiObject} from '../shared/json.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {ok, type AppError, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
-import {collectFactsForHistory} from '../triage/collect/facts.ts';
-import {getWorkloads} from '../triage/detect/pods/workloads.ts';
+import {collectFactsForHistory} from '../triage/pipeline.ts';
+import {getWorkloads} from '../triage/facts/workloads.ts';
 import {triage} from '../triage/evaluate.ts';
 import type {Facts} from '../triage/types.ts';
 import {

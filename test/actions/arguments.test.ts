@@ -3,7 +3,7 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseOptionRequest} from '../../source/actions/arguments.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
 const parse = (action: string, ...argv: readonly string[]) => parseOptionRequest({action, arguments: argv});

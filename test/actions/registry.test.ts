@@ -14,7 +14,7 @@ import type {Session} from '../../source/session/types.ts';
 import {defineValueFlag} from '../../source/shared/flags.ts';
 import {forwardProgress} from '../../source/shared/progress.ts';
 import {ok} from '../../source/shared/result.ts';
-import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {keyTable} from '../../source/tui/keys/table.ts';
 import {applySessionOptions} from '../cli/command-line.ts';
 import {createHost} from '../cli/host.ts';

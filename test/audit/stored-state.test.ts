@@ -12,7 +12,7 @@ import {parseBackup} from '../../source/session/backups.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {createFileSystem} from '../../source/startup/local.ts';
-import {triageAndWatchLock} from '../../source/triage/collect/watch-lock.ts';
+import {triageAndWatchLock} from '../../source/triage/watch-lock.ts';
 import type {RevisionSpec} from '../actions/plan/release.ts';
 import {createActionFixture, getRollbackPlan, writeAs} from '../actions/rollback/setup.ts';
 import {confirmUnlock, liveConfigMaps, stuckRevisions, unwrapResult} from '../actions/writes/setup.ts';

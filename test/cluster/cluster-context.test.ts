@@ -2,7 +2,7 @@ import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import {createCachedSession} from '../../source/session/cache.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import {readRelatedClusterFacts} from '../../source/triage/collect/cluster.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Facts, Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {openClusterSession} from './harness/session.ts';

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {openClusterSession} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';

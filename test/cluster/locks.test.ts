@@ -2,7 +2,7 @@
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Session} from '../../source/session/types.ts';
 import type {Triage} from '../../source/triage/types.ts';
-import {triageAndWatchLock} from '../../source/triage/collect/watch-lock.ts';
+import {triageAndWatchLock} from '../../source/triage/watch-lock.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {openClusterSession} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';

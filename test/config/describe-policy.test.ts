@@ -8,7 +8,7 @@ import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {formatGoDuration} from '../../source/shared/time.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
-import {buildUpgradeOption} from '../../source/triage/recommend/options.ts';
+import {buildUpgradeOption} from '../../source/triage/options/options.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {buildFacts, helm3, helm4} from '../support/builders/facts.ts';
 import {buildHistory} from '../support/builders/record.ts';

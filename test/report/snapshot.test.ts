@@ -18,7 +18,7 @@ import type {JsonValue, Mapping} from '../../source/shared/json.ts';
 import {printYaml} from '../../source/shared/print-yaml.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {openScenario} from '../../source/startup/session.ts';
-import {triageRelease, type TriageQuery} from '../../source/triage/collect/facts.ts';
+import {triageRelease, type TriageQuery} from '../../source/triage/pipeline.ts';
 import {unwrapResult} from '../actions/writes/setup.ts';
 import {runCli} from '../cli/host.ts';
 import {valueOf} from '../scenarios/value-of.ts';

@@ -5,7 +5,7 @@ import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {fail, notRequested, ok} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {cli} from '../cli/command-line.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {buildHistory, buildStored} from '../support/builders/record.ts';

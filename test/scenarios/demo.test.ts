@@ -6,7 +6,7 @@ import {getObjectList} from '../../source/kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../source/kubernetes/resource-name.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import {getObjectField, isMapping, parseJson} from '../../source/shared/json.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {cli, previewPlan} from '../cli/command-line.ts';
 import type {CliResult} from '../cli/host.ts';

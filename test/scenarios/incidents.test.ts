@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import {listReleases} from '../../source/session/list-releases.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import type {Session} from '../../source/session/types.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';

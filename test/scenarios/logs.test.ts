@@ -4,7 +4,7 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';

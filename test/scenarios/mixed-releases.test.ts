@@ -7,7 +7,7 @@ import {listReleases} from '../../source/session/list-releases.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import type {Session} from '../../source/session/types.ts';
 import {openScenario} from '../../source/startup/session.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {runCli} from '../cli/host.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';

@@ -9,7 +9,7 @@ import {takeSnapshot} from '../../source/report/snapshot/collect.ts';
 import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {getHealthVerdict} from '../../source/triage/render/view.ts';
 import {readLog} from '../../source/tui/runtime/inspect.ts';
 import {runCli} from '../cli/host.ts';

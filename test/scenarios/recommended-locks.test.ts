@@ -3,7 +3,7 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {findRecording} from '../support/builders/recording.ts';
 import type {LockVerdict} from '../../source/release/history/types.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {demoSession} from '../support/ui/demo-session.ts';

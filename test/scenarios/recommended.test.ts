@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Option, OptionId, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';

@@ -11,9 +11,9 @@ import {planUnlock} from '../../source/actions/unlock/action.ts';
 import {fixCodes} from '../../source/helm/command.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import type {Result} from '../../source/shared/result.ts';
-import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {triage as diagnose} from '../../source/triage/evaluate.ts';
-import type {RepairOptions} from '../../source/triage/recommend/repairs/offer.ts';
+import type {RepairOptions} from '../../source/triage/detect/records/repairs/offer.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');

@@ -6,7 +6,7 @@ import type {Cluster} from '../../source/kubernetes/types.ts';
 import {createCachedCluster, createCachedSession} from '../../source/session/cache.ts';
 import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 

@@ -12,7 +12,7 @@ import {
 	readRelatedClusterFacts,
 	type RelatedClusterFacts,
 } from '../../source/triage/collect/cluster.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 

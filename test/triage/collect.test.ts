@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {HelmRunner} from '../../source/helm/types.ts';
 import {fail, ok} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import {helm4} from '../support/builders/facts.ts';
 import {readRecordedRecords, sinceCreated} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';

@@ -5,13 +5,13 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {objectAt} from '../../source/kubernetes/fields.ts';
-import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {network} from '../../source/triage/detect/network/subject.ts';
 import {detectResourceFailures} from '../../source/triage/detect/rollouts/resource-status.ts';
 import {rollouts} from '../../source/triage/detect/rollouts/subject.ts';
 import {storage} from '../../source/triage/detect/storage/subject.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import {buildKubectlCommand} from '../../source/triage/recommend/options.ts';
+import {buildKubectlCommand} from '../../source/triage/options/options.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {getLiveHookOutcome, getPostHookStatus} from '../../source/triage/detect/hooks/hook-runs.ts';
+import {getLiveHookOutcome, getPostHookStatus} from '../../source/triage/facts/hook-runs.ts';
 import type {LiveHook} from '../../source/triage/types.ts';
 import {at, buildHistory, type HookInput} from '../support/builders/record.ts';
 

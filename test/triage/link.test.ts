@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {RuleId} from '../../source/explain/types.ts';
-import {createCause, createReleaseCause} from '../../source/triage/detect/cause.ts';
-import type {Cause} from '../../source/triage/detect/types.ts';
+import {createCause, createReleaseCause} from '../../source/triage/causes/cause.ts';
+import type {Cause} from '../../source/triage/causes/types.ts';
 import {linkCauses} from '../../source/triage/link/link.ts';
 import type {Impact} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';

@@ -6,7 +6,7 @@ import type {JsonValue} from '../../source/shared/json.ts';
 import {toKnown} from '../../source/shared/result.ts';
 import {detectAbandonedOperation} from '../../source/triage/detect/locks/abandoned.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import type {RunnerPod} from '../../source/triage/detect/locks/types.ts';
+import type {RunnerPod} from '../../source/triage/facts/locks/types.ts';
 import type {Facts, Finding, LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';

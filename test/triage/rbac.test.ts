@@ -5,7 +5,7 @@ import {
 	listRequiredPermissions,
 	parseDeniedPermission,
 	parseGroupResource,
-} from '../../source/triage/detect/cluster/rbac.ts';
+} from '../../source/triage/facts/rbac.ts';
 
 const deployments = {apiVersion: 'apps/v1', kind: 'Deployment', plural: 'deployments', namespaced: true};
 const roles = {

@@ -2,7 +2,7 @@
 import {expect, it} from 'vitest';
 import type {Cluster} from '../../source/kubernetes/types.ts';
 import {ok} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';

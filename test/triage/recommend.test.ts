@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
-import {collectReleaseFacts} from '../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
-import {buildRollbackOption} from '../../source/triage/recommend/options.ts';
+import {buildRollbackOption} from '../../source/triage/options/options.ts';
 import type {Facts, OptionId, Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {buildFacts} from '../support/builders/facts.ts';

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {parseOptionRequest} from '../../source/actions/arguments.ts';
 import type {Release} from '../../source/helm/types.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/recommend/upgrade-options.ts';
+import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/options/upgrade-options.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {collectFacts, run, waiting, type Situation} from './causes/situation.ts';

@@ -7,7 +7,7 @@ import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, createEmptyHistory} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts, createEmptyHistory} from '../../triage/pipeline.ts';
 import {describeToggle, type Action, type PlanTarget} from '../action.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';

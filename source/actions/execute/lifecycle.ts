@@ -8,7 +8,7 @@ import type {JsonValue} from '../../shared/json.ts';
 import {forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
-import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import type {Facts, Triage} from '../../triage/types.ts';
 import {pinRecords} from '../plan/build.ts';
 import {completeCommands} from '../plan/commands.ts';

@@ -5,7 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {drainSteps, mapPartials, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import {formatDuration} from '../../shared/time.ts';
-import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {diagnoseRelease} from '../diagnose.ts';
 import {completeCommands} from '../plan/commands.ts';

@@ -7,7 +7,7 @@ import {fail, type Result} from '../../shared/result.ts';
 import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
-import {buildTriageCommand} from '../../triage/recommend/options.ts';
+import {buildTriageCommand} from '../../triage/options/options.ts';
 import type {Facts} from '../../triage/types.ts';
 import {writeWithJournal} from '../execute/audit.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';

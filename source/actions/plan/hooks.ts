@@ -1,6 +1,6 @@
 import type {Hook, Release} from '../../helm/types.ts';
 import {compareText} from '../../shared/format.ts';
-import {hasHookStarted} from '../../triage/detect/hooks/hook-runs.ts';
+import {hasHookStarted} from '../../triage/facts/hook-runs.ts';
 
 const compareHookOrder = (a: Hook, b: Hook): number =>
 	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;

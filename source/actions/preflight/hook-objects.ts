@@ -2,7 +2,7 @@ import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
-import {getLiveHookOutcome} from '../../triage/detect/hooks/hook-runs.ts';
+import {getLiveHookOutcome} from '../../triage/facts/hook-runs.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
 import {getRollbackApplyMethod, isSequencedRollback, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';

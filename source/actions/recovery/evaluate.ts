@@ -19,7 +19,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
-import {formatResource} from '../../triage/detect/cause.ts';
+import {formatResource} from '../../triage/causes/cause.ts';
 import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
 import {
 	evaluateWorkloadPods,
@@ -27,7 +27,7 @@ import {
 	getWorkloads,
 	isSameResource,
 	listLiveResources,
-} from '../../triage/detect/pods/workloads.ts';
+} from '../../triage/facts/workloads.ts';
 import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 

@@ -13,8 +13,8 @@ import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/collect/facts.ts';
-import type {RepairOptions, RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
+import {collectReleaseFacts} from '../../triage/pipeline.ts';
+import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import {
 	getControllerKeywords,
 	listThirdPartyFinalizers,

@@ -1,6 +1,6 @@
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import {describeFinalizerPurpose, finalizerOffers} from '../../triage/recommend/repairs/finalizer.ts';
+import {describeFinalizerPurpose, finalizerOffers} from '../../triage/detect/records/repairs/finalizer.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {listThirdPartyFinalizers} from '../preflight/finalizer-controller.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../writes/plan.ts';

@@ -10,7 +10,7 @@ import type {History} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import {createRepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
+import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';

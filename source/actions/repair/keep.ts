@@ -19,7 +19,7 @@ import {
 	createRepairSuggestion,
 	formatRepairRecordLabel,
 	isDecodedRevision,
-} from '../../triage/recommend/repairs/offer.ts';
+} from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {buildRecordPatch, createWriteStep} from '../writes/plan.ts';

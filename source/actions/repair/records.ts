@@ -10,8 +10,8 @@ import {
 	labelsOffers,
 	listMismatchEvidence,
 	type MismatchedRecord,
-} from '../../triage/recommend/repairs/labels.ts';
-import {formatRepairRecordLabel, type RepairOptions} from '../../triage/recommend/repairs/offer.ts';
+} from '../../triage/detect/records/repairs/labels.ts';
+import {formatRepairRecordLabel, type RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
 import {
 	deployedOffers,
 	describeLiveMatch,
@@ -21,7 +21,7 @@ import {
 	listDeployedRecords,
 	pruneOffers,
 	selectRevisionToKeep,
-} from '../../triage/recommend/repairs/records.ts';
+} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';

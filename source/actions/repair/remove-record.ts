@@ -7,8 +7,8 @@ import {
 	findMatchingRecords,
 	formatRepairRecordLabel,
 	type RepairSuggestion,
-} from '../../triage/recommend/repairs/offer.ts';
-import {findUnusableRecords, type UnusableRecord} from '../../triage/recommend/repairs/records.ts';
+} from '../../triage/detect/records/repairs/offer.ts';
+import {findUnusableRecords, type UnusableRecord} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {buildRecordDeletion, createWriteStep} from '../writes/plan.ts';

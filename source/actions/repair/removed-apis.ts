@@ -15,8 +15,8 @@ import {
 	findMatchingRecords,
 	formatRepairRecordLabel,
 	isDecodedRevision,
-} from '../../triage/recommend/repairs/offer.ts';
-import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/recommend/repairs/records.ts';
+} from '../../triage/detect/records/repairs/offer.ts';
+import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';

@@ -12,7 +12,7 @@ import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts, type ReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
 import {addFluxSteps} from '../flux/rollback.ts';

@@ -13,7 +13,7 @@ import {
 	type ProgressStep,
 } from '../../shared/progress.ts';
 import {notRequested, ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {collectHelmContext, failWithoutRecords, finishPlanning} from '../preflight/collect.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
 import {planWrites} from '../writes/collect.ts';

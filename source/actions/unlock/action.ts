@@ -3,7 +3,7 @@ import type {Session} from '../../session/types.ts';
 import {defineChoiceFlag} from '../../shared/flags.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {checkCompletion, findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Action, PlanTarget} from '../action.ts';

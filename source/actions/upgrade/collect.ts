@@ -6,7 +6,7 @@ import type {Session} from '../../session/types.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {assembleUpgradePlan} from './plan.ts';
 import {collectBaseFacts, collectRollbackFacts, runPreflight} from '../rollback/collect.ts';
-import {collectReleaseFacts, createEmptyHistory} from '../../triage/collect/facts.ts';
+import {collectReleaseFacts, createEmptyHistory} from '../../triage/pipeline.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';

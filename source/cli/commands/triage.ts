@@ -5,7 +5,7 @@ import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import type {ExitCode, Result} from '../../shared/result.ts';
-import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
+import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
 import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';

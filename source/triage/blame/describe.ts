@@ -9,7 +9,7 @@ import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-p
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
 import {formatValuePath} from '../../values/paths.ts';
-import {formatResource} from '../detect/cause.ts';
+import {formatResource} from '../causes/cause.ts';
 import {findValuesForField} from '../detect/values/fields.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, ResourceReference} from '../types.ts';

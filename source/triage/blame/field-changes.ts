@@ -10,8 +10,8 @@ import {splitManifest} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {isSameResource} from '../detect/pods/workloads.ts';
-import type {Suspect} from '../detect/types.ts';
+import {isSameResource} from '../facts/workloads.ts';
+import type {Suspect} from '../causes/types.ts';
 import {getReleaseResources} from '../revisions.ts';
 import type {Facts, ResourceReference} from '../types.ts';
 

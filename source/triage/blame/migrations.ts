@@ -1,8 +1,8 @@
 import {getAllContainers, getContainerStatuses, getName, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import {formatResource} from '../detect/cause.ts';
-import {findStartedHooks} from '../detect/hooks/hook-runs.ts';
-import {getWorkloads} from '../detect/pods/workloads.ts';
+import {formatResource} from '../causes/cause.ts';
+import {findStartedHooks} from '../facts/hook-runs.ts';
+import {getWorkloads} from '../facts/workloads.ts';
 import {getCommandLine} from '../resources/addresses.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Facts, Workload} from '../types.ts';

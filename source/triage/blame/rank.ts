@@ -5,7 +5,7 @@ import {parseWordSet} from '../../redact/secret-names.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {isApiObject} from '../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
-import {failureKinds, type FailureKind} from './failure-kinds.ts';
+import {failureKinds, type FailureKind} from '../facts/failure-kinds.ts';
 import {formatValue, type FieldChange} from './field-changes.ts';
 
 export type RankedChange = FieldChange & {

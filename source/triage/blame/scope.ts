@@ -2,7 +2,7 @@
 import type {Release} from '../../helm/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
-import type {Suspect} from '../detect/types.ts';
+import type {Suspect} from '../causes/types.ts';
 import {getReleaseResources} from '../revisions.ts';
 import {listAddresses, listConfiguredAddresses} from '../resources/addresses.ts';
 import {getPodTemplate, listAt} from '../../kubernetes/fields.ts';

@@ -16,7 +16,7 @@ import {mapConcurrently} from '../../shared/concurrency.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {listRequiredPermissions, parseGroupResource} from '../detect/cluster/rbac.ts';
+import {listRequiredPermissions, parseGroupResource} from '../facts/rbac.ts';
 import {readManagingControllers, readOwnership} from '../ownership/collect.ts';
 import {getPendingDeletion, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
 import type {Facts, LogFacts} from '../types.ts';

@@ -19,7 +19,7 @@ import {readStoredManifest} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown} from '../../shared/result.ts';
-import {getLiveHookOutcome} from '../detect/hooks/hook-runs.ts';
+import {getLiveHookOutcome} from '../facts/hook-runs.ts';
 import type {Facts, LiveHook} from '../types.ts';
 import {collectWorkloads} from './workloads.ts';
 

@@ -10,9 +10,9 @@ import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {notRequested, toKnown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {findUnfinishedHelmRun, type UnfinishedHelmRun} from '../detect/locks/local-helm.ts';
-import {commonRunnerNamespaces, findRunners, type HelmClientQuery} from '../detect/locks/runner-pods.ts';
-import type {RunnerSearchResult} from '../detect/locks/types.ts';
+import {findUnfinishedHelmRun, type UnfinishedHelmRun} from '../facts/locks/local-helm.ts';
+import {commonRunnerNamespaces, findRunners, type HelmClientQuery} from '../facts/locks/runner-pods.ts';
+import type {RunnerSearchResult} from '../facts/locks/types.ts';
 
 const maxOutcomeAgeMs = 24 * 60 * 60 * 1000;
 

@@ -10,10 +10,10 @@ import type {FieldChange} from '../../values/fields.ts';
 import type {ValuesSubject} from '../../values/ignored.ts';
 import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../values/paths.ts';
 import {addressesSubchart, hasStoredChart, readStoredChart} from '../../values/subcharts.ts';
-import {listValueFlags} from '../recommend/upgrade-options.ts';
+import {listValueFlags} from '../options/upgrade-options.ts';
 import type {Facts, Option, Triage} from '../types.ts';
-import type {ValuesSubjectFacts} from '../detect/values/facts.ts';
-import {getValuesSubject, listCorrections} from '../detect/values/ignored-values.ts';
+import type {ValuesSubjectFacts} from '../facts/values.ts';
+import {getValuesSubject, listCorrections} from '../options/value-corrections.ts';
 
 const maxTracedValues = 24;
 

@@ -1,8 +1,8 @@
 import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion} from '../ownership/owner.ts';
 import type {Evidence, Facts} from '../types.ts';
-import {formatNames, formatResource} from './cause.ts';
+import {formatNames, formatResource} from '../causes/cause.ts';
 import {describeTermination} from './cluster/conditions.ts';
-import {createEvidence, limitEvidence} from './evidence.ts';
+import {createEvidence, limitEvidence} from '../causes/evidence.ts';
 
 const maxListedTerminatingResources = 4;
 

@@ -8,9 +8,9 @@ import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import type {Evidence, Facts, LiveHealth} from '../types.ts';
-import {createEvidence, createUncheckedEvidence, limitEvidence} from './evidence.ts';
-import {getPendingOperation, getPostHookStatus} from './hooks/hook-runs.ts';
-import {listRunningImages} from './pods/workloads.ts';
+import {createEvidence, createUncheckedEvidence, limitEvidence} from '../causes/evidence.ts';
+import {getPendingOperation, getPostHookStatus} from '../facts/hook-runs.ts';
+import {listRunningImages} from '../facts/workloads.ts';
 
 const maxListedContainers = 3;
 

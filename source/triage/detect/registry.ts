@@ -15,7 +15,7 @@ import {pods} from './pods/subject.ts';
 import {records} from './records/subject.ts';
 import {rollouts} from './rollouts/subject.ts';
 import {storage} from './storage/subject.ts';
-import type {Cause, Subject} from './types.ts';
+import type {Cause, Subject} from '../causes/types.ts';
 import {values} from './values/subject.ts';
 
 /** Causes with the same impact are reported in this order. */

@@ -1,5 +1,5 @@
 import type {RuleId} from '../../explain/types.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Facts} from '../types.ts';
 import {getSeverity, isNote, lockRuleIds, supportingRuleIds} from './rank.ts';
 import {createProblem, findRoots} from './roots.ts';

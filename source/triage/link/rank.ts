@@ -1,8 +1,9 @@
 import type {RuleId, Severity} from '../../explain/types.ts';
 import {chainComparisons} from '../../shared/format.ts';
-import type {Cause} from '../detect/types.ts';
-import {impactLevels, type Facts, type Impact} from '../types.ts';
+import type {Cause} from '../causes/types.ts';
+import type {Facts, Impact} from '../types.ts';
 import type {Diagnosis, Problem} from './types.ts';
+import {compareImpact} from '../causes/cause.ts';
 
 /** Most severe first. */
 export const severitiesDescending: readonly Severity[] = ['critical', 'warning', 'info'];
@@ -20,9 +21,6 @@ export const getSeverity = ({severity, impact}: Pick<Cause, 'severity' | 'impact
 
 export const rankSeverity = (cause: Pick<Cause, 'severity' | 'impact'>): number =>
 	severitiesDescending.indexOf(getSeverity(cause));
-
-export const compareImpact = (a: Pick<Cause, 'impact'>, b: Pick<Cause, 'impact'>): number =>
-	impactLevels.indexOf(a.impact.level) - impactLevels.indexOf(b.impact.level);
 
 /** Rules that are only reported to explain another finding. */
 export const supportingRuleIds: readonly RuleId[] = [

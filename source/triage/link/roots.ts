@@ -1,9 +1,10 @@
 import type {RuleId} from '../../explain/types.ts';
-import {isSameResource} from '../detect/pods/workloads.ts';
+import {isSameResource} from '../facts/workloads.ts';
 import {subjects} from '../detect/registry.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Facts} from '../types.ts';
-import {compareImpact, getSeverity} from './rank.ts';
+import {compareImpact} from '../causes/cause.ts';
+import {getSeverity} from './rank.ts';
 import type {Problem} from './types.ts';
 
 const failureRuleIds: ReadonlySet<RuleId> = new Set(['not-ready', 'hook-failed', 'log-errors', 'drift']);

@@ -1,7 +1,7 @@
 import {ruleIds, type ExplainFinding, type RuleId} from '../../explain/types.ts';
 import {getLogErrors} from '../detect/operations/failure.ts';
 import {reportLogError} from '../detect/operations/log-errors.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Facts} from '../types.ts';
 import {rankSeverity} from './rank.ts';
 

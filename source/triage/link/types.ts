@@ -1,5 +1,5 @@
 import type {ExplainFinding, RuleId, Severity} from '../../explain/types.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Advice, Change, Impact} from '../types.ts';
 
 /** A root cause with everything that it explains. It becomes one finding. */

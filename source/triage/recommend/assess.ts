@@ -3,9 +3,9 @@ import type {RuleId} from '../../explain/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import type {Facts, Option, OptionId, Risk} from '../types.ts';
-import {predictDamage} from './consequences.ts';
-import {buildTriageCommand, type OptionCommand} from './options.ts';
-import {canUpgradeFromRecord, findTrial, isFailedTrial} from './upgrade-options.ts';
+import {predictDamage} from '../options/consequences.ts';
+import {buildTriageCommand, type OptionCommand} from '../options/options.ts';
+import {canUpgradeFromRecord, findTrial, isFailedTrial} from '../options/upgrade-options.ts';
 
 /** The result of the rollback action's preflight for one target revision. */
 export type RollbackCheck = {

@@ -1,5 +1,4 @@
 /** Adapts the options of every finding to the tool that manages the release. */
-import {getDriftDetectionMode} from '../../drift/flux-ignore.ts';
 import {formatHelmRelease, summarizeFluxProblem} from '../../gitops/helm-release.ts';
 import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
@@ -7,12 +6,12 @@ import type {FluxFacts} from '../../gitops/types.ts';
 import {lockRuleIds} from '../link/rank.ts';
 import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../ownership/owner.ts';
 import {runsRollback} from './assess.ts';
-import {buildTriageCommand} from './options.ts';
+import {buildTriageCommand} from '../options/options.ts';
 import type {Advice, Facts, Option, OptionId} from '../types.ts';
-import {usesServerSideApply} from '../detect/cause.ts';
-import {createEvidence} from '../detect/evidence.ts';
+import {usesServerSideApply} from '../causes/cause.ts';
+import {createEvidence} from '../causes/evidence.ts';
 import {failedStates} from '../detect/operations/failure.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import {isLockedByFlux} from '../detect/gitops/attempt.ts';
 import {
 	buildControllerCheck,
@@ -21,6 +20,7 @@ import {
 	buildRevertOption,
 	offerManualSuspension,
 	offerRolloutUndo,
+	describeDriftCorrection,
 } from '../detect/gitops/options.ts';
 import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from '../detect/gitops/remediation.ts';
 import {describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
@@ -47,16 +47,6 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 			createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
 		),
 	};
-}
-
-export function describeDriftCorrection({helmRelease}: FluxFacts): string {
-	if (helmRelease.state === 'suspended') {
-		return 'Flux leaves manual edits in place while it is suspended.';
-	}
-
-	return getDriftDetectionMode(helmRelease) === 'enabled'
-		? 'Drift detection is on: Flux reverts manual edits to the fields that it does not ignore.'
-		: 'Drift correction is off: manual edits stay until the next upgrade.';
 }
 
 function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {

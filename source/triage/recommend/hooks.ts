@@ -2,37 +2,14 @@
 import type {Hook} from '../../helm/types.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {isUninstallStatus} from '../../release/history/status.ts';
-import {buildInspection, formatResource} from '../detect/cause.ts';
-import {createEvidence} from '../detect/evidence.ts';
-import {formatHookNames} from '../detect/hooks/hook-runs.ts';
-import {findOperationFailure} from '../detect/operations/failure.ts';
-import {getWorkloads} from '../detect/pods/workloads.ts';
-import type {Cause} from '../detect/types.ts';
+import {buildInspection, formatResource} from '../causes/cause.ts';
+import {createEvidence} from '../causes/evidence.ts';
+import {formatHookNames} from '../facts/hook-runs.ts';
+import {getWorkloads} from '../facts/workloads.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Advice, Facts, Option} from '../types.ts';
-import {buildKubectlCommand, buildUninstallOption} from './options.ts';
-import {offerUpgrade} from './upgrade-options.ts';
-
-export const hasWaitTimedOut = (facts: Facts): boolean =>
-	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
-
-export const offerUpgradeWithoutWait = (facts: Facts, effect: string): Option =>
-	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, flags: ['--wait=hookOnly']});
-
-const listHooks = ({history}: Facts, event: RegExp): readonly Hook[] =>
-	(getLastRevision(history)?.record.decoded?.release?.hooks ?? []).filter(
-		({kind, events}) => ['Job', 'Pod'].includes(kind) && events.some(name => event.test(name)),
-	);
-
-export const getPostEvent = ({history}: Facts): string =>
-	history.believed.last === 1 ? 'post-install' : 'post-upgrade';
-
-/** Helm runs post hooks only after `--wait` has succeeded. */
-export const listBlockedHooks = (facts: Facts): readonly Hook[] =>
-	hasWaitTimedOut(facts)
-		? listHooks(facts, /^post/u).filter(
-				({events, lastRun}) => events.includes(getPostEvent(facts)) && lastRun.startedAt === null,
-			)
-		: [];
+import {buildKubectlCommand, buildUninstallOption} from '../options/options.ts';
+import {offerUpgradeWithoutWait, listHooks, getPostEvent, listBlockedHooks} from '../detect/hooks/blocked-hooks.ts';
 
 /** After a failed install, an upgrade succeeds without the install hooks that failed or never ran. */
 function listSkippedHooks(facts: Facts): readonly Hook[] {

@@ -1,6 +1,6 @@
 import type {Blame} from '../blame/blame.ts';
 import {getMatchScore} from '../detect/live-state.ts';
-import type {Cause} from '../detect/types.ts';
+import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
 import type {Problem} from '../link/types.ts';
 import type {Advice, Facts, OptionId} from '../types.ts';

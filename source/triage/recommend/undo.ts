@@ -12,16 +12,16 @@ import {toJsonPointer} from '../../shared/json-patch.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {Blame, ManualEdit} from '../blame/blame.ts';
 import {findStoredDocument} from '../blame/field-changes.ts';
-import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../detect/cause.ts';
+import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../causes/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
-import type {Cause} from '../detect/types.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
+import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords} from '../link/rank.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
-import {predictDamage} from './consequences.ts';
-import {buildKubectlCommand, buildRollbackOption, buildTriageCommand, warnAboutHooks} from './options.ts';
-import {offerValueRestore} from './upgrade-options.ts';
+import {predictDamage} from '../options/consequences.ts';
+import {buildKubectlCommand, buildRollbackOption, buildTriageCommand, warnAboutHooks} from '../options/options.ts';
+import {offerValueRestore} from '../options/upgrade-options.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
 function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevision): boolean {

@@ -1,10 +1,10 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
-import {toReference} from '../detect/cause.ts';
-import {createEvidence} from '../detect/evidence.ts';
+import {toReference, compareImpact} from '../causes/cause.ts';
+import {createEvidence} from '../causes/evidence.ts';
 import {quoteLogError} from '../detect/operations/log-errors.ts';
-import type {Cause} from '../detect/types.ts';
-import {compareImpact, isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
+import type {Cause} from '../causes/types.ts';
+import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
 import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';

@@ -1,6 +1,6 @@
 import {joinWithAnd} from '../../shared/format.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import {filterDeniedPermissions} from '../detect/cluster/rbac.ts';
+import {filterDeniedPermissions} from '../facts/rbac.ts';
 import {formatResourceList} from '../detect/foreign-resources.ts';
 import {isPartialHistory} from '../revisions.ts';
 import type {Facts, Triage} from '../types.ts';

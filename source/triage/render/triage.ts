@@ -2,7 +2,7 @@ import {isResourceIgnored} from '../../drift/ignore.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {recommendTarget} from '../../release/history/rollback-target.ts';
 import {describeUnprovenWorkloads} from '../detect/pods/unproven.ts';
-import {getWorkloadReadErrors, listRunningImages} from '../detect/pods/workloads.ts';
+import {getWorkloadReadErrors, listRunningImages} from '../facts/workloads.ts';
 import {subjects} from '../detect/registry.ts';
 import type {Diagnosis} from '../link/types.ts';
 import type {RollbackCheck} from '../recommend/assess.ts';

@@ -9,7 +9,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
-import {getWorkloads} from '../detect/pods/workloads.ts';
+import {getWorkloads} from '../facts/workloads.ts';
 import type {Facts} from '../types.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {

@@ -7,8 +7,8 @@ import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
 	nameResolutionErrorPattern,
-} from '../blame/failure-kinds.ts';
-import type {Cause} from '../detect/types.ts';
+} from '../facts/failure-kinds.ts';
+import type {Cause} from '../causes/types.ts';
 import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
 import {listAddresses, listConfiguredAddresses, type Address} from './addresses.ts';
 import {buildListKey, findWorkload, listLive, listReleaseResources} from './lookup.ts';

@@ -9,7 +9,7 @@ import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/
 import type {History, Revision} from '../../release/history/types.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {getWorkloads, isSameResource} from '../detect/pods/workloads.ts';
+import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
 import type {LiveResource} from './references.ts';
 

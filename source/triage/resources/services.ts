@@ -1,5 +1,5 @@
 import type {ApiObject} from '../../shared/json.ts';
-import {getWorkloads} from '../detect/pods/workloads.ts';
+import {getWorkloads} from '../facts/workloads.ts';
 import {getContainers, getLabels, listAt, mapAt, textAt} from '../../kubernetes/fields.ts';
 import {type ReleaseResource} from './lookup.ts';
 import {type Reference} from './references.ts';

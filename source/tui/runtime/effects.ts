@@ -41,9 +41,9 @@ import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
-import {triageRelease} from '../../triage/collect/facts.ts';
-import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
-import {triageAndWatchLock} from '../../triage/collect/watch-lock.ts';
+import {triageRelease} from '../../triage/pipeline.ts';
+import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
 import type {
 	DiffText,

@@ -21,7 +21,7 @@ import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-relea
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
-import type {RepairSuggestion} from '../../triage/recommend/repairs/offer.ts';
+import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
 import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
 

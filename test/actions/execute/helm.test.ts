@@ -9,7 +9,7 @@ import {executeUninstall} from '../../../source/actions/uninstall/action.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import {configMaps, type RevisionSpec} from '../plan/release.ts';
 import {createActionFixture, listRevisionStatuses, writeAs, type ActionFixture} from '../rollback/setup.ts';
 import {interceptCalls, selectCallIndexes, simulatedCrash} from '../writes/intercept.ts';

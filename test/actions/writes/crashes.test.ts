@@ -7,7 +7,7 @@ import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import {loadHistory} from '../../../source/session/load-history.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import {createActionFixture, type ActionFixture} from '../rollback/setup.ts';
 import {interceptCalls, selectCallIndexes, simulatedCrash} from './intercept.ts';
 import {

@@ -3,7 +3,7 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail} from '../../../source/shared/result.ts';
-import type {RepairOptions} from '../../../source/triage/recommend/repairs/offer.ts';
+import type {RepairOptions} from '../../../source/triage/detect/records/repairs/offer.ts';
 import {failure} from '../../support/contracts/api-replies.ts';
 import type {ApiObject, ApiReply, ApiRequest} from '../../support/contracts/api-types.ts';
 import {buildStoredHook, ownershipAnnotations, type RevisionSpec} from '../plan/release.ts';

@@ -4,7 +4,7 @@ import {planRepair} from '../../../source/actions/repair/collect.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import type {RepairOptions} from '../../../source/triage/recommend/repairs/offer.ts';
+import type {RepairOptions} from '../../../source/triage/detect/records/repairs/offer.ts';
 import {
 	buildManifestDocument,
 	buildStoredHook,

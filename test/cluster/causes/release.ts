@@ -6,7 +6,7 @@ import {expect, inject, vi} from 'vitest';
 import {diagnoseFacts} from '../../../source/actions/diagnose.ts';
 import {createCachedSession} from '../../../source/session/cache.ts';
 import type {Session} from '../../../source/session/types.ts';
-import {collectReleaseFacts, type TriageQuery} from '../../../source/triage/collect/facts.ts';
+import {collectReleaseFacts, type TriageQuery} from '../../../source/triage/pipeline.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {at, buildStored} from '../../support/builders/record.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import type {Finding} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, workload, type Manifest} from '../../support/builders/manifests.ts';

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
 import {explainFailure, parseOutput} from '../../../source/triage/detect/pods/crash-output.ts';
-import type {PodFailure} from '../../../source/triage/detect/types.ts';
+import type {PodFailure} from '../../../source/triage/causes/types.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
 const redactor = createRedactor(new Uint8Array(32));

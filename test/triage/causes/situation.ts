@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {onTestFinished} from 'vitest';
 import type {Cluster} from '../../../source/kubernetes/types.ts';
-import {collectReleaseFacts} from '../../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {objectAt} from '../../../source/kubernetes/fields.ts';
 import type {Facts, Triage} from '../../../source/triage/types.ts';

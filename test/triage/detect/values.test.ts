@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {findValuesForField} from '../../../source/triage/detect/values/fields.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
-import {offerValueEdit} from '../../../source/triage/recommend/upgrade-options.ts';
+import {offerValueEdit} from '../../../source/triage/options/upgrade-options.ts';
 import {listChangedFields} from '../../../source/values/fields.ts';
 import {workload} from '../../support/builders/manifests.ts';
 import type {RecordInput} from '../../support/builders/record.ts';

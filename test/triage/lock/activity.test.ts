@@ -4,8 +4,8 @@ import {
 	compareSamples,
 	describeInactivity,
 	describeObservedChange,
-} from '../../../source/triage/detect/locks/activity.ts';
-import type {ActivitySample, SampledObject} from '../../../source/triage/detect/locks/types.ts';
+} from '../../../source/triage/facts/locks/activity.ts';
+import type {ActivitySample, SampledObject} from '../../../source/triage/facts/locks/types.ts';
 import {at, buildObject, start, type RecordInput} from '../../support/builders/record.ts';
 
 const managedBy = (manager: string, seconds: number, subresource: string | null = null): FieldManagerEntry => ({

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
-import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/triage/detect/locks/local-helm.ts';
+import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/triage/facts/locks/local-helm.ts';
 
 const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + seconds * 1000).toISOString();
 

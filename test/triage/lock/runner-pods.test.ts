@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {describeRunnerPod} from '../../../source/triage/detect/locks/activity.ts';
+import {describeRunnerPod} from '../../../source/triage/facts/locks/activity.ts';
 import {
 	commonRunnerNamespaces,
 	findRunners,
 	startedAfterRecord,
 	type HelmClientQuery,
-} from '../../../source/triage/detect/locks/runner-pods.ts';
+} from '../../../source/triage/facts/locks/runner-pods.ts';
 import {at, start} from '../../support/builders/record.ts';
 
 type PodInput = {

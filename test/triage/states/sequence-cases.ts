@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {collectReleaseFacts} from '../../../source/triage/collect/facts.ts';
+import {collectReleaseFacts} from '../../../source/triage/pipeline.ts';
 import type {Facts} from '../../../source/triage/types.ts';
 import type {RevisionSpec} from '../../actions/plan/release.ts';
 import {openStuckRelease} from '../../sequence/manifests.ts';

@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';

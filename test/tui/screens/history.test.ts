@@ -3,7 +3,7 @@ import type {AuditEntry} from '../../../source/audit/entries.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
-import {gatherFacts} from '../../../source/triage/collect/facts.ts';
+import {gatherFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {selectHistory, type HistoryModel} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {ok} from '../../../source/shared/result.ts';
-import {triageRelease} from '../../../source/triage/collect/facts.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
 import {createReleaseState, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {getSelectedTriageLine} from '../../../source/tui/screens/release/triage/model.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';

@@ -1,7 +1,7 @@
 import {dataLossKinds, hasKeepPolicy, type ManifestObject} from '../../../manifest/objects.ts';
 import {getDeployedRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History} from '../../../release/history/types.ts';
-import {buildRollbackOption, buildUpgradeOption} from '../../recommend/options.ts';
+import {buildRollbackOption, buildUpgradeOption} from '../../options/options.ts';
 import {
 	findLastUpgrade,
 	findRemovedResources,
@@ -10,14 +10,14 @@ import {
 	type RevisionPair,
 } from '../../revisions.ts';
 import type {Evidence} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-} from '../evidence.ts';
-import type {Detector} from '../types.ts';
+} from '../../causes/evidence.ts';
+import type {Detector} from '../../causes/types.ts';
 
 const maxListedDeletedResources = 12;
 

@@ -3,9 +3,9 @@ import {formatFieldPath} from '../../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../../shared/json.ts';
 import {compareReleaseManifests, findLastUpgrade, hasSameUserValues, type RevisionPair} from '../../revisions.ts';
 import type {Evidence} from '../../types.ts';
-import {reportState} from '../cause.ts';
-import {createRecordEvidence} from '../evidence.ts';
-import type {Detector} from '../types.ts';
+import {reportState} from '../../causes/cause.ts';
+import {createRecordEvidence} from '../../causes/evidence.ts';
+import type {Detector} from '../../causes/types.ts';
 
 const stripImages = (value: JsonValue): JsonValue => {
 	if (Array.isArray(value)) {

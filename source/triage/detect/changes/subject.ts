@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectObjectsDeletedByUpgrade} from './deleted-resources.ts';
 import {detectSingleChange} from './single-change.ts';
 

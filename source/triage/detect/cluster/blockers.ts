@@ -1,16 +1,21 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {detectFirst, formatResource, reportState} from '../cause.ts';
-import {buildStatusEvidence, createEvidence, createRecordEvidence, summarizeDescription} from '../evidence.ts';
+import {detectFirst, formatResource, reportState} from '../../causes/cause.ts';
+import {
+	buildStatusEvidence,
+	createEvidence,
+	createRecordEvidence,
+	summarizeDescription,
+} from '../../causes/evidence.ts';
 import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
 import {describeUnreadyReason, findUnreadyResources} from '../live-state.ts';
 import {createFailureCause} from '../operations/failure.ts';
 import {detectRejection} from '../operations/rejection.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {
 	buildNamespaceEvidence,
 	buildQuotaEvidence,

@@ -2,7 +2,7 @@ import {joinWithAnd} from '../../../shared/format.ts';
 import type {ExhaustedQuota, NamespaceState, UnavailableWebhook} from '../../collect/cluster-conditions.ts';
 import type {PendingDeletion} from '../../ownership/owner.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {createEvidence} from '../evidence.ts';
+import {createEvidence} from '../../causes/evidence.ts';
 
 /** Error pattern, cause, fix and cause code for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
 const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string, string]> = [

@@ -1,11 +1,11 @@
 import type {Permission} from '../../../kubernetes/types.ts';
-import {buildMinimalRoles, filterDeniedPermissions, parseDeniedPermission} from './rbac.ts';
+import {buildMinimalRoles, filterDeniedPermissions, parseDeniedPermission} from '../../facts/rbac.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {detectFirst, reportState} from '../cause.ts';
-import {createEvidence, limitEvidence} from '../evidence.ts';
+import {detectFirst, reportState} from '../../causes/cause.ts';
+import {createEvidence, limitEvidence} from '../../causes/evidence.ts';
 import {createFailureCause, formatResourceForTitle} from '../operations/failure.ts';
 import {detectRejection} from '../operations/rejection.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 const maxListedPermissions = 6;
 

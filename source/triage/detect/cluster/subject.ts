@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectClusterBlockers} from './blockers.ts';
 import {detectMissingPermissions} from './permissions.ts';
 

@@ -12,8 +12,8 @@ import {
 } from '../../resources/lookup.ts';
 import {listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts} from '../../types.ts';
-import {buildChartFix, formatResource, observe} from '../cause.ts';
-import type {Cause} from '../types.ts';
+import {buildChartFix, formatResource, observe} from '../../causes/cause.ts';
+import type {Cause} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 const emptyInputPattern =

@@ -1,6 +1,6 @@
-import {createCause} from '../cause.ts';
+import {createCause} from '../../causes/cause.ts';
 import {shortenError} from '../pods/crash-output.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 
 export const quoteError = ({error}: Cause): string => shortenError(error?.text.split('\n')[0] ?? '');
 

@@ -16,8 +16,8 @@ import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
 	nameResolutionErrorPattern,
-} from '../../blame/failure-kinds.ts';
-import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../recommend/options.ts';
+} from '../../facts/failure-kinds.ts';
+import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../options/options.ts';
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
 import {
 	findStored,
@@ -28,11 +28,11 @@ import {
 } from '../../resources/lookup.ts';
 import {selects} from '../../resources/services.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../cause.ts';
+import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
 import {getLogEntries} from '../pods/crash-output.ts';
-import {isSameResource} from '../pods/workloads.ts';
+import {isSameResource} from '../../facts/workloads.ts';
 import {buildRestartFix} from '../rollouts/configuration.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 /** Errors that begin this long after a server's restart have another cause. */

@@ -1,6 +1,6 @@
 import {prefetchServices} from '../../resources/read-servers.ts';
-import {isSameResource} from '../pods/workloads.ts';
-import type {Cause, Subject} from '../types.ts';
+import {isSameResource} from '../../facts/workloads.ts';
+import type {Cause, Subject} from '../../causes/types.ts';
 import {traceToConfig} from './config-files.ts';
 import {dependsOnServer, traceToServer} from './servers.ts';
 import {traceToVolume} from './volumes.ts';

@@ -8,16 +8,16 @@ import {
 	dataVersionErrorPattern,
 	fileModeErrorPattern,
 	lockErrorPattern,
-} from '../../blame/failure-kinds.ts';
+} from '../../facts/failure-kinds.ts';
 import {listPaths, mentionsPath} from '../../blame/rank.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {findWorkload, listLive} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts} from '../../types.ts';
-import {buildChartFix, buildInspection, formatResource, observe} from '../cause.ts';
+import {buildChartFix, buildInspection, formatResource, observe} from '../../causes/cause.ts';
 import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 /** A failing pod, and the claim that its error is about. */

@@ -2,9 +2,9 @@ import {formatApplicationStatus, listApplicationErrors} from '../../../gitops/ar
 import {evaluateResourceHealth} from '../../../health/status.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import {getName, textAt} from '../../../kubernetes/fields.ts';
-import {buildInspection, createReleaseCause} from '../cause.ts';
-import {createEvidence, createUncheckedEvidence} from '../evidence.ts';
-import type {Detector} from '../types.ts';
+import {buildInspection, createReleaseCause} from '../../causes/cause.ts';
+import {createEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
+import type {Detector} from '../../causes/types.ts';
 import {shortenFluxError} from './helm-release.ts';
 
 export const detectArgoApplications: Detector = facts =>

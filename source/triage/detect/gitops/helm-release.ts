@@ -4,11 +4,11 @@ import {checkSuspensionHolds, formatFluxReference} from '../../../gitops/kustomi
 import type {FluxFacts} from '../../../gitops/types.ts';
 import {listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getConditions} from '../../../kubernetes/object-fields.ts';
-import {buildTriageCommand, buildWaitOption} from '../../recommend/options.ts';
+import {buildTriageCommand, buildWaitOption} from '../../options/options.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {buildInspection, createReleaseCause, type ReleaseCauseInput} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Cause, Detector} from '../types.ts';
+import {buildInspection, createReleaseCause, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {isWithinFluxTimeout} from './attempt.ts';
 import {buildControllerCheck, buildFluxOption, buildGitOption, buildRevertOption} from './options.ts';
 import {checkRedeployment, findLastAttempt, listSpecChanges} from './spec-changes.ts';

@@ -6,13 +6,14 @@ import {getDeployedRevision, getLastRevision} from '../../../release/history/rev
 import {findHelmReleaseLabels} from '../../../release/record/flux-origin.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {capitalize} from '../../../shared/format.ts';
-import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../../options/options.ts';
 import {compareReleaseManifests, getReleaseResources, toDecodedRevision} from '../../revisions.ts';
 import type {Change, Facts, Option} from '../../types.ts';
-import {buildFix, buildInspection, formatNames, formatResource, usesServerSideApply} from '../cause.ts';
+import {buildFix, buildInspection, formatNames, formatResource, usesServerSideApply} from '../../causes/cause.ts';
 import {getMatchScore} from '../live-state.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {describeGitChange, listSpecChanges, type SpecChange} from './spec-changes.ts';
+import {getDriftDetectionMode} from '../../../drift/flux-ignore.ts';
 
 export const buildFluxOption = (
 	facts: Facts,
@@ -131,3 +132,13 @@ export const buildControllerCheck = (facts: Facts): Option =>
 		buildKubectlCommand(facts, ['get', 'pods', '--all-namespaces', '--selector=app=helm-controller'], null),
 		'A restarted helm-controller clears its own lock and continues with the current spec.',
 	);
+
+export function describeDriftCorrection({helmRelease}: FluxFacts): string {
+	if (helmRelease.state === 'suspended') {
+		return 'Flux leaves manual edits in place while it is suspended.';
+	}
+
+	return getDriftDetectionMode(helmRelease) === 'enabled'
+		? 'Drift detection is on: Flux reverts manual edits to the fields that it does not ignore.'
+		: 'Drift correction is off: manual edits stay until the next upgrade.';
+}

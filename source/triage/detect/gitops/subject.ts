@@ -1,5 +1,5 @@
 import {collectGitOpsFacts} from '../../../gitops/collect.ts';
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectArgoApplications} from './argo.ts';
 import {detectHelmReleaseState} from './helm-release.ts';
 import {traceRemediation} from './remediation.ts';

@@ -1,8 +1,8 @@
 import {getTargetNamespace} from '../../../release/history/identity.ts';
-import {buildRepairOption} from '../../recommend/options.ts';
+import {buildRepairOption} from '../../options/options.ts';
 import type {Facts} from '../../types.ts';
 import {createFailureCause, findOperationFailure, formatResourceForTitle} from '../operations/failure.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 export const detectHookFailed: Detector = facts => {
 	const failure = findOperationFailure(facts, 'hook-failed');

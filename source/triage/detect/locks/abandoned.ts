@@ -7,7 +7,7 @@ import {
 } from '../../../release/history/revisions.ts';
 import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import type {Revision} from '../../../release/history/types.ts';
-import {predictDamage} from '../../recommend/consequences.ts';
+import {predictDamage} from '../../options/consequences.ts';
 import {
 	buildMarkDeployedOption,
 	buildMarkFailedOption,
@@ -15,14 +15,14 @@ import {
 	buildUninstallOption,
 	implicitTargetWarning,
 	offerLastGoodRevision,
-} from '../../recommend/options.ts';
+} from '../../options/options.ts';
 import {formatOperation, toDecodedRevision} from '../../revisions.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
-import {formatNames, formatResource, reportState, type ReleaseCauseInput} from '../cause.ts';
-import {createEvidence, createRecordEvidence, formatRevisionAge} from '../evidence.ts';
-import {filterUnfinishedHooks, findStartedHooks, formatHookNames, getPendingOperation} from '../hooks/hook-runs.ts';
-import {listLiveResources} from '../pods/workloads.ts';
-import type {Detector} from '../types.ts';
+import {formatNames, formatResource, reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {createEvidence, createRecordEvidence, formatRevisionAge} from '../../causes/evidence.ts';
+import {filterUnfinishedHooks, findStartedHooks, formatHookNames, getPendingOperation} from '../../facts/hook-runs.ts';
+import {listLiveResources} from '../../facts/workloads.ts';
+import type {Detector} from '../../causes/types.ts';
 import {buildLockEvidence, getLockConfidence} from './evidence.ts';
 import {assessRollbackRisk, offerMarkDeployed} from './pending-revision.ts';
 

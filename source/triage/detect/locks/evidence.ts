@@ -17,9 +17,9 @@ import {
 	findLatestHelmWrite,
 	listResourceManagers,
 	type HelmWriteSummary,
-} from './activity.ts';
-import {describeRunningHelm, describeUnfinishedHelmRun} from './local-helm.ts';
-import {startedAfterRecord} from './runner-pods.ts';
+} from '../../facts/locks/activity.ts';
+import {describeRunningHelm, describeUnfinishedHelmRun} from '../../facts/locks/local-helm.ts';
+import {startedAfterRecord} from '../../facts/locks/runner-pods.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {
 	buildDeployedEvidence,
@@ -29,8 +29,8 @@ import {
 	createRecordEvidence,
 	createUncheckedEvidence,
 	limitEvidence,
-} from '../evidence.ts';
-import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+} from '../../causes/evidence.ts';
+import {findStartedHooks, formatHookNames} from '../../facts/hook-runs.ts';
 import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
 
 type LockActivityFacts = Pick<Facts, 'history' | 'now' | 'drift' | 'health' | 'samples' | 'runners' | 'localRun'>;

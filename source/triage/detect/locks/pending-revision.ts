@@ -1,11 +1,11 @@
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {getRemovedApisForRevision} from '../../../release/history/rollback-target.ts';
 import type {Revision} from '../../../release/history/types.ts';
-import {buildMarkDeployedOption} from '../../recommend/options.ts';
+import {buildMarkDeployedOption} from '../../options/options.ts';
 import {toDecodedRevision} from '../../revisions.ts';
 import type {Facts, Option, Risk} from '../../types.ts';
-import {formatNames} from '../cause.ts';
-import {findStartedHooks, formatHookNames, getPendingOperation, getPostHookStatus} from '../hooks/hook-runs.ts';
+import {formatNames} from '../../causes/cause.ts';
+import {findStartedHooks, formatHookNames, getPendingOperation, getPostHookStatus} from '../../facts/hook-runs.ts';
 import {getMatchScore} from '../live-state.ts';
 
 /**

@@ -10,14 +10,19 @@ import {
 import type {Revision} from '../../../release/history/types.ts';
 import {getLastModifiedTime} from '../../../release/history/writers.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {buildWaitOption} from '../../recommend/options.ts';
+import {buildWaitOption} from '../../options/options.ts';
 import type {Facts} from '../../types.ts';
-import {reportState} from '../cause.ts';
-import {buildStatusAgeEvidence, buildWriterEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';
+import {reportState} from '../../causes/cause.ts';
+import {
+	buildStatusAgeEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+} from '../../causes/evidence.ts';
 import {buildHookEvidence, buildLiveEvidence} from '../live-state.ts';
-import type {Cause, Detector} from '../types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {buildClientEvidence, getLockActivity} from './evidence.ts';
-import {describeUnfinishedHelmRun} from './local-helm.ts';
+import {describeUnfinishedHelmRun} from '../../facts/locks/local-helm.ts';
 import {hasUninstallStopped} from './uninstall.ts';
 
 const operationLabelsByStatus: Readonly<Record<string, string>> = {

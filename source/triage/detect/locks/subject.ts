@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectAbandonedOperation} from './abandoned.ts';
 import {detectOperationInProgress, detectUnattendedAction} from './running.ts';
 import {detectUninstallStuck} from './uninstall.ts';

@@ -9,25 +9,25 @@ import {
 	buildUninstallOption,
 	buildWaitOption,
 	offerLastGoodRevision,
-} from '../../recommend/options.ts';
+} from '../../options/options.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
 	findTerminatingResources,
 	listUniqueFinalizers,
 } from '../foreign-resources.ts';
-import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {filterUnfinishedHooks, findStartedHooks, formatHookNames} from '../../facts/hook-runs.ts';
 import {buildFinalizerOptions, checkTerminatingOrphans} from '../records/leftovers.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** Reports which resources still exist and which finalizers block their deletion. */
 const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {

@@ -3,8 +3,16 @@ import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {buildChartFix, createCause, formatLabels, formatNames, formatResource, observe, suspect} from '../cause.ts';
-import type {Detector} from '../types.ts';
+import {
+	buildChartFix,
+	createCause,
+	formatLabels,
+	formatNames,
+	formatResource,
+	observe,
+	suspect,
+} from '../../causes/cause.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** Returns what keeps a ServiceMonitor from scraping the release's Services, and how to fix it. */
 function findMismatch(

@@ -3,8 +3,8 @@ import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from
 import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
 	findLive,
 	findStored,
@@ -26,9 +26,9 @@ import {
 	formatResource,
 	observe,
 	suspect,
-} from '../cause.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+} from '../../causes/cause.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 /** Utilization is a percentage of the request, so every measured container needs one. */
 function findMissingRequest(

@@ -2,8 +2,8 @@ import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '.
 import {getConditions, hasStatus, parseConditions} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
 	findLive,
 	findStored,
@@ -35,9 +35,9 @@ import {
 	quoteEvent,
 	suspect,
 	type FieldUpdate,
-} from '../cause.ts';
-import {isSameResource} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+} from '../../causes/cause.ts';
+import {isSameResource} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks)/u;
 

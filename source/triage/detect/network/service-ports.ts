@@ -1,7 +1,7 @@
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
 import {getReferencedPort} from '../../resources/references.ts';
@@ -16,8 +16,16 @@ import {
 	type Service,
 } from '../../resources/services.ts';
 import type {Facts} from '../../types.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
-import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {
+	buildChartFix,
+	buildPatchFix,
+	createCause,
+	formatNames,
+	formatResource,
+	observe,
+	suspect,
+} from '../../causes/cause.ts';
 
 /** A container can listen on a port that it does not declare, so any mention of the number clears it. */
 function isPortMentioned(facts: Facts, pod: ApiObject, port: string): boolean {

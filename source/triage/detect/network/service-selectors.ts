@@ -2,7 +2,7 @@ import {isBuiltInGroup} from '../../../health/owned-pods.ts';
 import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
 import {
 	findStored,
 	isPastGracePeriod,
@@ -31,8 +31,8 @@ import {
 	formatResource,
 	observe,
 	suspect,
-} from '../cause.ts';
-import type {Cause} from '../types.ts';
+} from '../../causes/cause.ts';
+import type {Cause} from '../../causes/types.ts';
 
 /** Labels that an application or controller sets at run time, for example on the elected leader. */
 const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iu;

@@ -1,10 +1,10 @@
-import type {Detector} from '../types.ts';
-import {isSameResource} from '../pods/workloads.ts';
+import type {Detector} from '../../causes/types.ts';
+import {isSameResource} from '../../facts/workloads.ts';
 import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from '../../../kubernetes/fields.ts';
 import {isPastGracePeriod, listLive, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
 import {listReferences} from '../../resources/references.ts';
 import {isHeadless, listServingWorkloads, selects} from '../../resources/services.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -14,7 +14,7 @@ import {
 	observe,
 	quoteEvent,
 	suspect,
-} from '../cause.ts';
+} from '../../causes/cause.ts';
 import {detectNetworkPolicyBlock, detectWrongTargetPort} from './service-ports.ts';
 import {detectEmptySelector, detectOverbroadSelector} from './service-selectors.ts';
 

@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectMonitorsWithoutTargets} from './monitors.ts';
 import {detectPolicyProblems} from './policies.ts';
 import {detectBrokenRoutes} from './routes.ts';

@@ -1,13 +1,18 @@
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import {parseDescription} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
-import {implicitTargetWarning, offerLastGoodRevision, warnAboutHooks} from '../../recommend/options.ts';
-import {offerRetry} from '../../recommend/upgrade-options.ts';
+import {implicitTargetWarning, offerLastGoodRevision, warnAboutHooks} from '../../options/options.ts';
+import {offerRetry} from '../../options/upgrade-options.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Option} from '../../types.ts';
-import {formatResource, reportState, type ReleaseCauseInput} from '../cause.ts';
-import {buildDeployedEvidence, buildStatusEvidence, buildWriterEvidence, createRecordEvidence} from '../evidence.ts';
-import {findStartedHooks, formatHookNames} from '../hooks/hook-runs.ts';
+import {formatResource, reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {
+	buildDeployedEvidence,
+	buildStatusEvidence,
+	buildWriterEvidence,
+	createRecordEvidence,
+} from '../../causes/evidence.ts';
+import {findStartedHooks, formatHookNames} from '../../facts/hook-runs.ts';
 import {
 	buildLiveEvidence,
 	buildMatchEvidence,
@@ -16,7 +21,7 @@ import {
 	getMatchScore,
 	noteIfNotLive,
 } from '../live-state.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 import {quoteUnknownError} from './failure.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */

@@ -4,11 +4,11 @@ import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
-import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../recommend/options.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../options/options.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
 import {formatOperation} from '../../revisions.ts';
 import type {Evidence, Facts, LogFacts, Option, OptionId} from '../../types.ts';
-import {createReleaseCause} from '../cause.ts';
+import {createReleaseCause} from '../../causes/cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
@@ -16,9 +16,9 @@ import {
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {shortenError} from '../pods/crash-output.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 
 /** Rules for errors that Helm also prints when it runs with the wrong namespace, context or storage driver. */
 const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);

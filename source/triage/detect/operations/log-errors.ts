@@ -4,9 +4,14 @@ import {summarizeError} from '../../../explain/error-text.ts';
 import type {ExplainFinding} from '../../../explain/types.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {reportState, type ReleaseCauseInput} from '../cause.ts';
-import {buildLatestRevisionEvidence, buildSameNameEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';
-import type {Cause} from '../types.ts';
+import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {
+	buildLatestRevisionEvidence,
+	buildSameNameEvidence,
+	createEvidence,
+	createRecordEvidence,
+} from '../../causes/evidence.ts';
+import type {Cause} from '../../causes/types.ts';
 import {formatLogLocation, lowercaseFirst, mayStillApply, parseRevisionError} from './failure.ts';
 
 type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'summary' | 'meaning'>;

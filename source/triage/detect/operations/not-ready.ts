@@ -6,13 +6,13 @@ import {describeBatch, describeCause, describeWaiting, summarizeSequence} from '
 import {formatCondition} from '../../../sequence/readiness.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {getPendingDeletion} from '../../ownership/owner.ts';
-import {buildUpgradeOption, offerLastGoodRevision} from '../../recommend/options.ts';
+import {buildUpgradeOption, offerLastGoodRevision} from '../../options/options.ts';
 import type {Facts} from '../../types.ts';
-import {formatResource, reportState} from '../cause.ts';
-import {createEvidence, createRecordEvidence} from '../evidence.ts';
+import {formatResource, reportState} from '../../causes/cause.ts';
+import {createEvidence, createRecordEvidence} from '../../causes/evidence.ts';
 import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources} from '../live-state.ts';
 import {isStarting} from '../pods/pods.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 import {failedStates} from './failure.ts';
 
 /** A rollout counts as stuck after a Deployment's default `progressDeadlineSeconds`. */

@@ -1,11 +1,11 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import {blameRejection, type Blame} from '../../blame/blame.ts';
-import {buildRollbackOption} from '../../recommend/options.ts';
-import {offerRecreation} from '../../recommend/recreate.ts';
-import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../recommend/upgrade-options.ts';
+import {buildRollbackOption} from '../../options/options.ts';
+import {offerRecreation} from './recreate.ts';
+import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 import {createFailureCause, formatResourceForTitle, type FailureDetails, type OperationFailure} from './failure.ts';
 import {detectRejection, findRejectedResource} from './rejection.ts';
 

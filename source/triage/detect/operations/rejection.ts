@@ -3,7 +3,7 @@ import {extractRejectionReason} from '../../../explain/error-text.ts';
 import type {RuleId} from '../../../explain/types.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
-import type {Cause, Detector} from '../types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {findOperationFailure, type OperationFailure} from './failure.ts';
 
 /** Errors often omit the namespace, which the failed revision's manifest supplies. */

@@ -12,11 +12,11 @@ import {
 	buildUpgradeOption,
 	implicitTargetWarning,
 	offerLastGoodRevision,
-} from '../../recommend/options.ts';
-import {offerRetry} from '../../recommend/upgrade-options.ts';
+} from '../../options/options.ts';
+import {offerRetry} from '../../options/upgrade-options.ts';
 import {compareReleaseManifests, toDecodedRevision} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
-import {detectFirst, reportState} from '../cause.ts';
+import {detectFirst, reportState} from '../../causes/cause.ts';
 import {
 	buildDeployedEvidence,
 	buildStatusEvidence,
@@ -24,9 +24,9 @@ import {
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {buildMatchEvidence, buildUnreadyEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
-import type {Cause, Detector} from '../types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {offerRollbackOfFailure} from './failed-revision.ts';
 import {buildFailureEvidence, findOperationFailure, linkFailure, parseRevisionError} from './failure.ts';
 

@@ -4,13 +4,13 @@ import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../../release/his
 import {parseDescription} from '../../../release/history/status.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import type {Detector} from '../types.ts';
-import {createRecordEvidence} from '../evidence.ts';
-import {buildTriageCommand} from '../../recommend/options.ts';
+import type {Detector} from '../../causes/types.ts';
+import {createRecordEvidence} from '../../causes/evidence.ts';
+import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listStored} from '../../resources/lookup.ts';
 import type {Evidence, Facts, ResourceReference} from '../../types.ts';
-import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../cause.ts';
+import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
 
 /** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
 const maxRollbackDelayMs = 5000;

@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectFailedRevision} from './failed-revision.ts';
 import {detectNotReady, detectSequenceStuck} from './not-ready.ts';
 import {detectApplyConflict, detectImmutableField, detectObjectInvalid} from './rejected-fields.ts';

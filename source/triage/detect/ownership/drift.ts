@@ -4,14 +4,14 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
-import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {offerKeepLiveChanges} from '../../options/keep-live-changes.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {formatResource, reportState} from '../cause.ts';
-import {createEvidence, createRecordEvidence, limitEvidence} from '../evidence.ts';
+import {formatResource, reportState} from '../../causes/cause.ts';
+import {createEvidence, createRecordEvidence, limitEvidence} from '../../causes/evidence.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
 import {buildUnreadyEvidence} from '../live-state.ts';
-import type {Cause, Detector} from '../types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 const maxListedDifferences = 6;
 

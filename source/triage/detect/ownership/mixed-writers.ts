@@ -6,14 +6,19 @@ import {isWrittenByFlux} from '../../../release/record/flux-origin.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {reportState, type ReleaseCauseInput} from '../cause.ts';
-import {describeDriftCorrection} from '../../recommend/gitops.ts';
+import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {describeDriftCorrection} from '../gitops/options.ts';
 import {createFailureCause, findOperationFailure, type OperationFailure} from '../operations/failure.ts';
-import {createEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence.ts';
-import {buildUpgradeOption} from '../../recommend/options.ts';
+import {
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	summarizeDescription,
+} from '../../causes/evidence.ts';
+import {buildUpgradeOption} from '../../options/options.ts';
 import {toolDisplayNames} from '../../ownership/owner.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** Writes by two programs within this window count as competing. */
 const competingWriteWindowMs = 15 * 60 * 1000;

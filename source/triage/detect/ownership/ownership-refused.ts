@@ -1,4 +1,4 @@
-import {createEvidence} from '../evidence.ts';
+import {createEvidence} from '../../causes/evidence.ts';
 import {
 	createFailureCause,
 	findOperationFailure,
@@ -6,10 +6,10 @@ import {
 	type FailureDetails,
 } from '../operations/failure.ts';
 import {formatResourceOwner} from '../foreign-resources.ts';
-import {buildAdoptOption, buildUpgradeOption} from '../../recommend/options.ts';
+import {buildAdoptOption, buildUpgradeOption} from '../../options/options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
 import type {Facts, Option} from '../../types.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
 type ReportedOwner = 'another' | 'nobody' | 'unknown';

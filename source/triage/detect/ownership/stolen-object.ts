@@ -1,18 +1,13 @@
 import type {Confidence} from '../../../explain/types.ts';
 import {getDeployedRevision, getLastRevision} from '../../../release/history/revisions.ts';
 import {formatRevisionList} from '../../../shared/format.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../foreign-resources.ts';
-import {createEvidence, createUncheckedEvidence} from '../evidence.ts';
-import {
-	buildAdoptOption,
-	buildRepairOption,
-	buildUpgradeOption,
-	formatAdoptSuggestion,
-} from '../../recommend/options.ts';
+import {createEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
+import {buildAdoptOption, buildRepairOption, buildUpgradeOption, formatAdoptSuggestion} from '../../options/options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 const maxListedForeignResources = 4;
 

@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectDrift} from './drift.ts';
 import {detectMixedWriters} from './mixed-writers.ts';
 import {detectOwnershipConflict} from './ownership-refused.ts';

@@ -4,10 +4,10 @@ import {explainExit} from '../../../health/logs/errors.ts';
 import {findErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {parseLogLine, redactLogLines} from '../../../kubernetes/log-lines.ts';
-import {connectionErrorPattern, nameResolutionErrorPattern} from '../../blame/failure-kinds.ts';
+import {connectionErrorPattern, nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {createEvidence} from '../evidence.ts';
-import type {PodFailure} from '../types.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {PodFailure} from '../../causes/types.ts';
 
 const maxErrorLength = 180;
 const maxQuotedEntries = 3;

@@ -6,8 +6,8 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isUninstallStatus} from '../../../release/history/status.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import type {Facts, Impact, Workload} from '../../types.ts';
-import {formatResource} from '../cause.ts';
-import {getWorkloads, listLiveResources} from './workloads.ts';
+import {formatResource} from '../../causes/cause.ts';
+import {getWorkloads, listLiveResources} from '../../facts/workloads.ts';
 
 const maxListedServices = 2;
 

@@ -9,12 +9,12 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {stripControlCharacters} from '../../../shared/safe-text.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
-import {buildInspection, createCause, formatResource} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Cause} from '../types.ts';
+import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {Cause} from '../../causes/types.ts';
 import {findCommonFix, getLogEntries, joinEntries, quoteEntries, shortenError} from './crash-output.ts';
 
 const longStandingMs = 24 * 60 * 60_000;

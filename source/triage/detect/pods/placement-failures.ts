@@ -3,8 +3,8 @@ import type {PodProblem} from '../../../health/types.ts';
 import {getContainers, listAt, mapAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {formatLabels} from '../cause.ts';
-import type {PodFailure} from '../types.ts';
+import {formatLabels} from '../../causes/cause.ts';
+import type {PodFailure} from '../../causes/types.ts';
 
 export const capture = (pattern: RegExp, text: string): string | null => pattern.exec(text)?.[1] ?? null;
 

@@ -4,7 +4,7 @@ import type {EvaluatedPod} from '../../../health/pods.ts';
 import type {ContainerContext, PodProblem} from '../../../health/types.ts';
 import {getContainerStatuses, getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import type {PodFailure} from '../types.ts';
+import type {PodFailure} from '../../causes/types.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
 import {describeProbeFailure, suggestPort} from './probe-failures.ts';
 

@@ -13,19 +13,19 @@ import {
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {chainComparisons, formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
-import {offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
+import {offerRetry, offerValueEdit} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
-import {buildInspection, createCause, formatResource} from '../cause.ts';
-import {createEvidence, getFirstLine} from '../evidence.ts';
-import type {Cause, PodFailure, Suspect} from '../types.ts';
+import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
+import {createEvidence, getFirstLine} from '../../causes/evidence.ts';
+import type {Cause, PodFailure, Suspect} from '../../causes/types.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
 import {explainFailure, getLogEntries, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
 import {describeImpact} from './impact.ts';
 import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {describePodFailure} from './pod-failures.ts';
-import {evaluateWorkloadPods, getWorkloads, listLiveResources} from './workloads.ts';
+import {evaluateWorkloadPods, getWorkloads, listLiveResources} from '../../facts/workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */
 export const unreadySymptoms: readonly RuleId[] = [

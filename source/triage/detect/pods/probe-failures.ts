@@ -5,7 +5,7 @@ import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {capture} from './placement-failures.ts';
-import type {PodFailure} from '../types.ts';
+import type {PodFailure} from '../../causes/types.ts';
 
 const listeningPattern =
 	/\b(?:listen\w*|serving|(?:running|started) (?:on|at))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;

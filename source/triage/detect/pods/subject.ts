@@ -1,8 +1,8 @@
 import {formatCount} from '../../../shared/format.ts';
 import type {Facts} from '../../types.ts';
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectPodFailures} from './pods.ts';
-import {getWorkloadReadErrors, getWorkloads} from './workloads.ts';
+import {getWorkloadReadErrors, getWorkloads} from '../../facts/workloads.ts';
 
 function listChecked(facts: Facts): readonly string[] {
 	const workloads = getWorkloads(facts);

@@ -8,8 +8,8 @@ import {joinWithAnd} from '../../../shared/format.ts';
 import {isJsonSuperset, type JsonValue} from '../../../shared/json.ts';
 import {findMaxOrNull, parseTimestamp} from '../../../shared/time.ts';
 import type {Facts, Workload} from '../../types.ts';
-import {formatResource} from '../cause.ts';
-import {getWorkloads} from './workloads.ts';
+import {formatResource} from '../../causes/cause.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
 
 /** Twice the time that a liveness probe with default settings takes to restart a container. */
 const minUptimeMs = 60_000;

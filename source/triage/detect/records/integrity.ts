@@ -2,11 +2,11 @@ import type {RuleId} from '../../../explain/types.ts';
 import {isMisplacedRecord} from '../../../release/history/identity.ts';
 import {findBlockingRecord, getDeployedRevision, getLastRevision} from '../../../release/history/revisions.ts';
 import type {Anomaly, AnomalyCode, Revision} from '../../../release/history/types.ts';
-import {buildRemoveRecordOption, buildRepairOption, buildRollbackOption} from '../../recommend/options.ts';
-import {labelsOffers} from '../../recommend/repairs/labels.ts';
-import {deployedOffers, findUnusableRecords} from '../../recommend/repairs/records.ts';
+import {buildRemoveRecordOption, buildRepairOption, buildRollbackOption} from '../../options/options.ts';
+import {labelsOffers} from './repairs/labels.ts';
+import {deployedOffers, findUnusableRecords} from './repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {
 	buildAnomalyEvidence,
 	buildDeployedEvidence,
@@ -16,9 +16,9 @@ import {
 	createEvidence,
 	createUncheckedEvidence,
 	getSameNameReleases,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {buildMatchEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 import {checkMissingRecords} from './leftovers.ts';
 
 const corruptionCodes: readonly AnomalyCode[] = ['newest-undecodable', 'no-info', 'undecodable', 'unknown-status'];

@@ -1,10 +1,10 @@
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
-import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../recommend/options.ts';
-import {finalizerOffers} from '../../recommend/repairs/finalizer.ts';
+import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
+import {finalizerOffers} from './repairs/finalizer.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {reportState} from '../cause.ts';
-import {buildSameNameEvidence, createEvidence, limitEvidence} from '../evidence.ts';
+import {reportState} from '../../causes/cause.ts';
+import {buildSameNameEvidence, createEvidence, limitEvidence} from '../../causes/evidence.ts';
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
@@ -12,7 +12,7 @@ import {
 	formatResourceList,
 	listUniqueFinalizers,
 } from '../foreign-resources.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 
 /** Further resources are offered once these have been deleted. */
 const maxFinalizerOptions = 3;

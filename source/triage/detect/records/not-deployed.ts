@@ -3,12 +3,12 @@ import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import {isPending} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {capitalize, formatCount} from '../../../shared/format.ts';
-import {offerKeepLiveChanges} from '../../recommend/keep-live-changes.ts';
-import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '../../recommend/options.ts';
-import {offerRetry} from '../../recommend/upgrade-options.ts';
+import {offerKeepLiveChanges} from '../../options/keep-live-changes.ts';
+import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '../../options/options.ts';
+import {offerRetry} from '../../options/upgrade-options.ts';
 import {isPartialHistory} from '../../revisions.ts';
 import type {Facts, Option, OptionId} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {
 	buildAnomalyEvidence,
 	buildDeployedEvidence,
@@ -23,7 +23,7 @@ import {
 	getFirstLine,
 	getSameNameReleases,
 	summarizeDescription,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {buildMatchEvidence, getMatchScore, noteIfNotLive} from '../live-state.ts';
 import {
 	buildFailureEvidence,
@@ -33,7 +33,7 @@ import {
 	linkFailure,
 	quoteUnknownError,
 } from '../operations/failure.ts';
-import type {Cause, Detector} from '../types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 /**
  * Handles a log that reports a missing release when the release has neither records nor resources here.

@@ -4,12 +4,17 @@ import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../
 import {getRemovedApisForRevision, recommendRevision} from '../../../release/history/rollback-target.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../../shared/format.ts';
-import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../../recommend/options.ts';
-import {canMigrateInNewRevision} from '../../recommend/repairs/records.ts';
+import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../../options/options.ts';
+import {canMigrateInNewRevision} from './repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
-import {formatNames, reportState} from '../cause.ts';
-import {buildStatusAgeEvidence, buildStatusEvidence, createEvidence, createRecordEvidence} from '../evidence.ts';
-import type {Cause, Detector} from '../types.ts';
+import {formatNames, reportState} from '../../causes/cause.ts';
+import {
+	buildStatusAgeEvidence,
+	buildStatusEvidence,
+	createEvidence,
+	createRecordEvidence,
+} from '../../causes/evidence.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 const maxListedApis = 4;
 

@@ -2,12 +2,12 @@ import {describeLargestParts, maxRecordBytes} from '../../../release/history/ano
 import {getDeployedRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {formatBytes, formatCount, formatInteger} from '../../../shared/format.ts';
-import {buildRepairOption, buildUpgradeOption} from '../../recommend/options.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {defaultHistoryMax, minCompletedRevisions, pruneOffers} from '../../recommend/repairs/records.ts';
+import {buildRepairOption, buildUpgradeOption} from '../../options/options.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
+import {defaultHistoryMax, minCompletedRevisions, pruneOffers} from './repairs/records.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {reportState, type ReleaseCauseInput} from '../cause.ts';
-import {buildDeployedEvidence, createRecordEvidence, createUncheckedEvidence} from '../evidence.ts';
+import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
+import {buildDeployedEvidence, createRecordEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
 import {
 	buildFailureEvidence,
 	findLogError,
@@ -16,7 +16,7 @@ import {
 	linkFailure,
 	type OperationFailure,
 } from '../operations/failure.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** `size` is the number of bytes that count toward the API server's limit. */
 type RevisionSize = {readonly revision: Revision; readonly size: number};

@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectCorruptRecord, detectHistoryGap, detectRecordMismatch} from './integrity.ts';
 import {detectNameInUse, detectNoDeployedRelease, detectUninstalledKept} from './not-deployed.ts';
 import {detectRemovedApi} from './removed-apis.ts';

@@ -14,8 +14,8 @@ import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
 import {listLikelyChanges} from '../../blame/blame.ts';
-import {authenticationErrorPattern} from '../../blame/failure-kinds.ts';
-import {buildRollbackOption, buildTriageCommand} from '../../recommend/options.ts';
+import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
+import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {readConfigData} from '../../resources/addresses.ts';
 import {
 	findStored,
@@ -27,10 +27,18 @@ import {
 } from '../../resources/lookup.ts';
 import {listClaimNames, listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {buildChartFix, buildFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
+import {
+	buildChartFix,
+	buildFix,
+	createCause,
+	formatNames,
+	formatResource,
+	observe,
+	suspect,
+} from '../../causes/cause.ts';
 import {detectPodFailures} from '../pods/pods.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {buildDeletePodFix} from './rollouts.ts';
 
 /** Lists the keys that Helm has changed since a revision. Manual edits are drift and do not count. */

@@ -3,9 +3,9 @@ import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
-import type {Cause, Detector} from '../types.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import {buildKubectlCommand, type OptionCommand, buildTriageCommand} from '../../recommend/options.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import {buildKubectlCommand, type OptionCommand, buildTriageCommand} from '../../options/options.ts';
 import {listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources} from '../../resources/lookup.ts';
 import type {CrdPair} from '../../resources/types.ts';
@@ -21,7 +21,7 @@ import {
 	observe,
 	suspect,
 	type FieldUpdate,
-} from '../cause.ts';
+} from '../../causes/cause.ts';
 
 const getSchemas = (crd: ApiObject | null): ReadonlyMap<string, ApiObject> =>
 	new Map(

@@ -1,9 +1,9 @@
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {findStored, getHelmError, listManifestResources, listReleaseResources} from '../../resources/lookup.ts';
-import {buildChartFix, buildReapplyFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
-import {getWorkloads, isSameResource} from '../pods/workloads.ts';
-import type {Detector} from '../types.ts';
+import {buildChartFix, buildReapplyFix, createCause, formatNames, formatResource, observe} from '../../causes/cause.ts';
+import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
+import type {Detector} from '../../causes/types.ts';
 
 type Variable = {readonly container: string; readonly name: string};
 

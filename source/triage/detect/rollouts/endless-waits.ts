@@ -23,11 +23,11 @@ import {
 } from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Workload} from '../../types.ts';
-import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../cause.ts';
-import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../../recommend/hooks.ts';
+import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../../causes/cause.ts';
+import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/blocked-hooks.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	const service = listAwaitedServices(workload).find(

@@ -1,13 +1,13 @@
 /** Errors from creating a resource that only make sense next to the failed revision's manifest. */
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getTargetNamespace} from '../../../release/history/identity.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
-import {getLatestRelease, offerRetry, offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
+import {getLatestRelease, offerRetry, offerValueEdit} from '../../options/upgrade-options.ts';
 import {getHelmError} from '../../resources/lookup.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
-import {buildChartFix, buildFix, createCause, formatResource, observe} from '../cause.ts';
-import type {Cause, Detector} from '../types.ts';
+import {buildChartFix, buildFix, createCause, formatResource, observe} from '../../causes/cause.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 const impact = {level: 'blocked', summary: 'Helm stopped before it had created all resources.'} as const;
 const symptoms = ['no-deployed-release', 'failed-but-serving', 'object-invalid'] as const;

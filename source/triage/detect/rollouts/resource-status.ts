@@ -9,14 +9,14 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
-import {offerRetry} from '../../recommend/upgrade-options.ts';
+import {offerRetry} from '../../options/upgrade-options.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {buildPatchFix, createCause, formatResource, observe, suspect} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
+import {buildPatchFix, createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
-import {listLiveResources} from '../pods/workloads.ts';
-import type {Cause} from '../types.ts';
+import {listLiveResources} from '../../facts/workloads.ts';
+import type {Cause} from '../../causes/types.ts';
 
 const servingKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Ingress']);
 

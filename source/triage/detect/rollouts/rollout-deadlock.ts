@@ -12,13 +12,13 @@ import {
 } from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {findValueKey, offerUpgrade, offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {findValueKey, offerUpgrade, offerValueEdit} from '../../options/upgrade-options.ts';
 import {getHelmError, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
-import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../cause.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../../causes/cause.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 /** The fields that decide whether a new pod fits where an old one runs. */
 function getPlacement(pod: ApiObject): unknown {

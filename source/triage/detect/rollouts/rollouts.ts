@@ -16,8 +16,8 @@ import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/o
 import {getOrdinal, getPartition, isBelowPartition} from '../../../kubernetes/workloads.ts';
 import {formatCount} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand, buildTriageCommand} from '../../recommend/options.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand, buildTriageCommand} from '../../options/options.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
 	findStored,
 	findWorkload,
@@ -38,8 +38,8 @@ import {
 	formatResource,
 	observe,
 	suspect,
-} from '../cause.ts';
-import type {Cause, Detector} from '../types.ts';
+} from '../../causes/cause.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 /** `pods` are the active pods, highest ordinal first. */
 type Rollout = ReleaseResource & Pick<Workload, 'health'> & {readonly pods: readonly ApiObject[]};

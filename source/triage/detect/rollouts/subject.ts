@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectConfigurationChanges} from './configuration.ts';
 import {detectOutdatedCrds} from './crds.ts';
 import {detectErasedEnv, detectRejectedDuplicateEnv} from './duplicate-env.ts';

@@ -10,8 +10,8 @@ import {
 import {findCondition, getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand} from '../../recommend/options.ts';
-import {offerValueEdit} from '../../recommend/upgrade-options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
+import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {findLive, isPastGracePeriod, listLive, listWarnings} from '../../resources/lookup.ts';
 import {listClaimNames, type LiveResource} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
@@ -29,9 +29,9 @@ import {
 	quoteEvent,
 	suspect,
 	toReference,
-} from '../cause.ts';
-import {getWorkloads} from '../pods/workloads.ts';
-import type {Cause, Detector} from '../types.ts';
+} from '../../causes/cause.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 
 type Claim = LiveResource & {readonly users: readonly Workload[]};
 

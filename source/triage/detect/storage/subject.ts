@@ -1,4 +1,4 @@
-import type {Subject} from '../types.ts';
+import type {Subject} from '../../causes/types.ts';
 import {detectStorageProblems} from './storage.ts';
 
 export const storage: Subject = {detectors: [detectStorageProblems]};

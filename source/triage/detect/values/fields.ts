@@ -1,7 +1,7 @@
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import type {FieldChange} from '../../../values/fields.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
-import type {Cause} from '../types.ts';
+import type {Cause} from '../../causes/types.ts';
 
 const isInside = (path: string, parent: string): boolean =>
 	path.startsWith(parent) && ['', '.', '['].includes(path.charAt(parent.length));

@@ -1,66 +1,21 @@
 /** Helm accepts values that no template reads, so a misspelled, misplaced or renamed key silently has no effect. */
 import {limitItems} from '../../../diff/condense.ts';
-import {isUninstallStatus} from '../../../release/history/status.ts';
-import type {History} from '../../../release/history/types.ts';
-import {lookupField} from '../../../shared/field-path.ts';
-import {isJsonEqual, isList} from '../../../shared/json.ts';
+import {isJsonEqual} from '../../../shared/json.ts';
 import {describeFieldChange} from '../../../values/fields.ts';
-import {
-	describeIgnoredValue,
-	findSuspects,
-	isReportable,
-	type IgnoredValue,
-	type ValuesSubject,
-} from '../../../values/ignored.ts';
-import {formatValuePath} from '../../../values/paths.ts';
-import {createValuesSubject} from '../../../values/revisions.ts';
-import {buildRollbackOption} from '../../recommend/options.ts';
-import {findTrial, getLatestRelease, offerAssignments} from '../../recommend/upgrade-options.ts';
+import {describeIgnoredValue, type IgnoredValue} from '../../../values/ignored.ts';
+import {buildRollbackOption} from '../../options/options.ts';
+import {findTrial} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
-import {buildChartFix, createCause, formatNames, formatResource} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Cause, PodFailure} from '../types.ts';
+import {buildChartFix, createCause, formatResource} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {Cause, PodFailure} from '../../causes/types.ts';
 import {touchesFailure} from './fields.ts';
+import {getValuesSubject, formatKeys, offerCorrection} from '../../options/value-corrections.ts';
 
 const maxListedValues = 12;
 
-const staticChecks = new WeakMap<History, ValuesSubject & {readonly suspects: readonly IgnoredValue[]}>();
-
-/** Returns the latest revision with the result of the static check, or null if it is unreadable or uninstalled. */
-export function getValuesSubject(facts: Facts): (ValuesSubject & {readonly suspects: readonly IgnoredValue[]}) | null {
-	const release = getLatestRelease(facts);
-	if (release !== null && !isUninstallStatus(release.status) && !staticChecks.has(facts.history)) {
-		const subject = createValuesSubject(facts.history, release);
-		staticChecks.set(facts.history, {
-			...subject,
-			suspects: findSuspects(subject).filter(item => isReportable(item)),
-		});
-	}
-
-	return staticChecks.get(facts.history) ?? null;
-}
-
 const listIgnoredValues = (facts: Facts): readonly IgnoredValue[] =>
 	facts.values?.ignored ?? getValuesSubject(facts)?.suspects ?? [];
-
-const formatKeys = (values: ReadonlyArray<Pick<IgnoredValue, 'path'>>): string =>
-	formatNames(values.map(({path}) => formatValuePath(path)));
-
-/** Offers to supply values under their intended keys. Returns null if that would change nothing. */
-function offerCorrection(facts: Facts, ignored: readonly IgnoredValue[]): Option | null {
-	const release = getLatestRelease(facts)!;
-	const moves = ignored.flatMap(({path: source, intended, value}) => {
-		if (intended === null || lookupField(release.config, intended.path) !== null) {
-			return [];
-		}
-
-		const current = lookupField(release.chartValues, intended.path)?.value ?? null;
-		const wanted = isList(value) && value.length === 1 && typeof current !== 'object' ? value[0]! : value;
-		return isJsonEqual(current, wanted) ? [] : [{source, path: intended.path, value: wanted}];
-	});
-	const title = `Set ${formatKeys(moves)} instead of ${formatKeys(moves.map(({source}) => ({path: source})))}`;
-	return moves.length === 0 ? null : offerAssignments(facts, title, moves);
-}
 
 /** Offers to correct the ignored settings that were meant for a failing container field. */
 export function offerMisplacedValues(
@@ -71,18 +26,6 @@ export function offerMisplacedValues(
 	const ignored = listIgnoredValues(facts).filter(({intended}) => intended?.path.some(key => fields.has(key)));
 	return ignored.length === 0 ? null : offerCorrection(facts, ignored);
 }
-
-const maxSeparateCorrections = 4;
-
-/** The corrections to render: those that the findings offer, and single ones, to see which explains a failure. */
-export const listCorrections = (facts: Facts, ignored: readonly IgnoredValue[]): readonly Option[] =>
-	[
-		...Map.groupBy(ignored, ({changes}) => changes.length > 0).values(),
-		...ignored
-			.filter(({intended}) => intended !== null)
-			.slice(0, maxSeparateCorrections)
-			.map(item => [item]),
-	].flatMap(group => offerCorrection(facts, group) ?? []);
 
 /** Whether correcting a value changes a field that can cause the failure. */
 function explainsFailure(facts: Facts, ignored: IgnoredValue, failure: Cause): boolean {

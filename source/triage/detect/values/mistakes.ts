@@ -16,14 +16,14 @@ import {
 	type ValueMistake,
 } from '../../../values/mistakes.ts';
 import {formatValuePath, listLeaves, type Assignment} from '../../../values/paths.ts';
-import {findTrial, getLatestRelease, offerAssignments} from '../../recommend/upgrade-options.ts';
+import {findTrial, getLatestRelease, offerAssignments} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
-import {buildChartFix, createCause} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Cause, Detector} from '../types.ts';
+import {buildChartFix, createCause} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import type {ValuesSubject} from '../../../values/ignored.ts';
 import {touchesFailure} from './fields.ts';
-import {getValuesSubject} from './ignored-values.ts';
+import {getValuesSubject} from '../../options/value-corrections.ts';
 
 const rejectionSymptoms = [
 	'object-invalid',

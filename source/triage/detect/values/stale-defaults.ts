@@ -3,11 +3,11 @@ import {lookupField} from '../../../shared/field-path.ts';
 import {isJsonSuperset} from '../../../shared/json.ts';
 import {formatValuePath, listLeaves} from '../../../values/paths.ts';
 import {findDefaultsOrigin} from '../../../values/revisions.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
-import {createCause} from '../cause.ts';
-import {createEvidence} from '../evidence.ts';
-import type {Detector} from '../types.ts';
-import {getValuesSubject} from './ignored-values.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
+import {createCause} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import type {Detector} from '../../causes/types.ts';
+import {getValuesSubject} from '../../options/value-corrections.ts';
 
 const hasVersion = (text: string, version: string | null): boolean =>
 	text.match(/\d+(?:\.\d+)*/gu)?.includes(/\d+(?:\.\d+)*/u.exec(version ?? '')?.[0] ?? '') ?? false;

@@ -1,6 +1,7 @@
 import {collectRenderedValues} from '../../collect/values.ts';
-import type {Subject} from '../types.ts';
-import {getValuesSubject, traceIgnoredValues} from './ignored-values.ts';
+import type {Subject} from '../../causes/types.ts';
+import {getValuesSubject} from '../../options/value-corrections.ts';
+import {traceIgnoredValues} from './ignored-values.ts';
 import {detectRejectedTypes, traceValueMistakes} from './mistakes.ts';
 import {detectStaleDefaults} from './stale-defaults.ts';
 import {detectValuesLost} from './values-lost.ts';

@@ -9,8 +9,8 @@ import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../shared/js
 import {parseTimestamp} from '../../../shared/time.ts';
 import {findSuspects, isReportable} from '../../../values/ignored.ts';
 import {listLeaves, overlaps, type ValuePath} from '../../../values/paths.ts';
-import {buildRollbackOption} from '../../recommend/options.ts';
-import {offerUpgrade} from '../../recommend/upgrade-options.ts';
+import {buildRollbackOption} from '../../options/options.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
 import {
 	findLastUpgrade,
 	getReleaseResources,
@@ -19,16 +19,16 @@ import {
 	type RevisionPair,
 } from '../../revisions.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {reportState} from '../cause.ts';
+import {reportState} from '../../causes/cause.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
 	summarizeDescription,
-} from '../evidence.ts';
+} from '../../causes/evidence.ts';
 import {isAbout} from '../operations/rolled-back.ts';
-import type {Detector} from '../types.ts';
+import type {Detector} from '../../causes/types.ts';
 
 /** A user-supplied value that a later revision no longer sets. It may be secret. */
 type LostValue = {

@@ -2,7 +2,7 @@ import type {AuditEntry} from '../../../audit/entries.ts';
 import type {SequenceRequest} from '../../../drift/inspect-sequence.ts';
 import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
-import {lockWatchProgressPrefix} from '../../../triage/detect/locks/activity.ts';
+import {lockWatchProgressPrefix} from '../../../triage/facts/locks/activity.ts';
 import type {ValuesAnnotations} from '../../../values/inspect.ts';
 import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';

@@ -1,7 +1,7 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {parseOptionRequest} from '../../../actions/arguments.ts';
 import {quoteCommand} from '../../../helm/command.ts';
-import type {RepairSuggestion} from '../../../triage/recommend/repairs/offer.ts';
+import type {RepairSuggestion} from '../../../triage/detect/records/repairs/offer.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {Intent, LockOverride} from '../../state/intent.ts';

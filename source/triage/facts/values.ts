@@ -1,6 +1,6 @@
-import type {ValuesCheck} from '../../../values/collect.ts';
-import type {Outcome} from '../../../values/experiment.ts';
-import type {FieldChange} from '../../../values/fields.ts';
+import type {ValuesCheck} from '../../values/collect.ts';
+import type {Outcome} from '../../values/experiment.ts';
+import type {FieldChange} from '../../values/fields.ts';
 
 type RenderedValues = ValuesCheck & {
 	/** The fields that each value sets, for the values that the latest revision changed. */

@@ -1,14 +1,14 @@
 /** Gets an upgrade past an immutable field by deleting the resource, where that loses no data. */
 import {isDeepStrictEqual} from 'node:util';
-import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
-import type {Revision} from '../../release/history/types.ts';
-import {buildFix, formatKubectlTarget, formatNames, formatResource, toReference} from '../detect/cause.ts';
-import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import {listManifestResources, listReleaseResources, type ReleaseResource} from '../resources/lookup.ts';
-import {isRollback} from '../revisions.ts';
-import type {Facts, Option, ResourceReference} from '../types.ts';
-import {buildKubectlCommand} from './options.ts';
-import {offerUpgrade} from './upgrade-options.ts';
+import {getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import type {Revision} from '../../../release/history/types.ts';
+import {buildFix, formatKubectlTarget, formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import {getForeignOwnedResources} from '../foreign-resources.ts';
+import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import {isRollback} from '../../revisions.ts';
+import type {Facts, Option, ResourceReference} from '../../types.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
+import {offerUpgrade} from '../../options/upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
 

@@ -1,18 +1,18 @@
-import {buildAuditEntries, formatAuditResult} from '../../audit/entries.ts';
-import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
-import type {ResourceLookup} from '../../kubernetes/types.ts';
-import {getTargetNamespace} from '../../release/history/identity.ts';
-import {getLastRevision} from '../../release/history/revisions.ts';
-import type {History} from '../../release/history/types.ts';
-import {createCachedSession} from '../../session/cache.ts';
-import {readReleaseJournal} from '../../session/journal.ts';
-import {readStoredManifest} from '../../session/stored-objects.ts';
-import type {Session} from '../../session/types.ts';
-import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
-import {fail, ok, toKnown, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {triageRelease, type TriagedRelease, type TriageQuery} from './facts.ts';
-import {compareSamples, lockWatchProgressPrefix} from '../detect/locks/activity.ts';
-import type {ActivitySample, SampleComparison, SampledObject} from '../detect/locks/types.ts';
+import {buildAuditEntries, formatAuditResult} from '../audit/entries.ts';
+import {parseLiveObjectMetadata} from '../kubernetes/object-metadata.ts';
+import type {ResourceLookup} from '../kubernetes/types.ts';
+import {getTargetNamespace} from '../release/history/identity.ts';
+import {getLastRevision} from '../release/history/revisions.ts';
+import type {History} from '../release/history/types.ts';
+import {createCachedSession} from '../session/cache.ts';
+import {readReleaseJournal} from '../session/journal.ts';
+import {readStoredManifest} from '../session/stored-objects.ts';
+import type {Session} from '../session/types.ts';
+import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
+import {fail, ok, toKnown, type MaybeKnown, type Result} from '../shared/result.ts';
+import {triageRelease, type TriagedRelease, type TriageQuery} from './pipeline.ts';
+import {compareSamples, lockWatchProgressPrefix} from './facts/locks/activity.ts';
+import type {ActivitySample, SampleComparison, SampledObject} from './facts/locks/types.ts';
 
 const toSampleEntry = (
 	address: string,

@@ -15,7 +15,7 @@ import {
 } from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
-import {findStartedHooks, formatHookNames} from '../detect/hooks/hook-runs.ts';
+import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;

@@ -1,5 +1,5 @@
-import {findTerminatingResources} from '../../detect/foreign-resources.ts';
-import type {Facts} from '../../types.ts';
+import {findTerminatingResources} from '../../foreign-resources.ts';
+import type {Facts} from '../../../types.ts';
 import {createRepairSuggestion, type RepairSuggestion} from './offer.ts';
 
 /** What well-known finalizers are responsible for, by name prefix, according to each project's documentation. */

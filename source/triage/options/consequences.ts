@@ -6,7 +6,7 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
-import {getWorkloads, isSameResource, listLiveResources} from '../detect/pods/workloads.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
 import {getReleaseResources} from '../revisions.ts';
 import type {Facts, Option} from '../types.ts';
 

@@ -1,3 +1,3 @@
-import type {GitOpsFacts} from '../../../gitops/types.ts';
+import type {GitOpsFacts} from '../../gitops/types.ts';
 
 export type GitOpsSubjectFacts = {readonly gitops?: GitOpsFacts};

@@ -1,7 +1,7 @@
-import type {StorageDriver} from '../../../kubernetes/object-metadata.ts';
-import {getApiGroup} from '../../../kubernetes/resource-name.ts';
-import type {Permission} from '../../../kubernetes/types.ts';
-import {getStorageResource} from '../../../release/record/storage-object.ts';
+import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
+import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import type {Permission} from '../../kubernetes/types.ts';
+import {getStorageResource} from '../../release/record/storage-object.ts';
 
 /**
  * Matches `User "ci" cannot patch resource "deployments/scale" in API group "apps" in the namespace "shop"` or `… at

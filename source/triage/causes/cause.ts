@@ -6,13 +6,8 @@ import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
-import {
-	buildKubectlCommand,
-	buildRollbackOption,
-	buildUpgradeOption,
-	type OptionCommand,
-} from '../recommend/options.ts';
-import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
+import {buildKubectlCommand, buildRollbackOption, buildUpgradeOption, type OptionCommand} from '../options/options.ts';
+import {type Evidence, type Facts, type Option, type ResourceReference, impactLevels} from '../types.ts';
 import {createEvidence} from './evidence.ts';
 import type {Cause, Detector, Suspect} from './types.ts';
 
@@ -198,3 +193,6 @@ export function buildReapplyFix(facts: Facts): Option {
 	const to = getLastRevision(facts.history)?.revision ?? 1;
 	return {...buildRollbackOption(facts, {to, risk: 'medium', warning: null}), title: `Apply revision ${to} again`};
 }
+
+export const compareImpact = (a: Pick<Cause, 'impact'>, b: Pick<Cause, 'impact'>): number =>
+	impactLevels.indexOf(a.impact.level) - impactLevels.indexOf(b.impact.level);

@@ -2,7 +2,7 @@ import type {Confidence, ExplainFinding, RuleId, Severity} from '../../explain/t
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
-import type {ValueEdit} from '../recommend/upgrade-options.ts';
+import type {ValueEdit} from '../options/upgrade-options.ts';
 import type {
 	Change,
 	Evidence,

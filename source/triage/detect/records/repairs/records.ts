@@ -1,17 +1,17 @@
-import {isMisplacedRecord} from '../../../release/history/identity.ts';
+import {isMisplacedRecord} from '../../../../release/history/identity.ts';
 import {
 	getDeployedRevision,
 	getLastRevision,
 	getRevisionsVisibleToHelm,
 	getRollbackTarget,
 	isMarkedDeployed,
-} from '../../../release/history/revisions.ts';
-import {recommendRevision} from '../../../release/history/rollback-target.ts';
-import type {History, Revision} from '../../../release/history/types.ts';
-import {parseRecordName} from '../../../release/record/storage-object.ts';
-import {formatCount, formatNumberRanges} from '../../../shared/format.ts';
-import {getMatchScore} from '../../detect/live-state.ts';
-import type {Facts} from '../../types.ts';
+} from '../../../../release/history/revisions.ts';
+import {recommendRevision} from '../../../../release/history/rollback-target.ts';
+import type {History, Revision} from '../../../../release/history/types.ts';
+import {parseRecordName} from '../../../../release/record/storage-object.ts';
+import {formatCount, formatNumberRanges} from '../../../../shared/format.ts';
+import {getMatchScore} from '../../live-state.ts';
+import type {Facts} from '../../../types.ts';
 import {
 	createRepairSuggestion,
 	findMatchingRecords,

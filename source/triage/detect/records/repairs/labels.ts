@@ -1,11 +1,11 @@
-import {isMisplacedRecord} from '../../../release/history/identity.ts';
-import {isReleaseStatus} from '../../../release/history/status.ts';
-import type {Revision} from '../../../release/history/types.ts';
-import {getLastFieldManager, isHelmRecordManager} from '../../../release/history/writers.ts';
-import type {RecordMismatch} from '../../../release/record/types.ts';
-import {joinWithAnd} from '../../../shared/format.ts';
-import {getMatchScore} from '../../detect/live-state.ts';
-import type {Facts} from '../../types.ts';
+import {isMisplacedRecord} from '../../../../release/history/identity.ts';
+import {isReleaseStatus} from '../../../../release/history/status.ts';
+import type {Revision} from '../../../../release/history/types.ts';
+import {getLastFieldManager, isHelmRecordManager} from '../../../../release/history/writers.ts';
+import type {RecordMismatch} from '../../../../release/record/types.ts';
+import {joinWithAnd} from '../../../../shared/format.ts';
+import {getMatchScore} from '../../live-state.ts';
+import type {Facts} from '../../../types.ts';
 import {
 	createRepairSuggestion,
 	formatRepairRecordLabel,

@@ -1,10 +1,10 @@
-import type {Hook} from '../../../helm/types.ts';
-import {findConditionWithStatus, getResourceStatus} from '../../../kubernetes/object-fields.ts';
-import {getRevisionByNumber, getRollbackTarget} from '../../../release/history/revisions.ts';
-import type {History, Revision} from '../../../release/history/types.ts';
-import {getNonEmptyStringField, isApiObject, type JsonValue} from '../../../shared/json.ts';
-import {parseTimestamp} from '../../../shared/time.ts';
-import type {LiveHook} from '../../types.ts';
+import type {Hook} from '../../helm/types.ts';
+import {findConditionWithStatus, getResourceStatus} from '../../kubernetes/object-fields.ts';
+import {getRevisionByNumber, getRollbackTarget} from '../../release/history/revisions.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {getNonEmptyStringField, isApiObject, type JsonValue} from '../../shared/json.ts';
+import {parseTimestamp} from '../../shared/time.ts';
+import type {LiveHook} from '../types.ts';
 
 export const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
 	startedAt !== null || (phase !== '' && phase !== 'Unknown');

@@ -3,9 +3,9 @@ import {
 	hasControlCharacters,
 	validateTriageCommandTarget,
 	type FixCode,
-} from '../../../helm/command.ts';
-import type {History, Revision} from '../../../release/history/types.ts';
-import type {Facts, Risk} from '../../types.ts';
+} from '../../../../helm/command.ts';
+import type {History, Revision} from '../../../../release/history/types.ts';
+import type {Facts, Risk} from '../../../types.ts';
 
 /** Matches by revision number or by Secret or ConfigMap name. A duplicated revision has several matches. */
 export const findMatchingRecords = ({revisions}: History, name: string): readonly Revision[] =>

@@ -1,11 +1,11 @@
-import type {ObjectDrift} from '../../../drift/types.ts';
-import {indexWarnings} from '../../../health/events.ts';
-import {evaluatePods} from '../../../health/owned-pods.ts';
-import type {EvaluatedPod} from '../../../health/pods.ts';
-import {getObjectList, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
-import type {ReadFailure} from '../../../session/read-errors.ts';
-import {getStringField} from '../../../shared/json.ts';
-import type {Facts, ResourceReference, Workload} from '../../types.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
+import {indexWarnings} from '../../health/events.ts';
+import {evaluatePods} from '../../health/owned-pods.ts';
+import type {EvaluatedPod} from '../../health/pods.ts';
+import {getObjectList, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import type {ReadFailure} from '../../session/read-errors.ts';
+import {getStringField} from '../../shared/json.ts';
+import type {Facts, ResourceReference, Workload} from '../types.ts';
 
 export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
 	health.known ? (health.value.workloads ?? []) : [];
