@@ -135,7 +135,12 @@ export const GlyphProvider = GlyphContext.Provider;
 
 export const useGlyphs = (): Glyphs => useContext(GlyphContext);
 
-export type TextStyle = {readonly color?: ForegroundColorName; readonly bold?: true; readonly dimColor?: true};
+export type TextStyle = {
+	readonly color?: ForegroundColorName;
+	readonly bold?: true;
+	readonly dimColor?: true;
+	readonly inverse?: true;
+};
 
 type Palette = Readonly<Record<Tone, TextStyle>>;
 
@@ -153,6 +158,11 @@ const darkPalette: Palette = {
 	odd: {color: 'magenta'},
 	gone: {dimColor: true},
 	accent: {color: 'cyan', bold: true},
+	removed: {color: 'red'},
+	added: {color: 'green'},
+	// Reverse video uses the terminal's own background color for the text, so it suits dark and light themes.
+	removedWord: {color: 'red', inverse: true},
+	addedWord: {color: 'green', inverse: true},
 };
 
 /** Yellow and cyan are faint on white in most terminal themes. */

@@ -56,9 +56,21 @@ type LineProperties = {readonly spec: LineSpec; readonly columns: number};
 const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boolean =>
 	a.length === b.length && a.every((span, index) => span.text === b[index]!.text && span.tone === b[index]!.tone);
 
-const applyStyle = (text: string, {color, bold, dimColor}: TextStyle): string => {
+const applyStyle = (text: string, {color, bold, dimColor, inverse}: TextStyle): string => {
 	const colored = color === undefined ? text : chalk[color](text);
-	return bold ? chalk.bold(colored) : dimColor ? chalk.dim(colored) : colored;
+	return inverse ? chalk.inverse(colored) : bold ? chalk.bold(colored) : dimColor ? chalk.dim(colored) : colored;
+};
+
+/** The cursor takes the color of the worst status in its row. */
+const cursorTones: readonly Tone[] = ['bad', 'attention', 'odd', 'removed', 'added'];
+
+/** A changed word stands out from the cursor by not being reversed. */
+const styleSelectedLine = (pieces: readonly TextPiece[], palette: ReturnType<typeof usePalette>): string => {
+	const style = palette[cursorTones.find(status => pieces.some(({tone}) => tone === status)) ?? 'plain'];
+	const paint = (text: string): string => applyStyle(text, {...style, inverse: true});
+	return pieces.some(({tone}) => palette[tone].inverse)
+		? pieces.map(({text, tone}) => (palette[tone].inverse ? chalk.bold(text) : paint(text))).join('')
+		: paint(pieces.map(({text}) => text).join(''));
 };
 
 /** Ink expands tabs and places zero-width characters itself. */
@@ -85,7 +97,15 @@ export const Line = memo(
 		}
 
 		const output =
-			spec.selected === true ? chalk.inverse(plain + gap(columns - measurePieces(pieces)).text) : styled;
+			spec.selected === true
+				? styleSelectedLine(
+						[
+							...pieces.map(({text, tone}) => piece(draw(text), tone)),
+							gap(columns - measurePieces(pieces)),
+						],
+						palette,
+					)
+				: styled;
 		return needsInkLayoutPattern.test(plain) ? (
 			<Text wrap="truncate">{output}</Text>
 		) : (

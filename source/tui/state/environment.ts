@@ -45,6 +45,9 @@ const minTerminalSize: TerminalSize = {columns: 40, rows: 10};
 export const isTerminalLargeEnough = ({columns, rows}: TerminalSize): boolean =>
 	columns >= minTerminalSize.columns && rows >= minTerminalSize.rows;
 
+/** Whether a detail pane fits beside the main one. */
+export const isWideLayout = ({columns}: Pick<TerminalSize, 'columns'>): boolean => columns >= 120;
+
 /** The result of looking for the Helm binary. Both fields are null until the lookup finishes. */
 export type HelmState = {readonly found: HelmBinary | null; readonly problem: AppError | null};
 

@@ -1,5 +1,19 @@
 /** Semantic text styles. Models use these names, and the theme maps them to colors. */
-export type Tone = 'plain' | 'strong' | 'quiet' | 'bad' | 'attention' | 'fine' | 'progress' | 'odd' | 'gone' | 'accent';
+export type Tone =
+	| 'plain'
+	| 'strong'
+	| 'quiet'
+	| 'bad'
+	| 'attention'
+	| 'fine'
+	| 'progress'
+	| 'odd'
+	| 'gone'
+	| 'accent'
+	| 'removed'
+	| 'added'
+	| 'removedWord'
+	| 'addedWord';
 
 export type Glyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
 

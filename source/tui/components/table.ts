@@ -1,0 +1,77 @@
+import {safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../shared/text-layout.ts';
+import {clamp} from '../state/scroll.ts';
+import type {TableModel} from '../state/table.ts';
+import {getStatusGlyph, type Glyphs} from '../theme.ts';
+import {fitQualifiedName, gap, piece, type LineSpec, type SafeModel, type TextPiece} from './span.ts';
+
+type Table = SafeModel<TableModel>;
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+
+/** Returns the width of each column, or 0 for a hidden one. Columns shrink from right to left. */
+function allocateColumns({columns, rows}: Table, available: number, spacing: number): readonly number[] {
+	const cellRows = rows.filter(({note}) => note === undefined);
+	const natural = columns.map(({title, width, max = Infinity}, index) =>
+		Math.max(
+			getDisplayWidth(title),
+			Math.min(width ?? Math.max(0, ...cellRows.map(({cells}) => getDisplayWidth(cells[index]!.text))), max),
+		),
+	);
+	const widths = columns.map(({isOptional}, index) => (isOptional === true ? 0 : natural[index]!));
+	const getExcess = (sizes: readonly number[]): number =>
+		sum(sizes.map(size => (size === 0 ? 0 : size + spacing))) - spacing - available;
+	// Reserving the full comfortable width keeps optional columns from coming and going while the table scrolls.
+	let spare = -getExcess(widths.map((width, index) => columns[index]!.comfortable ?? width));
+	for (const [index, {isOptional}] of columns.entries()) {
+		if (isOptional === true) {
+			spare -= natural[index]! + spacing;
+			widths[index] = spare < 0 ? 0 : natural[index]!;
+		}
+	}
+
+	for (const limit of ['comfortable', 'min'] as const) {
+		for (const [index, column] of [...columns.entries()].toReversed()) {
+			const width = widths[index]!;
+			widths[index] = width - clamp(getExcess(widths), 0, Math.max(width - (column[limit] ?? width), 0));
+		}
+	}
+
+	return widths;
+}
+
+function fitCell(text: SafeText, kind: Table['columns'][number]['kind'], width: number): SafeText {
+	const slash = kind === 'qualified' ? text.indexOf('/') : -1;
+	return slash === -1
+		? fitToWidth(kind === 'name' ? truncateMiddle(text, width) : text, width, kind === 'number' ? 'right' : 'left')
+		: fitQualifiedName(sliceSafeText(text, 0, slash), sliceSafeText(text, slash + 1), width);
+}
+
+/** Returns the header, followed by one line per row. */
+export function renderTable(table: Table, columns: number, glyphs: Glyphs): [LineSpec, ...LineSpec[]] {
+	const iconWidth = table.rows.some(({glyph}) => glyph !== undefined) ? glyphs.statusWidth + 1 : 0;
+	const hasMarks = iconWidth === 0 || table.rows.some(({marked}) => marked === true);
+	const gutter = (hasMarks ? 2 : 1) + iconWidth;
+	const spacing = columns < 72 ? 1 : 2;
+	const widths = allocateColumns(table, columns - gutter - 1, spacing);
+	const renderCells = (cells: readonly TextPiece[]): TextPiece[] =>
+		cells
+			.flatMap(({text, tone}, index) =>
+				widths[index] === 0
+					? []
+					: [gap(spacing), piece(fitCell(text, table.columns[index]!.kind, widths[index]!), tone)],
+			)
+			.slice(1);
+	return [
+		{pieces: [gap(gutter), ...renderCells(table.columns.map(({title}) => piece(title, 'quiet')))]},
+		...table.rows.map(({glyph, tone, selected, marked, note, cells}) => ({
+			...(selected !== undefined && {selected}),
+			pieces: [
+				selected === true ? piece(glyphs.cursor) : gap(1),
+				marked === true ? piece(safeLiteral('*'), 'accent') : gap(Number(hasMarks)),
+				...(glyph === undefined ? [gap(iconWidth)] : [piece(getStatusGlyph(glyph, glyphs), tone), gap(1)]),
+				...(note === undefined ? renderCells(cells) : [piece(note, tone ?? 'quiet')]),
+			],
+		})),
+	];
+}
