@@ -1,0 +1,152 @@
+/** Resolves the references between resources. Edges are computed on first use, so building a graph is cheap. */
+import {getLabels, getNamespace, getPodTemplate, getUid, mapAt, textAt} from '../kubernetes/fields.ts';
+import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import {getOwnField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {referenceKinds, type ReferenceKind} from './reference-kinds.ts';
+import type {Edge, NodeName, ObjectPath, Reference, ReferenceType, ResourceGraph} from './types.ts';
+
+/** What was read besides the objects. By default nothing was, so a reference to anything else is unknown. */
+type Coverage = {
+	readonly isAbsent?: (name: NodeName) => boolean;
+	readonly isListed?: (kind: string, namespace: string | null) => boolean;
+};
+
+const kindsByType = Map.groupBy(referenceKinds, ({type}) => type);
+
+/** Follows a path such as `spec.rules[].backendRefs[]` to every mapping that it reaches. */
+function findSources(value: unknown, steps: readonly string[], path: ObjectPath): Array<[ApiObject, ObjectPath]> {
+	const [step, ...rest] = steps;
+	if (step === undefined) {
+		return isApiObject(value) ? [[value, path]] : [];
+	}
+
+	const key = step.replace('[]', '');
+	const child = getOwnField(value, key);
+	if (key === step) {
+		return child === null ? [] : findSources(child, rest, [...path, key]);
+	}
+
+	return Array.isArray(child) ? child.flatMap((item, index) => findSources(item, rest, [...path, key, index])) : [];
+}
+
+/** Returns the path at which the paths of a row start, or null if the row is not about this kind. */
+function findRoot(object: ApiObject, {from}: ReferenceKind): readonly string[] | null {
+	const kind = textAt(object, 'kind') ?? '';
+	if (from === 'pod') {
+		const template = kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : ['spec', 'template'];
+		return 'spec' in getPodTemplate(object) ? (kind === 'Pod' ? [] : template) : null;
+	}
+
+	return from.test(`${kind}.${getApiGroup(textAt(object, 'apiVersion') ?? '')}`) ? [] : null;
+}
+
+const isCompatible = (a: NodeName, b: NodeName): boolean =>
+	(a.namespace === null || b.namespace === null || a.namespace === b.namespace) &&
+	(!a.apiVersion || !b.apiVersion || getApiGroup(a.apiVersion) === getApiGroup(b.apiVersion));
+
+const toKey = ({kind, name}: NodeName): string => `${kind}/${name}`;
+
+/** Whether a Service's selector matches a pod or pod template. An empty selector matches nothing. */
+export function selects(service: ApiObject | null, pod: ApiObject): boolean {
+	const selector = Object.entries(mapAt(service, 'spec.selector'));
+	const labels = getLabels(pod);
+	return selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
+}
+
+/** Of two objects with the same name, the first counts. Objects from a manifest must have their namespace set. */
+export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Coverage = {}): ResourceGraph {
+	const objects: ApiObject[] = [];
+	const byName = new Map<string, ApiObject[]>();
+	const lookUp = (name: NodeName): ApiObject | undefined =>
+		byName.get(toKey(name))?.find(object => isCompatible(getLiveObjectName(object), name));
+	for (const object of input) {
+		const name = getLiveObjectName(object);
+		if (lookUp(name) === undefined) {
+			objects.push(object);
+			byName.set(toKey(name), [...(byName.get(toKey(name)) ?? []), object]);
+		}
+	}
+
+	const byKind = Map.groupBy(objects, object => object['kind']);
+	const outgoing = new Map<ReferenceType, WeakMap<ApiObject, readonly Edge[]>>();
+	const incoming = new Map<ReferenceType, ReadonlyMap<string, ReadonlyArray<{name: NodeName; edge: Edge}>>>();
+	let podSources: ReadonlyMap<string | null, readonly ApiObject[]> | undefined;
+
+	function findTargets(from: ApiObject, to: Reference, source: ApiObject): readonly ApiObject[] | undefined {
+		if (to.name === '') {
+			podSources ??= Map.groupBy(
+				objects.filter(object => 'spec' in getPodTemplate(object)),
+				object => getNamespace(object),
+			);
+			const selected = (podSources.get(to.namespace) ?? []).filter(item => selects(from, getPodTemplate(item)));
+			return selected.length > 0 || graph.isListed('Pod', to.namespace) ? selected : undefined;
+		}
+
+		const target = graph.find(to);
+		// A name can be reused, so an owner reference is to one UID.
+		const uid = textAt(source, 'uid');
+		const isReplaced = uid !== null && (getUid(target) ?? uid) !== uid;
+		return target === undefined ? undefined : target === null || isReplaced ? [] : [target];
+	}
+
+	function listEdges(from: ApiObject, row: ReferenceKind): readonly Edge[] {
+		const {type, at, read, check, mayChange = []} = row;
+		const root = findRoot(from, row);
+		const sources = root === null ? [] : at.flatMap(path => findSources(from, [...root, ...path.split('.')], []));
+		return sources.flatMap(([source, path]) =>
+			[read(source, from, graph) ?? []].flat().map((reference): Edge => {
+				const to = {namespace: getNamespace(from), ...reference};
+				const targets = findTargets(from, to, source);
+				const problem = targets?.length === 0 ? 'missing' : targets && check?.({from, to, source, targets});
+				const state = targets === undefined ? 'unknown' : problem ? 'broken' : 'resolved';
+				return {
+					type,
+					from,
+					to,
+					path,
+					source,
+					targets: targets ?? [],
+					state,
+					problem: problem ?? null,
+					mayChange,
+				};
+			}),
+		);
+	}
+
+	function getOutgoing(object: ApiObject, type: ReferenceType): readonly Edge[] {
+		const cache = outgoing.get(type) ?? new WeakMap<ApiObject, readonly Edge[]>();
+		const edges = cache.get(object) ?? kindsByType.get(type)!.flatMap(row => listEdges(object, row));
+		outgoing.set(type, cache.set(object, edges));
+		return edges;
+	}
+
+	function getIncoming(target: NodeName, type: ReferenceType): readonly Edge[] {
+		const listEnds = (edge: Edge) =>
+			(edge.to.name === '' ? edge.targets.map(item => getLiveObjectName(item)) : [edge.to]).map(name => ({
+				name,
+				edge,
+			}));
+		const index =
+			incoming.get(type) ??
+			Map.groupBy(
+				objects.flatMap(object => getOutgoing(object, type)).flatMap(edge => listEnds(edge)),
+				({name}) => toKey(name),
+			);
+		incoming.set(type, index);
+		return (index.get(toKey(target)) ?? []).filter(({name}) => isCompatible(name, target)).map(({edge}) => edge);
+	}
+
+	const graph: ResourceGraph = {
+		objects,
+		find: name =>
+			lookUp(name) ?? (graph.isListed(name.kind, name.namespace) || isAbsent?.(name) ? null : undefined),
+		list: (kind, namespace = null) =>
+			(byKind.get(kind) ?? []).filter(object => namespace === null || getNamespace(object) === namespace),
+		isListed: (kind, namespace = null) => isListed?.(kind, namespace) ?? false,
+		edgesFrom: (object, ...types) =>
+			(types.length > 0 ? types : [...kindsByType.keys()]).flatMap(type => getOutgoing(object, type)),
+		edgesTo: (name, ...types) => types.flatMap(type => getIncoming(name, type)),
+	};
+	return graph;
+}
