@@ -91,11 +91,21 @@ export const findClosingQuote = (text: string, start: number, opener: string): n
 };
 
 /** Matches the separator in `name: value`, `"name": value`, `name = value` and `name => value`. */
-const assignmentSeparatorPattern = /\\{0,7}["'`]?\]?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/uy;
+const assignmentSeparatorPattern =
+	/\\{0,7}["'`]?(?:\]|>>)?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/uy;
 /** Matches the verb in `your password is hunter2`. */
 const proseSeparatorPattern = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S*\d)/uy;
 /** Matches the space in a config directive such as `password "value"`. */
 const directiveSeparatorPattern = /[\t ]{1,20}(?=["']?[^\s"']{3,200}["']?;?[\t ]{0,20}(?:\r?\n|$))/uy;
+/** Matches the comma in an Erlang or Elixir tuple, `{password, "value"}`, or in a Python pair. */
+const tupleSeparatorPattern = /\\{0,7}["']?(?:>>)?, ?(?=(?:<<|b|~c)?\\{0,7}["'][^\n"']{1,500}["'](?:>>)?[)}])/uy;
+const tupleStartPattern = /(?:\{|(?<![\w\])])\()(?::|(?:<<|b)?\\{0,7}["'])?$/u;
+/**
+ * Matches what languages print between a separator and a string: `Some(`, `<<`, `b` or `[]string{`. Calls such as
+ * `getenv("NAME")` and `ENV["NAME"]` contain a name instead.
+ */
+const stringWrapperPattern =
+	/(?:[A-Z][a-z]\w{0,30}\(|<<|\[\]\w{1,20}\{|string\(\d+\) |~c|[&@bu]){1,3}(?=\\{0,7}["'])|\[(?=(?:b|<<)["'])(?:b|<<)/uy;
 const shellDefaultSeparatorPattern = /:?[\-=]/uy;
 /** Matches the gap in `"name": "DB_PASSWORD", "value": "…"`, including its YAML, XML attribute and Go struct forms. */
 const nameValueSeparatorPattern = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/uy;
@@ -164,8 +174,11 @@ export const findValueStart = (text: string, name: KeyMatch): ValueStart => {
 	}
 
 	const likelyStart = findFirstMatchEnd([assignmentSeparatorPattern, proseSeparatorPattern], text, name.end);
-	if (likelyStart !== -1) {
-		return createLikelyValueStart(likelyStart);
+	const isTuple = tupleStartPattern.test(text.slice(Math.max(0, name.start - 12), name.start));
+	const start = likelyStart === -1 && isTuple ? findMatchEnd(tupleSeparatorPattern, text, name.end) : likelyStart;
+	if (start !== -1) {
+		const unwrapped = findMatchEnd(stringWrapperPattern, text, start);
+		return unwrapped === -1 ? createLikelyValueStart(start) : createDefiniteValueStart(unwrapped);
 	}
 
 	return text[name.start] === '-'

@@ -123,6 +123,22 @@ const collectionStartPattern = /[\[\{](?:[\s"'\[\\\]\{\}]|[\w\-.]+\s*[,:=]|$)|\[
 /** A stricter version for use directly after `=`, where a scalar may start with a bracket. */
 const strictCollectionStartPattern = /[\[\{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/uy;
 
+/** Matches a single unquoted value in brackets, as in Go's `map[Key:[value]]` and Java's `Optional[value]`. */
+const bracketedValuePattern =
+	/(?<open>(?:Some|Optional(?:\.of)?)[([]|\[)(?<value>[^\s"'()[\]{},\\][^\n"'()[\]{},]{0,500})[)\]](?![^\s"'),.;\\\]}])/uy;
+
+const readBracketedValue = (text: string, start: number): AssignedValue | null => {
+	bracketedValuePattern.lastIndex = start;
+	const {open = '', value} = bracketedValuePattern.exec(text)?.groups ?? {};
+	const from = start + open.length;
+	return value === undefined ||
+		isProse(value) ||
+		value.includes(': ') ||
+		credentialStatusWords.has(value.toLowerCase())
+		? null
+		: {start: from, end: from + value.length, syntax: 'quoted'};
+};
+
 type AssignmentContext = {
 	/** The offset of the name. */
 	readonly name: number;
@@ -162,6 +178,11 @@ const readAssignedValue = (
 	const quote = openingQuotePattern.exec(text)?.[0];
 	if (quote !== undefined) {
 		return readAssignedQuotedValue(text, start, quote, isLineStart);
+	}
+
+	const bracketed = readBracketedValue(text, start);
+	if (bracketed !== null) {
+		return bracketed;
 	}
 
 	const collectionPattern = text[start - 1] === '=' ? strictCollectionStartPattern : collectionStartPattern;

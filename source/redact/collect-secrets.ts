@@ -8,12 +8,14 @@ import {
 	decodeBase64Text,
 	formatAllowlistField,
 	hasOnlyPlainWords,
+	isHostAndPort,
 	isNumericText,
 	isPlainLink,
 	isPrintableText,
 	isToggleValue,
 } from './plain-values.ts';
 import {getKeySensitivity, parseWordSet} from './secret-names.ts';
+import {isPassword, listSecretParts} from './secret-parts.ts';
 import {findPemBlocks} from './token-formats.ts';
 import {
 	buildJsonTree,
@@ -65,7 +67,12 @@ export const extractNestedSecrets = (secret: string): readonly string[] => [
 ];
 
 /** The secrets to redact wherever they appear, and the names that must stay readable. */
-export type SecretsAndNames = {readonly secrets: readonly string[]; readonly names: readonly string[]};
+export type SecretsAndNames = {
+	readonly secrets: readonly string[];
+	/** The secrets from a Secret's data that are redacted even if they are short. */
+	readonly passwords?: readonly string[];
+	readonly names: readonly string[];
+};
 
 const referenceKeys = parseWordSet(
 	'secretName configMapName claimName serviceAccountName serviceAccount existingSecret existingClaim ' +
@@ -93,6 +100,7 @@ const isNotPlainWord = (value: string): boolean => !/^\p{Letter}{1,15}$/u.test(v
 
 export function collectSecretsAndNames(tree: DocumentNode, isKept: (name: string) => boolean): SecretsAndNames {
 	const secrets: string[] = [];
+	const passwords: string[] = [];
 	const names: string[] = [];
 	for (const [leaf, location] of walkScalars(tree, createRootLocation())) {
 		if (isResourceNameField(location)) {
@@ -113,18 +121,25 @@ export function collectSecretsAndNames(tree: DocumentNode, isKept: (name: string
 			location,
 			name => name === formatAllowlistField('key', leaf.text) && isKept(name),
 		);
-		if (verdict.act === 'hide') {
-			secrets.push(
-				...[verdict.secret].filter(secret => verdict.why === 'data' || isNotPlainWord(secret)),
-				...extractNestedSecrets(verdict.secret).filter(isNotPlainWord),
+		if (verdict.act === 'hide' && verdict.why === 'data') {
+			const parts = listSecretParts(verdict.secret);
+			const nested = extractNestedSecrets(verdict.secret).filter(isNotPlainWord);
+			secrets.push(verdict.secret, ...nested, ...parts.map(({text}) => text));
+			passwords.push(
+				...[{key, text: verdict.secret.trim()}, ...parts]
+					.filter(part => isPassword(part))
+					.map(({text}) => text),
+				...findUrlCredentials(verdict.secret).map(({secret}) => secret),
 			);
+		} else if (verdict.act === 'hide') {
+			secrets.push(...[verdict.secret, ...extractNestedSecrets(verdict.secret)].filter(isNotPlainWord));
 		} else if (verdict.act === 'text') {
 			const found = extractSecretsFromText(leaf.text);
 			secrets.push(...found.filter(isNotPlainWord));
 		}
 	}
 
-	return {secrets, names};
+	return {secrets, passwords, names};
 }
 
 type SecretOnlyValue = {
@@ -138,7 +153,6 @@ type SecretOnlyValue = {
 const minEmbeddedLength = 4;
 
 const secretKindFieldPattern = /kind["']?\s*:\s*["']?Secret\b/u;
-const hostAndPortPattern = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/u;
 
 /** Undoes the indentation and line folding of `indent` and `toYaml`. */
 const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gu, ' ').trim();
@@ -214,7 +228,7 @@ const isPublicLink = (text: string, {path}: NodeLocation): boolean =>
 		/docs|documentation|runbook|dashboard|homepage|link/iu.test(path.at(-1) ?? ''));
 
 const isDistinctive = (text: string): boolean =>
-	!hostAndPortPattern.test(text) &&
+	!isHostAndPort(text) &&
 	(text.length >= 16 || (text.length >= 8 && !hasOnlyPlainWords(text) && !isNumericText(text)));
 
 const listCandidateValues = (values: JsonValue): SecretOnlyValue[] =>

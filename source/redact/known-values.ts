@@ -60,12 +60,15 @@ const wellKnownValues: ReadonlySet<string> = parseWordSet(`
 	localhost 127.0.0.1 0.0.0.0 localhost.localdomain password username postgres postgresql rabbitmq database production development disabled internal external standard
 	readonly readwrite administrator anonymous required verify-full verify-ca application kubernetes cluster.local svc.cluster.local us-east-1 us-west-2 eu-west-1
 	eu-central-1 metadata template deployment configmap ifnotpresent clusterip registry docker.io https://index.docker.io/v1/
+	admin root user guest test demo pass secret token default example dummy unused empty local redis mysql mariadb mongo mongodb elastic grafana minio kafka
+	error failed ready pending running unknown warning info debug helm chart release deploy service
 `);
 
 const isWellKnownValue = (value: string): boolean => wellKnownValues.has(value.toLowerCase());
 
-/** Shorter secrets are masked only in the field that defines them, not wherever they occur. */
+/** Shorter secrets are masked only in the field that defines them, unless they are passwords. */
 const minIndexedSecretLength = 8;
+const minPasswordLength = 4;
 
 /** A prefix of this length counts as a match, so that truncated secrets are found too. */
 const minTruncatedMatchLength = 64;
@@ -74,6 +77,8 @@ const minTruncatedMatchLength = 64;
 export type SecretIndex = {
 	/** Adds a secret. Returns true if it was new. */
 	readonly add: (secret: string) => boolean;
+	/** Adds a secret that is too short for `add`, and is found only as a whole word. Returns true if it was new. */
+	readonly addPassword: (password: string) => boolean;
 	/** Maps any encoding of a known secret back to that secret. Other text is only trimmed. */
 	readonly canonical: (text: string) => string;
 	/** Finds all known secrets. The running time depends on the text's length and barely on the number of secrets. */
@@ -121,10 +126,38 @@ const measureCommonPrefix = (text: string, start: number, encoding: string): num
 	return length;
 };
 
+/** A hyphen, dot or underscore joins words to a name. */
+const buildWholeWordPattern = (words: Iterable<string>): RegExp => {
+	const alternatives = [...words]
+		.toSorted((a, b) => b.length - a.length)
+		.map(word => word.replaceAll(/[$()*+.?[\\\]^{|}]/gu, String.raw`\$&`));
+	const character = String.raw`[\p{Letter}\d]`;
+	return new RegExp(
+		String.raw`(?:(?<!${character}[-._]?)|(?<=\\[nrt]))(?:${alternatives.join('|')})(?![-._]?${character})`,
+		'gu',
+	);
+};
+
 export const createSecretIndex = (): SecretIndex => {
 	const encodings = new Map<string, EncodedSecret>();
 	const encodingsByPrefix = new Map<string, EncodedSecret[]>();
 	const buckets = new Uint8Array(prefixBucketCount);
+
+	const passwords = new Set<string>();
+	let passwordPattern: RegExp | null = null;
+
+	const findPasswords = (text: string): SecretSpan[] => {
+		if (passwords.size === 0) {
+			return [];
+		}
+
+		passwordPattern ??= buildWholeWordPattern(passwords);
+		return Array.from(text.matchAll(passwordPattern), ({0: secret, index}) => ({
+			start: index,
+			end: index + secret.length,
+			secret,
+		})).filter(({secret, end}) => !(/^[a-z]+$/u.test(secret) && isKeyOrScheme(text, end)));
+	};
 
 	const addEncoding = (text: string, secret: string, encoded: boolean): void => {
 		if (text.length < minIndexedSecretLength || encodings.has(text)) {
@@ -188,12 +221,22 @@ export const createSecretIndex = (): SecretIndex => {
 
 			return true;
 		},
+		addPassword(password) {
+			const isShort = password.length >= minPasswordLength && password.length < minIndexedSecretLength;
+			if (!isShort || passwords.has(password) || isWellKnownValue(password)) {
+				return false;
+			}
+
+			passwords.add(password);
+			passwordPattern = null;
+			return true;
+		},
 		canonical(text) {
 			const trimmed = text.trim();
 			return encodings.get(trimmed)?.secret ?? encodings.get(stripBase64Padding(trimmed))?.secret ?? trimmed;
 		},
 		find(text) {
-			const spans: SecretSpan[] = [];
+			const spans = findPasswords(text);
 			if (encodings.size === 0) {
 				return spans;
 			}

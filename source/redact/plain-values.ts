@@ -155,7 +155,7 @@ const placeholderPatterns: readonly RegExp[] = [
 	/^[*x•]{3,}$/iu,
 	/^[>\|][+\-]?\d?$/u,
 	/^your[\-_][\w\-]+$/iu,
-	/^[\(\[]?redacted[\)\]]?$/iu,
+	/^[\(\[]?(?:redacted|filtered|hidden|masked)[\)\]]?$/iu,
 ];
 
 /** Matches a reference to a secret store, file or environment variable by its scheme. */
@@ -207,6 +207,9 @@ export const looksLikeKeyName = (value: string): boolean =>
 	(getKeySensitivity(value) !== 'none' || keyFileNamePattern.test(value) || commonSecretKeyPattern.test(value));
 
 export const isNumericText = (value: string): boolean => /^[+\-]?\d[\d,._]*$/u.test(value);
+
+export const isHostAndPort = (value: string): boolean =>
+	/^[-0-9a-z]+(?:\.[-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/u.test(value);
 
 export const isPortNumber = (value: string): boolean => /^[1-9]\d{0,4}$/u.test(value) && Number(value) <= 65_535;
 

@@ -120,7 +120,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		}
 
 		unsynced.push(update);
-		if (update[0] === 'secret') {
+		if (update[0] === 'secret' || update[0] === 'password') {
 			cleanDocuments.clear();
 		}
 
@@ -162,19 +162,27 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		recordUpdate(['secret', secret], !fingerprintPattern.test(secret) && knownSecrets.add(secret));
 	};
 
+	const addPassword = (password: string): void => {
+		recordUpdate(['password', password], knownSecrets.addPassword(password));
+	};
+
 	const learn = (value: string): void => {
 		for (const secret of [value, ...extractNestedSecrets(value)]) {
 			addSecret(secret);
 		}
 	};
 
-	function addSecretsAndNames({secrets, names}: SecretsAndNames): void {
+	function addSecretsAndNames({secrets, passwords = [], names}: SecretsAndNames): void {
 		for (const name of names) {
 			keep(name);
 		}
 
 		for (const secret of secrets) {
 			addSecret(secret);
+		}
+
+		for (const password of passwords) {
+			addPassword(password);
 		}
 	}
 
@@ -191,7 +199,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 		);
 		const secrets = found.flatMap(entry => entry.secrets);
 		const names = found.flatMap(entry => entry.names);
-		addSecretsAndNames({secrets, names});
+		addSecretsAndNames({secrets, passwords: found.flatMap(entry => entry.passwords ?? []), names});
 		if (secrets.length === 0 && images.every(image => names.includes(image))) {
 			secretFreeDocuments.add(unversioned);
 		}
@@ -278,6 +286,7 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			apply(updates) {
 				const handlers = {
 					secret: addSecret,
+					password: addPassword,
 					secretOnly: addSecretOnly,
 					name: keep,
 					harmless: markHarmless,

@@ -100,6 +100,14 @@ export const splitKeyIntoWords: (name: string) => readonly string[] = memoizeByN
 			.match(/\p{Lowercase_Letter}+|\d+/gu) ?? [],
 );
 
+const settingNouns = parseWordSet('region zone protocol scheme sslmode db dbname project cluster email');
+
+/** Whether the key names something other than a credential, as `host`, `logLevel` and `client_id` do. */
+export function describesSetting(name: string): boolean {
+	const noun = splitKeyIntoWords(name).at(-1) ?? '';
+	return metadataKeySuffixes.has(noun) || settingNouns.has(noun);
+}
+
 const digitsOnlyPattern = /^\d+$/u;
 
 /** Drops trailing numbers and qualifiers such as `base64`, so that the key's main noun comes last. */

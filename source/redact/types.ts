@@ -4,7 +4,7 @@ import type {SafeText} from '../shared/safe-text.ts';
 
 /** One addition to a redactor's state. Applying the same updates under the same key gives an equivalent redactor. */
 export type RedactorUpdate = readonly [
-	kind: 'secret' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint',
+	kind: 'secret' | 'password' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint',
 	value: string,
 ];
 
