@@ -1,5 +1,5 @@
 /** Keeps the logs of hook pods, because Helm can delete a failed one before a diagnosis has read it. */
-import {learnPodSecrets} from '../health/logs/secrets.ts';
+import {logLimits, LogReader} from '../health/logs/reader.ts';
 import {getAllContainers, getContainerStatuses, getLabels, getName, textAt, timeAt} from '../kubernetes/fields.ts';
 import type {Revision} from '../release/history/types.ts';
 import type {ReadFailure} from '../session/read-errors.ts';
@@ -15,12 +15,11 @@ type HookContainer = {
 	exitCode: string | null;
 	lines: readonly string[];
 	isComplete: boolean;
-	/** Undefined until the redactor has learned the pod's Secrets. */
 	unreadSecrets?: readonly ReadFailure[];
 };
 
 const pollIntervalMs = 400;
-const logLimits = {lines: 15, bytes: 16_384};
+const maxReportedLines = 15;
 const maxReportedContainers = 2;
 
 function isHookPod(pod: ApiObject, {record, created}: Revision): boolean {
@@ -32,17 +31,16 @@ function isHookPod(pod: ApiObject, {record, created}: Revision): boolean {
 	);
 }
 
-async function readLog(session: Session, entry: HookContainer, signal: AbortSignal): Promise<void> {
+async function readLog(reader: LogReader, entry: HookContainer, signal: AbortSignal): Promise<void> {
 	const {pod, container, exitCode} = entry;
 	const source = {namespace: textAt(pod, 'metadata.namespace') ?? '', pod: getName(pod), container, previous: false};
-	const [log, unreadSecrets] = await Promise.all([
-		session.cluster?.log({...source, ...logLimits}, signal),
-		entry.unreadSecrets ?? learnPodSecrets(session, [pod], signal),
-	]);
-	entry.unreadSecrets = unreadSecrets;
-	entry.lines = log?.ok === true && log.value !== null && log.value.length > 0 ? log.value : entry.lines;
-	entry.isComplete =
-		exitCode !== null || (log?.ok === false && ['forbidden', 'not-found'].includes(log.problem.code));
+	const log = await reader.read({...source, ...logLimits, live: pod}, signal);
+	if (log.ok && log.value.lines !== null && log.value.lines.length > 0) {
+		entry.lines = log.value.lines.slice(-maxReportedLines);
+		entry.unreadSecrets = log.value.unreadSecrets;
+	}
+
+	entry.isComplete = exitCode !== null || (!log.ok && ['forbidden', 'not-found'].includes(log.problem.code));
 }
 
 const describeLog = ({pod, container, exitCode, lines, unreadSecrets = []}: HookContainer): Section => ({
@@ -72,9 +70,10 @@ export class HookLogs {
 
 	/** Reads the logs until the signal aborts, and reports each container that fails. */
 	async poll(session: Session, report: (text: string) => void, signal: AbortSignal): Promise<void> {
+		const reader = new LogReader(session);
 		while (!signal.aborted) {
 			const open = [...this.#containers.values()].filter(({isComplete}) => !isComplete);
-			await Promise.all(open.map(async entry => readLog(session, entry, signal)));
+			await Promise.all(open.map(async entry => readLog(reader, entry, signal)));
 			for (const entry of open.filter(({isComplete, exitCode}) => isComplete && (exitCode ?? '0') !== '0')) {
 				report(formatSection(describeLog(entry)));
 			}

@@ -1,6 +1,5 @@
 /** Chooses which container logs to read, and reads them and their Secrets in one round trip. */
 import {getLabels} from '../../kubernetes/fields.ts';
-import {parseLogLine} from '../../kubernetes/log-lines.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {Session} from '../../session/types.ts';
@@ -8,9 +7,8 @@ import {getPodSeverity} from '../containers.ts';
 import {isObsoletePod} from '../owned-pods.ts';
 import type {EvaluatedPod} from '../pods.ts';
 import type {ContainerLog, LogSource} from '../types.ts';
-import {learnPodSecrets} from './secrets.ts';
+import {logLimits, LogReader} from './reader.ts';
 
-export const logLimits = {lines: 300, bytes: 64 * 1024};
 const maxFailureLogs = 16;
 const maxSampledLogs = 32;
 const logTimeoutSeconds = 5;
@@ -79,17 +77,18 @@ function chooseSamples({address, pods}: LogCandidate, now: number): readonly Log
 type LogResponse = {readonly log: ContainerLog | null; readonly failure: ReadFailure | null};
 
 async function readLog(
-	cluster: Cluster,
-	{source, purpose, fromStart}: LogChoice,
+	reader: LogReader,
+	{source, purpose, fromStart, pod}: LogChoice,
 	signal: AbortSignal,
 ): Promise<LogResponse> {
 	const query = {...source, ...logLimits, timestamps: true, ...(fromStart === true && {fromStart})};
-	const result = await cluster.log(query, signal);
+	const result = await reader.readUnredacted({...query, live: pod.live}, signal);
 	const subject = `logs for container ${source.container} in pod ${source.namespace}/${source.pod}`;
 	if (result.ok) {
-		return result.value === null
+		const {lines} = result.value;
+		return lines === null
 			? {log: null, failure: purpose === 'failure' ? {what: `${subject}: not available`, verb: null} : null}
-			: {log: {source, purpose, lines: result.value}, failure: null};
+			: {log: {source, purpose, lines}, failure: null};
 	}
 
 	const {code} = result.problem;
@@ -110,14 +109,14 @@ async function readLog(
 }
 
 /** A crashing container can restart at any moment, and the node may have removed a run. Both runs are requested. */
-async function readEitherRun(cluster: Cluster, choice: LogChoice, signal: AbortSignal): Promise<LogResponse> {
+async function readEitherRun(reader: LogReader, choice: LogChoice, signal: AbortSignal): Promise<LogResponse> {
 	const {source, purpose, pod} = choice;
 	const runs =
 		purpose === 'failure' && pod.status === 'failed' && pod.phase !== 'Failed'
 			? [source.previous, !source.previous]
 			: [source.previous];
 	const responses = await Promise.all(
-		runs.map(async previous => readLog(cluster, {...choice, source: {...source, previous}}, signal)),
+		runs.map(async previous => readLog(reader, {...choice, source: {...source, previous}}, signal)),
 	);
 	return (
 		responses.find(({log}) => log !== null && log.lines.length > 0) ??
@@ -157,18 +156,17 @@ export async function readLogs(
 	// Termination messages and probe output can quote a secret too.
 	const writers = candidates.flatMap(({pods}) => pods.filter(({started, reason}) => started && reason !== null));
 	const deadline = AbortSignal.any([signal, AbortSignal.timeout(logTimeoutSeconds * 1000)]);
+	const reader = new LogReader(session);
 	const [secretErrors, ...responses] = await Promise.all([
-		learnPodSecrets(
-			session,
+		reader.learnSecrets(
 			[...writers, ...choices.map(({pod}) => pod)].map(({live}) => live),
 			signal,
 		),
-		...choices.map(async choice => ({...choice, ...(await readEitherRun(session.cluster, choice, deadline))})),
+		...choices.map(async choice => ({...choice, ...(await readEitherRun(reader, choice, deadline))})),
 	]);
 	const logs = new Map<string, readonly ContainerLog[]>();
 	for (const {address, log} of responses) {
 		if (log !== null) {
-			session.redactor.learnJson({log: log.lines.map(line => parseLogLine(line).text).join('\n')});
 			logs.set(address, [...(logs.get(address) ?? []), log]);
 		}
 	}
@@ -180,3 +178,5 @@ export async function readLogs(
 	];
 	return {logs, readErrors: [...new Map(readErrors.map(failure => [failure.what, failure])).values()]};
 }
+
+export {logLimits} from './reader.ts';
