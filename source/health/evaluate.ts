@@ -4,11 +4,11 @@ import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
 import {getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {indexWarnings, mergeWarnings} from './events.ts';
+import {findDecisiveJob} from './jobs.ts';
 import {describePodRejection, formatStatusReason, joinReasons, reportFailed, reportProgressing} from './messages.ts';
 import {
 	createDependentsFinder,
 	evaluatePods,
-	findLatestJob,
 	isObsoletePod,
 	isPvcKind,
 	mayHavePods,
@@ -256,7 +256,7 @@ const evaluateLatestJob = (
 	{between: intermediateOwners}: WorkloadDependents,
 	evaluate: (job: ApiObject) => HealthResult,
 ): RelatedHealth['job'] => {
-	const job = getStringField(object, 'kind') === 'CronJob' ? findLatestJob(intermediateOwners) : null;
+	const job = getStringField(object, 'kind') === 'CronJob' ? findDecisiveJob(object, intermediateOwners) : null;
 	return job === null ? null : {...evaluate(job), name: getName(job)};
 };
 

@@ -1,4 +1,4 @@
-import {getUid, listAt, objectAt, timeAt} from '../kubernetes/fields.ts';
+import {getUid, listAt, objectAt} from '../kubernetes/fields.ts';
 import {getIntegerField} from '../kubernetes/object-fields.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {matchesWorkloadSelector} from '../kubernetes/selectors.ts';
@@ -10,6 +10,7 @@ import {
 	type ApiObject,
 } from '../shared/json.ts';
 import {getPodSeverity} from './containers.ts';
+import {findDecisiveJob} from './jobs.ts';
 import {evaluatePod, type EvaluatedPod} from './pods.ts';
 import type {EventRecord, EventTarget, HealthStatus, PodHealth} from './types.ts';
 
@@ -158,15 +159,6 @@ export const findLatestReplicaSet = (intermediateOwners: readonly ApiObject[]): 
 	);
 };
 
-export const findLatestJob = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
-	const getCreationTime = (job: ApiObject): number => timeAt(job, 'metadata.creationTimestamp') ?? 0;
-	return (
-		intermediateOwners
-			.filter(object => getStringField(object, 'kind') === 'Job')
-			.toSorted((a, b) => getCreationTime(b) - getCreationTime(a))[0] ?? null
-	);
-};
-
 type TypeMeta = Pick<ObjectName, 'apiVersion' | 'kind'>;
 
 const builtInGroups = new Set(['', 'apps', 'autoscaling', 'batch', 'extensions', 'policy']);
@@ -215,13 +207,13 @@ const comparePodsBySeverity = (a: EvaluatedPod, b: EvaluatedPod): number =>
 		a.name < b.name ? -1 : 1,
 	].find(difference => difference !== 0) ?? 0;
 
-/** The latest ReplicaSet of a Deployment or Job of a CronJob. Null for other kinds. */
+/** The latest ReplicaSet of a Deployment, or the decisive Job of a CronJob. Null for other kinds. */
 const findCurrentPodOwner = (owner: ApiObject, {between: intermediateOwners}: WorkloadDependents): ApiObject | null => {
 	const kind = getStringField(owner, 'kind');
 	return kind === 'Deployment'
 		? findLatestReplicaSet(intermediateOwners)
 		: kind === 'CronJob'
-			? findLatestJob(intermediateOwners)
+			? findDecisiveJob(owner, intermediateOwners)
 			: null;
 };
 

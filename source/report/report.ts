@@ -1,5 +1,6 @@
 import type {SavedDiagnosis} from '../actions/plan/saved-plan.ts';
 import type {AuditEntry} from '../audit/entries.ts';
+import type {Verdict} from '../health/verdict.ts';
 import type {History, ReleaseReference} from '../release/history/types.ts';
 import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/ownership/owner.ts';
 
@@ -27,6 +28,8 @@ export type FollowUpTask = {readonly what: string; readonly command: string | nu
 /** The latest incident in a few sentences. The nullable fields are null if there was no finding. */
 export type IncidentSummary = {
 	readonly status: 'ongoing' | 'resolved' | 'healthy' | 'unverified' | 'uninstalled';
+	/** The verdict on the release now. */
+	readonly observed: Verdict;
 	readonly problem: string | null;
 	readonly impact: string | null;
 	readonly cause: string | null;

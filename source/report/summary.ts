@@ -1,13 +1,13 @@
 import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
 import {commitReminder, formatAuditResult, overwriteReminder} from '../audit/entries.ts';
 import {describeRevisionChanges} from '../diff/revision-changes.ts';
+import {unknown, type Verdict} from '../health/verdict.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
 import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
-import {isSeenReady} from '../triage/render/view.ts';
 import {
 	listOutcomeDetails,
 	type ComparisonRow,
@@ -119,13 +119,13 @@ function describeResult(facts: IncidentFacts, hadProblem: boolean): Pick<Inciden
 		return {status: 'uninstalled', result: 'The release was uninstalled, and its history was kept.'};
 	}
 
-	const {live} = current.triage;
+	const {live, observed, unproven} = current.triage;
 	const open = findOpenRecheck(facts);
 	const readiness =
 		live === null ? 'Live resources were not checked.' : `Ready resources: ${live.ready} of ${live.objects}.`;
 	return {
-		status: open !== null || !isSeenReady(current.triage) ? 'unverified' : hadProblem ? 'resolved' : 'healthy',
-		result: `Triage finds nothing that needs attention. ${state} ${readiness}${open === null ? '' : ` The check after the last action said: ${open}`}`,
+		status: open !== null || observed.status !== 'working' ? 'unverified' : hadProblem ? 'resolved' : 'healthy',
+		result: `Triage finds nothing that needs attention. ${[state, readiness, ...unproven].join(' ')}${open === null ? '' : ` The check after the last action said: ${open}`}`,
 	};
 }
 
@@ -143,6 +143,8 @@ function describeRevision(facts: IncidentFacts, number: number | null | undefine
 	return changes.length === 0 ? null : `Revision ${number}: ${changes.join(', ')}`;
 }
 
+const getCurrentVerdict = ({current}: IncidentFacts): Verdict => current?.triage.observed ?? unknown('not installed');
+
 /** Describes the problem as it was first diagnosed, because a successful fix leaves nothing to diagnose. */
 export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
 	const {current, earlier, now} = facts;
@@ -156,6 +158,7 @@ export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
 	const [finding, ...others] = problems;
 	return {
 		...describeResult(facts, finding !== undefined),
+		observed: getCurrentVerdict(facts),
 		problem: finding?.title ?? null,
 		impact: finding?.meaning ?? null,
 		cause: finding?.cause ?? finding?.title ?? null,

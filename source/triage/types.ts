@@ -3,6 +3,7 @@ import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../explain/types.ts';
 import type {ContainerLog, EventRecord, Health} from '../health/types.ts';
+import type {Verdict} from '../health/verdict.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
@@ -266,6 +267,9 @@ export type Triage = {
 	/** The lock's verdict, `none` when there is no lock. */
 	readonly verdict: LockVerdict;
 	readonly lock: Lock | null;
+	/** Whether the release works. One that does may still have findings, such as drift. */
+	readonly observed: Verdict;
+	readonly workloads: ReadonlyArray<ResourceReference & Verdict>;
 	readonly findings: readonly Finding[];
 	readonly recommended: Option | null;
 	readonly target: Recommendation;
@@ -287,7 +291,7 @@ export type Triage = {
 	readonly checked: readonly string[];
 	/** Some pods, events or logs could not be read, so finding nothing does not prove health. */
 	readonly hasUnreadWorkloads: boolean;
-	/** Sentences about workloads that count as ready, but have not been seen to work. */
+	/** Sentences about the workloads whose verdict is unknown. */
 	readonly unproven: readonly string[];
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

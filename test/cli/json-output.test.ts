@@ -63,7 +63,7 @@ describe('list', () => {
 		const releases = list(result['releases']);
 		expect(releases.length).toBeGreaterThan(5);
 		expect(listKeySets(releases)).toEqual([
-			'namespace,name,revision,status,updated,source,faults,health,verified,readyPods,desiredPods,problem',
+			'namespace,name,revision,status,updated,source,faults,health,observed,verified,readyPods,desiredPods,problem',
 		]);
 		expectIn(
 			releases.map(({source}) => source),
@@ -83,7 +83,7 @@ describe('history', () => {
 			expect(Object.keys(result['believed'] as Json)).toEqual(['last', 'deployed']);
 			const revisions = list(result['revisions']);
 			expect(listKeySets(revisions)).toEqual([
-				'revision,status,description,chart,appVersion,created,took,writer,completed,scar,fault',
+				'revision,status,description,chart,appVersion,created,took,writer,completed,observed,scar,fault',
 			]);
 			expectIn(
 				revisions.map(({completed}) => completed),
@@ -138,6 +138,8 @@ describe('triage', () => {
 			expect(Object.keys(result)).toEqual([
 				'release',
 				'verdict',
+				'observed',
+				'workloads',
 				'findings',
 				'recommended',
 				'unknown',

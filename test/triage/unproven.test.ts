@@ -2,10 +2,10 @@ import {describe, expect, it} from 'vitest';
 import {getHealthVerdict} from '../../source/triage/render/view.ts';
 import {resource, workload, type Manifest} from '../support/builders/manifests.ts';
 import {at} from '../support/builders/record.ts';
-import {condition, diagnose, now, run} from './causes/situation.ts';
+import {condition, diagnose, now, run, warning} from './causes/situation.ts';
 
 const listUnproven = async (...live: readonly Manifest[]) => {
-	const {unproven} = await diagnose({live});
+	const {unproven} = await diagnose({live, stored: live.filter(({kind}) => kind !== 'Job')});
 	return unproven;
 };
 
@@ -24,6 +24,12 @@ const startedAgo = (seconds: number, name = 'web-0'): readonly Manifest[] =>
 			: item,
 	);
 
+/** A dump without any resource of a kind counts as not read. */
+const readableKinds = [
+	{...warning('Unhealthy', 'Another pod'), involvedObject: {kind: 'Pod', name: 'other', namespace: 'shop'}},
+	resource('apps/v1', 'ReplicaSet', 'other', {metadata: {labels: {}, annotations: {}}}),
+];
+
 describe('a workload that has just started', () => {
 	it('is unproven for a minute', async () => {
 		expect(await listUnproven(...startedAgo(59))).toEqual([
@@ -38,7 +44,7 @@ describe('a workload that has just started', () => {
 
 	it('makes the verdict tentative', async () => {
 		const getVerdict = async (seconds: number) =>
-			getHealthVerdict({...(await diagnose({live: startedAgo(seconds)})), hasUnreadWorkloads: false});
+			getHealthVerdict(await diagnose({live: [...startedAgo(seconds), ...readableKinds], stored: [workload()]}));
 		expect(await getVerdict(5)).toBe('No problem found so far');
 		expect(await getVerdict(600)).toBe('Nothing to do');
 	});

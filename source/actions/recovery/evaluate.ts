@@ -1,4 +1,5 @@
 /** Decides from one diagnosis whether a release has recovered. */
+import {findDecisiveJob, findLatestJob, usesCurrentTemplate} from '../../health/jobs.ts';
 import {findErrorTrend} from '../../health/logs/trends.ts';
 import {isBatchKind, mayHavePods} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
@@ -21,6 +22,7 @@ import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
 import {formatResource} from '../../triage/causes/cause.ts';
 import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
+import {doubtLabels, findDoubt} from '../../triage/facts/doubts.ts';
 import {
 	evaluateWorkloadPods,
 	getWorkloadReadErrors,
@@ -28,7 +30,8 @@ import {
 	isSameResource,
 	listLiveResources,
 } from '../../triage/facts/workloads.ts';
-import type {Facts, Finding, Triage, Workload} from '../../triage/types.ts';
+import {affectsUsers, isFailure, isOnlyFailedStatus} from '../../triage/render/verdict.ts';
+import type {Facts, Finding, ResourceReference, Triage, Workload} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
 
 export type Sample = {
@@ -64,14 +67,6 @@ const fadedErrorMs = 12_000;
 
 export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
 	findings.filter(({severity}) => severity !== 'info');
-
-const affectsUsers = ({impact}: Finding): boolean => impact?.level === 'outage' || impact?.level === 'degraded';
-
-/** Flux is suspended on purpose after `rollback --suspend`. */
-const isSerious = (finding: Finding): boolean =>
-	finding.severity === 'critical' ||
-	affectsUsers(finding) ||
-	(finding.impact?.level === 'blocked' && finding.row !== 'gitops-suspended');
 
 const listLongRunning = (facts: Sample['facts']): readonly Workload[] =>
 	getWorkloads(facts).filter(({kind, isHook}) => !isHook && !isBatchKind(kind));
@@ -110,14 +105,15 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 	const survived = workloads.flatMap(workload => {
 		const name = formatResource(workload);
 		const isDiagnosed = findings.some(({cause}) => cause !== undefined && formatResource(cause.resource) === name);
-		const pods = listActivePods(workload).filter(
-			pod => isDiagnosed || !isPodReady(pod) || countRestarts([pod]) > 1,
-		);
+		const pods = isDiagnosed
+			? (workload.pods ?? [])
+			: listActivePods(workload).filter(pod => !isPodReady(pod) || countRestarts([pod]) > 1);
 		const seconds = measureSurvival(pods, facts.now);
 		return seconds === null ? [] : [[name, seconds] as const];
 	});
 	return {
 		findings,
+		running: workloads.filter(workload => listActivePods(workload).length > 0).map(item => formatResource(item)),
 		survivedSeconds: Object.fromEntries(survived),
 		podUids: workloads.flatMap(({pods}) => (pods ?? []).map(pod => getPodUid(pod))),
 	};
@@ -163,13 +159,9 @@ function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectatio
 }
 
 export const describeWorkloads = (sample: Sample, expectation: Expectation): readonly string[] =>
-	measureWorkloads(sample, expectation).map(({name, pods, restarts, uptime, survived}) => {
+	measureWorkloads(sample, expectation).map(({name, pods, restarts, uptime}) => {
 		const running = uptime === null || uptime.passed === 0 ? '' : `, running for ${formatDuration(uptime.passed)}`;
-		const earlier =
-			survived === null || uptime === null
-				? ''
-				: ` The failing container ${survived < 1 ? 'exited at once' : `lasted ${formatDuration(survived)}`}.`;
-		return `${name}: ${pods.ready}/${pods.total} pods ready${running}${restarts === 0 ? '' : `, ${formatCount(restarts, 'restart')}`}.${earlier}`;
+		return `${name}: ${pods.ready}/${pods.total} pods ready${running}${restarts === 0 ? '' : `, ${formatCount(restarts, 'restart')}`}.`;
 	});
 
 /**
@@ -223,12 +215,14 @@ function describeUnfinishedRollout({facts, pods}: Sample): string | null {
 		return `revision ${latest.revision} is still ${latest.status}.`;
 	}
 
-	const unready = listLongRunning(facts).find(
-		({health: {status}}) => status === 'progressing' || status === 'failed',
-	);
+	// An operator's pods may not be visible, so its resource's status counts too.
+	const unready = [
+		...listLongRunning(facts),
+		...listLiveResources(facts).filter(resource => mayHavePods(resource) && !isBatchKind(resource.kind)),
+	].find(({health}) => health?.status === 'progressing' || health?.status === 'failed');
 	return unready === undefined
 		? null
-		: `${formatResource(unready)} is not ready (${unready.health.reason ?? unready.health.status}).`;
+		: `${formatResource(unready)} is not ready (${unready.health?.reason ?? 'no reason reported'}).`;
 }
 
 /** The failed status is then the purpose of the action, not a new problem. */
@@ -252,9 +246,48 @@ function hasFaded({facts}: Sample, {cause, evidence, survivedMs = null}: Finding
 	return latest !== null && (facts.now ?? latest) - latest > fadedErrorMs;
 }
 
+/** Whether a CronJob's failure is that of an earlier template, or a run that may end it is under way. */
+function awaitsNextRun({facts}: Sample, resource: ResourceReference): boolean {
+	const {live = {}, podOwners = []} = getWorkloads(facts).find(item => isSameResource(item, resource)) ?? {};
+	const [latest, decisive] = [findLatestJob(podOwners), findDecisiveJob(live, podOwners)];
+	return latest !== null && (latest !== decisive || !usesCurrentTemplate(latest, live));
+}
+
+const describeMissingRun = (resource: ResourceReference): Assessment =>
+	notConfirmed('pending', 'unsettled', `${formatResource(resource)} has ${doubtLabels['no-run']}.`);
+
+/** A problem also disappears if its workload no longer runs. */
+function findIdleWorkload({facts}: Sample, {symptoms, action}: Expectation): Assessment | null {
+	const wasFailing = (resource: ResourceReference): boolean =>
+		symptoms.findings.some(({cause}) => cause !== undefined && isSameResource(cause.resource, resource));
+	const hadPods = (resource: ResourceReference): boolean =>
+		symptoms.running?.includes(formatResource(resource)) ?? false;
+	const workloads = getWorkloads(facts).filter(({isHook}) => !isHook);
+	const stopped = workloads.find(
+		workload => (wasFailing(workload) || hadPods(workload)) && findDoubt(facts, workload) === 'no-replicas',
+	);
+	if (stopped !== undefined) {
+		const reason = `${formatResource(stopped)} has no pods after the ${action}.`;
+		return symptoms.findings.length > 0
+			? notRecovered('changed', 'final', reason)
+			: notConfirmed('unknown', 'final', reason);
+	}
+
+	// A custom resource counts as a workload only while it has pods.
+	const emptied = listLiveResources(facts).find(
+		resource => hadPods(resource) && !workloads.some(workload => isSameResource(workload, resource)),
+	);
+	if (emptied !== undefined) {
+		return notConfirmed('pending', 'unsettled', `${formatResource(emptied)} has no pods after the ${action}.`);
+	}
+
+	const job = workloads.find(workload => wasFailing(workload) && findDoubt(facts, workload) === 'no-run');
+	return job === undefined ? null : describeMissingRun(job);
+}
+
 function findRemainingProblem(sample: Sample, expectation: Expectation): Assessment | null {
 	const [original] = expectation.symptoms.findings;
-	const problems = listProblems(sample.triage);
+	const problems = listProblems(sample.triage).filter(finding => !isOnlyFailedStatus(sample.facts, finding));
 	const same = problems.find(
 		({row, cause}) => row === original?.row || (cause !== undefined && cause.code === original?.cause?.code),
 	);
@@ -264,6 +297,9 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 	const sameErrors = sample.triage.findings.find(
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
+	// Flux is suspended on purpose after `rollback --suspend`.
+	const isSerious = (finding: Finding): boolean =>
+		isFailure(sample.facts, finding) || (finding.impact.level === 'blocked' && finding.row !== 'gitops-suspended');
 	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding) && !isIntended(finding));
 	if (problem?.cause?.code === 'dependency-restarted') {
 		return notConfirmed('pending', 'unsettled', problem.title);
@@ -275,6 +311,10 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 			'unsettled',
 			`${formatResource(problem.cause!.resource)} has stopped logging errors, but too recently to be sure.`,
 		);
+	}
+
+	if (problem?.cause?.resource.kind === 'CronJob' && awaitsNextRun(sample, problem.cause.resource)) {
+		return describeMissingRun(problem.cause.resource);
 	}
 
 	if (problem !== undefined) {
@@ -296,7 +336,7 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 			);
 }
 
-function findDoubt(sample: Sample, expectation: Expectation): Assessment | null {
+function findMissingEvidence(sample: Sample, expectation: Expectation): Assessment | null {
 	const {health} = sample.facts;
 	if (!health.known || listLongRunning(sample.facts).some(({pods}) => pods === null)) {
 		return notConfirmed('unknown', 'failing', `${health.known ? 'pods' : 'live resources'} could not be read.`);
@@ -311,6 +351,11 @@ function findDoubt(sample: Sample, expectation: Expectation): Assessment | null 
 	);
 	if (unseen !== undefined) {
 		return notConfirmed('unknown', 'failing', `${formatResource(unseen)} could not be read.`);
+	}
+
+	const idle = findIdleWorkload(sample, expectation);
+	if (idle !== null) {
+		return idle;
 	}
 
 	const unread = listLongRunning(sample.facts).find(({logs = []}) => logs.length === 0);
@@ -366,7 +411,7 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 			: `The ${expectation.action === 'unlock' ? 'lock' : 'problem'} is gone. `;
 	return (
 		findRemainingProblem(sample, expectation) ??
-		findDoubt(sample, expectation) ?? {
+		findMissingEvidence(sample, expectation) ?? {
 			verdict: 'recovered',
 			status: other === undefined ? 'resolved' : 'changed',
 			outlook: 'final',

@@ -7,6 +7,8 @@ export type Symptoms = {
 	readonly findings: ReadonlyArray<Pick<Finding, 'row' | 'cause'>>;
 	/** How many seconds the failing containers ran before they exited, by `Kind/name` of their workload. */
 	readonly survivedSeconds: Readonly<Record<string, number>>;
+	/** The workloads that had pods, as `Kind/name`. */
+	readonly running?: readonly string[];
 	readonly podUids: readonly string[];
 };
 

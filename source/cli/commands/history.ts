@@ -1,18 +1,25 @@
 import {buildAuditEntries, formatAuditResult} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
+import {collectHealthFacts} from '../../health/releases/collect.ts';
+import {buildHealthIndex, unknownHealth, type HealthFacts} from '../../health/releases/evaluate.ts';
+import {getRowVerdict} from '../../health/releases/rows.ts';
+import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';
 import {getLockPolicyTimeout} from '../../release/history/timeout.ts';
-import type {History, Lock} from '../../release/history/types.ts';
+import type {History, Lock, Revision} from '../../release/history/types.ts';
+import type {ReleaseQuery} from '../../session/find-release.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
-import {loadHistory} from '../../session/load-history.ts';
-import {defineValueFlag} from '../../shared/flags.ts';
+import {loadHistory, type LoadedHistory} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {findExternalOwners} from '../../triage/ownership/gitops.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {formatHistoryOutput, serializeHistory} from '../output/history.ts';
+import {formatHistoryOutput, serializeHistory, type HistoryState} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
@@ -73,11 +80,13 @@ export const historyCommand: Command = {
 	notes: [
 		'Lists the newest revision first, or starts at REVISION. Times come from the API server; ' +
 			'· marks an unknown value. The lock and inconsistencies always cover the whole history.',
+		'A revision is reported as failing if its pods fail now, or if triage saw it fail from this machine.',
 		'Actions that helm-triage ran from this machine follow the table (in JSON: `journal`, oldest first).',
 	],
 	flags: [
 		defineValueFlag('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'),
 		revisionFlag,
+		defineBooleanFlag('no-health', 'Do not read workloads and pods'),
 	],
 	outputs: ['table', 'json'],
 	async run(context) {
@@ -86,10 +95,32 @@ export const historyCommand: Command = {
 	},
 };
 
-const runHistory = async (
-	{namespace, name, revision}: ReleaseArgument,
-	{output, open, flags, format, signal}: CommandContext,
-): Promise<ExitCode> => {
+/** Reads the records and, at the same time, checks the pods as `list` does. */
+async function readHistory(
+	session: Session,
+	query: ReleaseQuery,
+	{output, flags, signal}: CommandContext,
+): Promise<LoadedHistory & {readonly current: Verdict}> {
+	const healthRead = new AbortController();
+	const healthSignal = AbortSignal.any([signal, healthRead.signal]);
+	const readHealth = async (namespace: string): Promise<HealthFacts | null> =>
+		flags.isSet('no-health') ? null : collectHealthFacts(session, namespace, healthSignal);
+	const expected = query.namespace ?? session.location.namespace;
+	const prefetched = readHealth(expected);
+	try {
+		const loaded = await output.finish(loadHistory(session, query, signal));
+		const target = getTargetNamespace(loaded.history.release) ?? expected;
+		const facts = await (target === expected ? prefetched : readHealth(target));
+		const index = facts && buildHealthIndex(facts, loaded.serverTime ?? session.clock.now());
+		const health = index?.releases.get(`${target}/${query.name}`) ?? unknownHealth;
+		return {...loaded, current: getRowVerdict({health})};
+	} finally {
+		healthRead.abort();
+	}
+}
+
+const runHistory = async ({namespace, name, revision}: ReleaseArgument, context: CommandContext): Promise<ExitCode> => {
+	const {output, open, flags, format} = context;
 	const max = flags.text('max') ?? '0';
 	if (!/^\d+$/u.test(max)) {
 		throw new CommandError('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.');
@@ -101,7 +132,10 @@ const runHistory = async (
 		history: releaseHistory,
 		serverTime,
 		serverTimeIsFloor,
-	} = await output.finish(loadHistory(session, {namespace, name}, signal));
+		current,
+	} = await readHistory(session, {namespace, name}, context);
+	const getVerdict = (item: Revision): Verdict =>
+		getRevisionVerdict(item, item === releaseHistory.revisions[0] ? current : null);
 	const start = revision === null ? 0 : releaseHistory.revisions.findIndex(entry => entry.revision === revision);
 	if (revision !== null && start === -1) {
 		throw new CommandError(
@@ -139,16 +173,16 @@ const runHistory = async (
 	}
 
 	await printHistory(
-		{read: {...releaseHistory, revisions}, lock, entries: entries.ok ? entries.value : []},
+		{read: {...releaseHistory, revisions}, lock, getVerdict, entries: entries.ok ? entries.value : []},
 		{localNow: serverTimeIsFloor ? clock.now() : (serverTime ?? clock.now()), format, output},
 	);
 	return 0;
 };
 
-type HistoryOutput = {readonly read: History; readonly lock: Lock | null; readonly entries: readonly JournalEntry[]};
+type HistoryOutput = HistoryState & {readonly read: History; readonly entries: readonly JournalEntry[]};
 
 const printHistory = async (
-	{read: releaseHistory, lock, entries}: HistoryOutput,
+	{read: releaseHistory, entries, ...state}: HistoryOutput,
 	{
 		localNow: nowMs,
 		format,
@@ -157,13 +191,13 @@ const printHistory = async (
 ): Promise<void> => {
 	if (format === 'json') {
 		output.json({
-			...serializeHistory(releaseHistory, lock, output),
+			...serializeHistory(releaseHistory, state.lock, output, state.getVerdict),
 			journal: serializeJournalEntries(entries, output),
 		});
 	} else {
 		output.print(
 			joinParagraphs([
-				await formatHistoryOutput(releaseHistory, lock, {localNow: nowMs, output}),
+				await formatHistoryOutput(releaseHistory, state, {localNow: nowMs, output}),
 				...(await formatJournalTable(entries, output)),
 			]),
 		);

@@ -5,6 +5,7 @@ import {collectListFacts} from '../../health/releases/list-status.ts';
 import {
 	createStatusLookup,
 	describeFluxStatus,
+	getRowVerdict,
 	listFluxOnlyRows,
 	listFluxReadErrors,
 	maxReleasesToCheck,
@@ -24,6 +25,7 @@ import {formatAge, formatShortDuration} from '../../shared/time.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
+import {serializeVerdict} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
@@ -53,6 +55,7 @@ const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
 		source: row.newest === null ? null : safeLiteral(source),
 		faults: faults.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
 		health: safeLiteral(health.status),
+		observed: serializeVerdict(getRowVerdict(row), output),
 		verified: health.isVerified,
 		readyPods: health.ready,
 		desiredPods: health.desired,
@@ -245,6 +248,7 @@ export const listCommand: Command = {
 		'Lists releases of every status. Status filters can be combined, and apply to the latest revision.',
 		`With more than ${maxReleasesToCheck} releases, only the labels of the records are read, unless you pass --check or -o wide.`,
 		'READY counts the pods of Deployments, StatefulSets and DaemonSets. Releases with failing pods come first.',
+		'Ready pods do not show that a release works. Use triage or scan for that.',
 	],
 	flags: [
 		defineBooleanFlag('no-health', 'Do not read workloads, pods and Flux HelmReleases'),

@@ -13,7 +13,7 @@ import {
 } from '../../triage/render/view.ts';
 import type {Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
-import {serializeLock} from './history.ts';
+import {serializeLock, serializeVerdict} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
 import type {Output, SafeJson} from './output.ts';
 
@@ -99,12 +99,30 @@ export const formatTeamNote = ({note, links, commands}: TeamNote, output: Output
  * compares recent revisions with live resources, and is empty if those were not read.
  */
 export const serializeTriage = (
-	{release, verdict, lock, findings, recommended, target, match, checked, unproven, unknown}: Triage,
+	{
+		release,
+		verdict,
+		observed,
+		workloads,
+		lock,
+		findings,
+		recommended,
+		target,
+		match,
+		checked,
+		unproven,
+		unknown,
+	}: Triage,
 	output: Output,
 	notes: TeamNotes,
 ): SafeJson => ({
 	release: serializeReleaseReference(release, output),
 	verdict: safeLiteral(verdict),
+	observed: serializeVerdict(observed, output),
+	workloads: workloads.map(workload => ({
+		resource: serializeResource(workload, output),
+		observed: serializeVerdict(workload, output),
+	})),
 	findings: findings.map(finding => serializeTriageFinding(finding, output, notes.get(finding.row) ?? null)),
 	recommended: recommended === null ? null : serializeTriageOption(recommended, output),
 	unknown: unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),

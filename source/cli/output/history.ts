@@ -1,3 +1,4 @@
+import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {formatChartWithVersion} from '../../release/history/revisions.ts';
 import type {Anomaly, History, Lock, Revision} from '../../release/history/types.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
@@ -13,6 +14,13 @@ import {
 import type {Output, SafeJson} from './output.ts';
 import {createTableCell, formatTerminalTable, unknownMarker, type Cell} from './table.ts';
 
+export type HistoryState = {readonly lock: Lock | null; readonly getVerdict: (revision: Revision) => Verdict};
+
+export const serializeVerdict = ({status, reason}: Verdict, output: Output): SafeJson => ({
+	status: safeLiteral(status),
+	reason: output.text(reason),
+});
+
 /**
  * The documented format of `history -o json`, newest revision first. Unknown values are null. `believed` has the latest
  * and deployed revisions as Helm sees them.
@@ -21,9 +29,10 @@ export const serializeHistory = (
 	{release, revisions, believed, anomalies}: History,
 	lock: Lock | null,
 	output: Output,
+	getVerdict: HistoryState['getVerdict'] = revision => getRevisionVerdict(revision, null),
 ): Readonly<Record<string, SafeJson>> => ({
 	release: serializeReleaseReference(release, output),
-	revisions: revisions.map(revision => serializeHistoryRevision(revision, output)),
+	revisions: revisions.map(revision => serializeHistoryRevision(revision, getVerdict(revision), output)),
 	believed: {last: believed.last, deployed: believed.deployed},
 	lock: serializeLock(lock, output),
 	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({
@@ -44,7 +53,7 @@ export const serializeLock = (lock: Lock | null, {text}: Output): SafeJson =>
 				reasons: lock.reasons.map(text),
 			};
 
-const serializeHistoryRevision = (revision: Revision, output: Output): SafeJson => ({
+const serializeHistoryRevision = (revision: Revision, verdict: Verdict, output: Output): SafeJson => ({
 	revision: revision.revision,
 	status: sanitizeReleaseStatus(revision.status, output),
 	description: output.text(revision.description),
@@ -54,6 +63,7 @@ const serializeHistoryRevision = (revision: Revision, output: Output): SafeJson 
 	took: revision.took,
 	writer: output.text(revision.writer),
 	completed: revision.completed,
+	observed: serializeVerdict(verdict, output),
 	scar: revision.scar === null ? null : {releasedBy: revision.scar.releasedBy},
 	fault: serializeDecodeError(revision.fault, output),
 });
@@ -74,7 +84,7 @@ const historyColumns = [
  */
 export const formatHistoryOutput = async (
 	history: History,
-	lock: Lock | null,
+	{lock, getVerdict}: HistoryState,
 	{localNow: nowMs, output}: {readonly localNow: number; readonly output: Output},
 ): Promise<SafeText> => {
 	const rows = history.revisions.map(revision => buildRevisionRow(revision, nowMs, output));
@@ -84,6 +94,7 @@ export const formatHistoryOutput = async (
 			joinSafeText(
 				[
 					formatHelmView(history, output),
+					...history.revisions.flatMap(revision => formatFailure(revision, getVerdict(revision), output)),
 					...formatLockLines(lock, output),
 					...history.anomalies.map(anomaly => formatAnomaly(anomaly, output)),
 				],
@@ -131,6 +142,10 @@ const formatHelmView = ({release, believed: {last, deployed}}: History, output: 
 		? safeText`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
 		: safeText`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
 };
+
+/** Without `--wait`, Helm records a revision as deployed whether or not it works. */
+const formatFailure = ({revision}: Revision, {status, reason}: Verdict, {line}: Output): readonly SafeText[] =>
+	status === 'failing' ? [line(`Revision ${revision} does not work: ${reason}.`)] : [];
 
 const lockVerdictLabels: Readonly<Record<Lock['verdict'], SafeText>> = {
 	held: safeLiteral('held'),

@@ -21,6 +21,8 @@ export type ReleaseHealth = {
 	/** Pod counts. They are null if the health is unknown. */
 	readonly ready: number | null;
 	readonly desired: number | null;
+	/** How many pods are failing. During a stuck rollout they come in addition to the ready ones. */
+	readonly failing?: number;
 	/** In Kubernetes terms where there is one, such as `OOMKilled`. */
 	readonly problem: string | null;
 	/** Differs whenever a workload, or a pod of an unready workload, has changed. */
@@ -72,34 +74,34 @@ function evaluateWorkload(
 	workload: WorkloadSummary,
 	pods: readonly EvaluatedPod[],
 	now: number,
-): Pick<ReleaseHealth, 'status' | 'problem'> {
+): Pick<ReleaseHealth, 'status' | 'problem' | 'failing'> {
 	const {kind, status, ready, desired, failure, changedAt} = workload;
 	const failing = pods
 		.filter(pod => isWorkloadFailure(workload, pod))
 		.toSorted((a, b) => getPodSeverity(b) - getPodSeverity(a));
 	const isStalled =
 		status === 'progressing' && pods.every(pod => pod.ready) && now - changedAt > readinessGracePeriodMs;
-	const stall = ready < desired ? notReady : 'rollout stalled';
 	const problem =
 		failing[0] === undefined
-			? (failure ?? (isStalled ? stall : null))
+			? (failure ?? (isStalled && ready < desired ? notReady : null))
 			: labelPodProblem(failing[0], ready >= desired);
 	if (problem !== null) {
 		const stable = ready - failing.filter(pod => pod.ready && pod.status === 'failed').length;
-		return {status: stable <= 0 && desired > 0 ? 'down' : 'degraded', problem};
+		return {status: stable <= 0 && desired > 0 ? 'down' : 'degraded', problem, failing: failing.length};
 	}
 
 	if (status === 'ready' || status === 'unknown') {
 		return {status: isBatchKind(kind) ? 'none' : status, problem};
 	}
 
-	return {status: 'progressing', problem: 'rollout in progress'};
+	return {status: 'progressing', problem: isStalled ? 'rollout stalled' : 'rollout in progress'};
 }
 
 const combineHealth = (a: ReleaseHealth, b: ReleaseHealth): ReleaseHealth => ({
 	...(releaseHealthStatuses.indexOf(b.status) < releaseHealthStatuses.indexOf(a.status) ? b : a),
 	ready: (a.ready ?? 0) + (b.ready ?? 0),
 	desired: (a.desired ?? 0) + (b.desired ?? 0),
+	failing: (a.failing ?? 0) + (b.failing ?? 0),
 	version: `${a.version} ${b.version}`,
 	workloads: [...a.workloads, ...b.workloads],
 });

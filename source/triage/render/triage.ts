@@ -1,7 +1,6 @@
 import {isResourceIgnored} from '../../drift/ignore.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {recommendTarget} from '../../release/history/rollback-target.ts';
-import {describeUnprovenWorkloads} from '../detect/pods/unproven.ts';
 import {getWorkloadReadErrors, listRunningImages} from '../facts/workloads.ts';
 import {subjects} from '../detect/registry.ts';
 import type {Diagnosis} from '../link/types.ts';
@@ -10,6 +9,7 @@ import {refineRollbackTarget} from '../recommend/undo.ts';
 import type {Facts, Triage} from '../types.ts';
 import {renderFinding} from './finding.ts';
 import {listUncheckedItems} from './not-checked.ts';
+import {judgeRelease} from './verdict.ts';
 
 const countLiveResources = ({drift}: Facts): Triage['live'] => {
 	if (!drift.known) {
@@ -40,11 +40,17 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		...listUncheckedItems(facts),
 		...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
 	];
+	const observed = {
+		findings,
+		live: countLiveResources(facts),
+		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
+	};
 	return {
 		release: facts.history.release,
 		verdict: facts.lock?.verdict ?? 'none',
 		lock: facts.lock,
-		findings,
+		...observed,
+		...judgeRelease(facts, diagnoses, observed),
 		recommended: first?.options.find(({id}) => id === first.recommended) ?? null,
 		target: refineRollbackTarget(recommendTarget(facts), first),
 		match: facts.drift.known
@@ -57,10 +63,7 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 					status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
 				}))
 			: [],
-		live: countLiveResources(facts),
 		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
-		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
-		unproven: describeUnprovenWorkloads(facts),
 		unknown: [...new Map(unknown.map(item => [item.what, item])).values()],
 	};
 }

@@ -37,7 +37,7 @@ export function getHealthVerdict(triage: Triage): string | null {
 		return null;
 	}
 
-	return isSeenReady(triage) && triage.unproven.length === 0 ? 'Nothing to do' : 'No problem found so far';
+	return triage.observed.status === 'working' ? 'Nothing to do' : 'No problem found so far';
 }
 
 export const formatUnchecked = ({unknown}: Triage): readonly string[] =>

@@ -1,7 +1,8 @@
 import type {RuleId} from '../../../explain/types.ts';
+import {findDecisiveJob} from '../../../health/jobs.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
-import {findLatestJob, isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
+import {isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
 import {getTransitionTime, podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
 import {objectAt, timeAt} from '../../../kubernetes/fields.ts';
 import {
@@ -83,7 +84,7 @@ const hasHelmStopped = ({history, lock}: Facts): boolean =>
 
 function listSuspects(workload: Workload, {failure, pod}: Observation): readonly Suspect[] {
 	const {containerFields = [], podFields = [], dependency} = failure;
-	const name = pod?.container?.replaceAll(/[^\w\-]/gu, '.') ?? String.raw`[^\]]+`;
+	const name = pod?.container?.replaceAll(/[^\w-]/gu, '.') ?? String.raw`[^\]]+`;
 	const fields = [
 		...containerFields.map(field => String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.${field}))`),
 		...podFields.map(field => String.raw`(?:^|\.)spec\.${field}`),
@@ -150,7 +151,7 @@ function observeController(facts: Facts, workload: Workload, hasFailingPods: boo
 		return observe(classifyCreationFailure(health.podRejection), health.podRejection);
 	}
 
-	const job = workload.kind === 'CronJob' ? findLatestJob(workload.podOwners) : live;
+	const job = workload.kind === 'CronJob' ? findDecisiveJob(live, workload.podOwners) : live;
 	const failed =
 		isBatchKind(workload.kind) && !hasFailingPods ? findConditionWithStatus(job ?? {}, 'Failed', 'True') : null;
 	if (failed === null) {

@@ -1,0 +1,112 @@
+/** Decides whether a release and each of its workloads is failing, working or unknown. */
+import {failing, findWorstVerdict, unknown, working, type Verdict} from '../../health/verdict.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {capitalize, joinWithAnd} from '../../shared/format.ts';
+import {formatResource, toReference} from '../causes/cause.ts';
+import type {Cause} from '../causes/types.ts';
+import {doubtLabels, findDoubt} from '../facts/doubts.ts';
+import {getWorkloads, isSameResource} from '../facts/workloads.ts';
+import type {Diagnosis} from '../link/types.ts';
+import type {Facts, Finding, Triage} from '../types.ts';
+
+export const affectsUsers = ({impact}: Pick<Finding, 'impact'>): boolean =>
+	impact.level === 'outage' || impact.level === 'degraded';
+
+/** Whether the finding only says that Helm marked a revision as failed, which has since become fully ready. */
+export const isOnlyFailedStatus = ({drift}: Pick<Facts, 'drift'>, {row, cause}: Finding): boolean =>
+	(row === 'wait-timed-out' || row === 'failed-but-serving') &&
+	cause === undefined &&
+	drift.known &&
+	drift.value.scores[0]?.whole === 'yes';
+
+/** Unless they are critical, these affect a later Helm command, not what runs now or the latest deploy. */
+const bookkeepingRuleIds: ReadonlySet<Finding['row']> = new Set([
+	'ledger-mismatch',
+	'corrupt-record',
+	'wrong-rollback-target',
+	'gitops-suspended',
+]);
+
+/** Whether users are affected, or the latest deploy has not taken effect. Risks, such as drift, are not failures. */
+export const isFailure = (facts: Pick<Facts, 'drift'>, finding: Finding): boolean =>
+	finding.severity === 'critical' ||
+	(finding.severity === 'warning' &&
+		(affectsUsers(finding) ||
+			(finding.impact.level === 'blocked' &&
+				!bookkeepingRuleIds.has(finding.row) &&
+				!isOnlyFailedStatus(facts, finding))));
+
+/** Kubernetes' reason is the shortest label, but some reasons say nothing by themselves. */
+const labelCause = ({reason, summary}: Pick<Cause, 'reason' | 'summary'>): string =>
+	reason === null || ['Error', 'Failed', 'Unhealthy', 'ContainersNotReady'].includes(reason) ? summary : reason;
+
+function judgeWorkloads(facts: Facts, failures: readonly Diagnosis[]): Triage['workloads'] {
+	const causes = failures
+		.flatMap(({root, effects}) => [root, ...effects])
+		.filter(({impact}) => impact.level !== 'info');
+	return getWorkloads(facts)
+		.filter(({isHook}) => !isHook)
+		.map(workload => {
+			const cause =
+				causes.find(({resource}) => isSameResource(resource, workload)) ??
+				causes.find(({explains}) => explains?.some(resource => isSameResource(resource, workload)));
+			const doubt = findDoubt(facts, workload);
+			const unconfirmed = doubt === null ? working : unknown(doubtLabels[doubt]);
+			return {...toReference(workload), ...(cause === undefined ? unconfirmed : failing(labelCause(cause)))};
+		});
+}
+
+type Observed = Pick<Triage, 'findings' | 'live' | 'hasUnreadWorkloads'>;
+
+/** Looks for what keeps a release without failures from being called working, apart from its workloads. */
+function judgeCoverage(facts: Facts, {findings, live, hasUnreadWorkloads}: Observed): Verdict {
+	const status = getLastRevision(facts.history)?.status ?? 'not installed';
+	if (status !== 'deployed' && !findings.some(finding => isOnlyFailedStatus(facts, finding))) {
+		return unknown(status);
+	}
+
+	if (live === null) {
+		return unknown('live resources not read');
+	}
+
+	if (live.unread > 0 || hasUnreadWorkloads) {
+		return unknown('some resources, events or logs not read');
+	}
+
+	return live.ready < live.objects ? unknown(`${live.ready} of ${live.objects} resources ready`) : working;
+}
+
+const maxNamedWorkloads = 3;
+
+/** `diagnoses` are in the order of the findings. */
+export function judgeRelease(
+	facts: Facts,
+	diagnoses: readonly Diagnosis[],
+	observed: Observed,
+): Pick<Triage, 'observed' | 'workloads' | 'unproven'> {
+	const failures = observed.findings.filter(finding => isFailure(facts, finding));
+	const workloads = judgeWorkloads(
+		facts,
+		diagnoses.filter((_, index) => failures.includes(observed.findings[index]!)),
+	);
+	const unproven = Map.groupBy(
+		workloads.filter(({status}) => status === 'unknown'),
+		({reason}) => reason,
+	);
+	return {
+		observed: findWorstVerdict([
+			...failures.map(({cause, title}) => failing(cause ? labelCause(cause) : title.replace(/\.$/u, ''))),
+			...workloads.map(item => ({...item, reason: item.reason && `${formatResource(item)}: ${item.reason}`})),
+			judgeCoverage(facts, observed),
+		]),
+		workloads,
+		unproven: Array.from(
+			unproven,
+			([reason, items]) =>
+				`${capitalize(reason)}: ${joinWithAnd(
+					items.map(item => formatResource(item)),
+					maxNamedWorkloads,
+				)}.`,
+		),
+	};
+}
