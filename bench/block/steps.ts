@@ -18,9 +18,9 @@ export const runReleaseSteps = async (session: Session, measure: MeasureStep): P
 		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal)),
 	);
 	const revision = history.revisions.at(-1)!;
-	for (const part of ['values', 'all-values', 'manifest', 'hooks'] as const) {
+	for (const part of ['values', 'manifest', 'hooks', 'files', 'json'] as const) {
 		const {text} = await measure(`tab ${part}`, async () =>
-			valueOf(useCases['read-part']({history, revision, part}, signal)),
+			valueOf(useCases['read-part']({history, revision, part, isAlternate: true, isRevealed: false}, signal)),
 		);
 		await measure('  on screen', async () => {
 			const pane = searchPane(setPaneText(emptyPane, text), 'value 9', viewport);

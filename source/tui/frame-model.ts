@@ -18,6 +18,7 @@ const maxCachedStrings = 5000;
 /**
  * All UI text passes through this sanitizer. It redacts each string in full, before a view can truncate it, and
  * replaces newlines with a visible marker. `draw` converts glyphs for the terminal before views measure the text.
+ * The only exception is a model with `isRevealed`, whose text loses its control characters but keeps its secrets.
  */
 export const createModelSanitizer = (
 	redactor: Redactor,
@@ -43,13 +44,13 @@ export const createModelSanitizer = (
 		return sanitized;
 	};
 
-	const sanitizeValue = (value: unknown): unknown => {
+	const sanitizeValue = (value: unknown, isRevealed = false): unknown => {
 		if (typeof value === 'string') {
-			return sanitizeText(value);
+			return isRevealed ? draw(stripControlCharacters(value, 'mark') as SafeText) : sanitizeText(value);
 		}
 
 		if (Array.isArray(value)) {
-			return value.map(item => sanitizeValue(item));
+			return value.map(item => sanitizeValue(item, isRevealed));
 		}
 
 		if (typeof value !== 'object' || value === null) {
@@ -59,7 +60,7 @@ export const createModelSanitizer = (
 		const copy: Record<string, unknown> = {...value};
 		for (const key of Object.keys(copy)) {
 			if (!modelEnumKeys.has(key)) {
-				copy[key] = sanitizeValue(copy[key]);
+				copy[key] = sanitizeValue(copy[key], isRevealed || copy['isRevealed'] === true);
 			}
 		}
 

@@ -104,8 +104,8 @@ export const runTui = async (
 	};
 
 	const port: TerminalControls = {
-		copy(text) {
-			stdout.write(buildClipboardSequence(session.redactor.text(text), environment));
+		copy(text, isRevealed = false) {
+			stdout.write(buildClipboardSequence(isRevealed ? text : session.redactor.text(text), environment));
 		},
 		redraw() {
 			if (suspensions.activeCount > 0) {

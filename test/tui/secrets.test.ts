@@ -4,7 +4,7 @@ import {splitManifest} from '../../source/manifest/split.ts';
 import {parseObjectDump} from '../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
-import type {ReleaseTab} from '../../source/tui/state/intent.ts';
+import type {KeyCommand} from '../../source/tui/keys/table.ts';
 import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedObject} from '../support/secrets/release.ts';
@@ -29,14 +29,19 @@ const plantedLive = planted.slice(-1).flatMap(record => {
 	);
 });
 
-const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [
-	['history', 'WHEN'],
-	['drift', 'Live vs. revision'],
-	['live', 'resources ready'],
-	['values', 'Values of'],
-	['manifest', 'Manifest of'],
-	['hooks', 'Hooks of'],
-	['record', 'Record of'],
+const tabs: ReadonlyArray<readonly [KeyCommand, string]> = [
+	['tab-history', 'WHEN'],
+	['tab-drift', 'Live vs. revision'],
+	['tab-live', 'RESTARTS'],
+	['tab-record', 'Values of'],
+	['all', 'Computed values'],
+	['next-part', 'Manifest of'],
+	['next-part', 'Hooks of'],
+	['next-part', 'Order of'],
+	['next-part', 'Notes of'],
+	['next-part', 'Chart files of'],
+	['next-part', 'JSON of'],
+	['next-part', 'Metadata of'],
 ];
 
 /** Scrolls through the whole pane, vertically and horizontally, with and without wrapping. */
@@ -92,17 +97,20 @@ describe('redaction in the UI', () => {
 			ui.press('open');
 			await ui.see('Options');
 			await scrollThroughPane(ui);
-			for (const [tab, heading] of tabs) {
-				ui.press(`tab-${tab}`);
+			for (const [command, heading] of tabs) {
+				ui.press(command);
 				await ui.see(heading);
 				await scrollThroughPane(ui);
-				if (tab !== 'values') {
-					continue;
-				}
+			}
 
-				ui.press('all');
-				await ui.see('Computed values');
-				await scrollThroughPane(ui);
+			ui.press('tab-live', 'fold', 'first');
+			for (const _ of plantedLive) {
+				ui.press('open');
+				await ui.see('Live, without managedFields');
+				await scrollThroughPane(ui, 3);
+				ui.press('back');
+				await ui.see('RESTARTS');
+				ui.press('down');
 			}
 
 			// Covers both the side-by-side and the unified YAML diff.

@@ -182,6 +182,8 @@ type PinnedLayout = {
 	readonly middle: readonly LineSpec[];
 	readonly bottom: readonly LineSpec[];
 	readonly focus?: number;
+	/** The numbers of lines before and after `middle` that are too far from the focus to be visible. */
+	readonly omitted?: {readonly above: number; readonly below: number};
 	/** Whether to put a blank line above `bottom` when there is room. */
 	readonly spaced: boolean;
 };
@@ -196,14 +198,19 @@ const getScrollOffset = (focus: number, count: number, height: number): number =
 const renderOverflowCount = (count: number): LineSpec => line(gap(3), piece(safeText`⋮ ${count} more`, 'quiet'));
 
 /** Returns the visible lines. Unless focused, the first and last are replaced by a count of the hidden lines. */
-const clipToViewport = (middle: readonly LineSpec[], focus: number, height: number): readonly LineSpec[] => {
+const clipToViewport = (
+	middle: readonly LineSpec[],
+	focus: number,
+	height: number,
+	{above, below}: NonNullable<PinnedLayout['omitted']>,
+): readonly LineSpec[] => {
 	const from = getScrollOffset(focus, middle.length, height);
 	const visible = middle.slice(from, from + height);
-	const hiddenBelow = middle.length - from - height;
+	const hiddenBelow = middle.length - from - height + below;
 	return visible.map((spec, index) => {
 		const isReplaceable = height > 2 && from + index !== focus;
 		if (index === 0 && from > 0 && isReplaceable) {
-			return renderOverflowCount(from + 1);
+			return renderOverflowCount(above + from + 1);
 		}
 
 		return index === height - 1 && hiddenBelow > 0 && isReplaceable ? renderOverflowCount(hiddenBelow + 1) : spec;
@@ -223,6 +230,7 @@ export const renderPinnedLayout = (
 			middle.findIndex(({selected}) => selected === true),
 			0,
 		),
+		omitted = {above: 0, below: 0},
 		spaced,
 	}: PinnedLayout,
 	height: number,
@@ -231,7 +239,7 @@ export const renderPinnedLayout = (
 	const visibleMiddle =
 		middle.length <= availableRows
 			? [...middle, ...(spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : [])]
-			: clipToViewport(middle, focus, availableRows);
+			: clipToViewport(middle, focus, availableRows, omitted);
 	return [...top, ...visibleMiddle, ...bottom].slice(0, height);
 };
 

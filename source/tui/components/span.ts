@@ -2,11 +2,14 @@ import {repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared
 import {fitToWidth, getDisplayWidth, takeLeadingColumns, truncateEnd} from '../../shared/text-layout.ts';
 import type {Tone} from '../state/model.ts';
 
-/** A run of text with a single style. */
-export type TextPiece = {readonly text: SafeText; readonly tone: Tone};
+/** A run of text with a single style. A click on it presses the `keys`. */
+export type TextPiece = {readonly text: SafeText; readonly tone: Tone; readonly keys?: readonly string[]};
 
-/** One screen line as plain data, built by views and rendered by `Line`. */
-export type LineSpec = {readonly pieces: readonly TextPiece[]; readonly selected?: boolean};
+/**
+ * One screen line as plain data, built by views and rendered by `Line`. A click moves the cursor to a line that has
+ * `selected`. `index` is its cursor position, which is needed only if some positions are not on screen.
+ */
+export type LineSpec = {readonly pieces: readonly TextPiece[]; readonly selected?: boolean; readonly index?: number};
 
 export const piece = (text: SafeText, tone: Tone = 'plain'): TextPiece => ({text, tone});
 

@@ -7,7 +7,9 @@ const commandsByScope: Readonly<Record<string, readonly KeyCommand[]>> = {
 	'on the Triage tab': ['evidence', 'runbook', 'upstream', 'client-dead'],
 	'on the History tab': ['diff', 'machine'],
 	'in the release list and on the History tab': ['mark'],
-	'on the Drift and Live tabs': ['yaml', 'server'],
+	'on the Drift and Live tabs': ['yaml'],
+	'on the Drift tab': ['server'],
+	'on the Record tab': ['reveal', 'save', 'next-part', 'previous-part'],
 	'in logs': ['container', 'previous-container', 'follow'],
 	'on a plan': ['run', 'acknowledge'],
 	'on a rollback plan': ['force'],
@@ -27,7 +29,7 @@ export function explainUnboundKey(name: string): string {
 	}
 
 	const scope =
-		command.startsWith('tab-') || findAction(command) !== null
+		/^(?:tab|part)-/u.test(command) || findAction(command) !== null
 			? 'in an open release'
 			: Object.entries(commandsByScope).find(([, commands]) => commands.includes(command))?.[0];
 	return `Unavailable: ${key} (${keyTable[command].hint}) ${scope === undefined ? 'does not apply to this screen' : `works ${scope}`}.`;

@@ -53,7 +53,8 @@ const relatedCommands: ReadonlyArray<readonly KeyCommand[]> = [
 	['first', 'last'],
 	['left', 'right'],
 	['next-tab', 'previous-tab'],
-	['tab-decision', 'tab-history', 'tab-drift', 'tab-live', 'tab-values', 'tab-manifest', 'tab-hooks', 'tab-record'],
+	['tab-decision', 'tab-history', 'tab-live', 'tab-drift', 'tab-record'],
+	['next-part', 'previous-part'],
 	['next-match', 'previous-match'],
 ];
 

@@ -175,7 +175,9 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'copy': {
-			return toUpdate(showFlash(state, 'done', intent.notice), [{kind: 'copy', text: intent.text}]);
+			return toUpdate(showFlash(state, 'done', intent.notice), [
+				{kind: 'copy', text: intent.text, ...(intent.isRevealed === true && {isRevealed: true})},
+			]);
 		}
 
 		case 'stop': {

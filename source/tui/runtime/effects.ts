@@ -9,6 +9,7 @@ import {listLocalBackups} from '../../actions/undo/backups.ts';
 import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
 import {compareLoadedRevisions, diffTimeoutMs} from '../../diff/collect.ts';
 import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
+import {readResourceTree} from '../../drift/collect-tree.ts';
 import {inspectDriftFromHistory} from '../../drift/collect.ts';
 import {
 	buildDriftSection,
@@ -22,27 +23,21 @@ import {
 	sortSectionsByAttention,
 	type ResourceSection,
 } from '../../drift/format.ts';
-import {inspectSequence} from '../../drift/inspect-sequence.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
-import type {Hook} from '../../helm/types.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
 import {listFleetChanges} from '../../report/changes.ts';
-import {formatSequence} from '../../sequence/format.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
-import {readRevisionPart} from '../../session/show-part.ts';
 import type {Session} from '../../session/types.ts';
-import {isList, type JsonValue} from '../../shared/json.ts';
-import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
-import {triageRelease} from '../../triage/pipeline.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import {triageRelease} from '../../triage/pipeline.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
 import type {
@@ -50,13 +45,12 @@ import type {
 	DriftText,
 	EffectSignatures,
 	IndexedResourceBlock,
-	RecordPartName,
-	RecordPartText,
 	ReleaseName,
 	ResourceYaml,
 } from '../state/effect.ts';
-import {listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
+import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
+import {readRecordPart, saveRecordPart} from './record.ts';
 import type {EffectHandlers} from './runner.ts';
 
 /**
@@ -169,63 +163,6 @@ const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<rea
 const loadBackupList = (session: Session, release: ReleaseName | null): AsyncTask<readonly LocalBackup[]> =>
 	readWithProgress('reading backups', async () => listLocalBackups(session, release));
 
-const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string =>
-	[
-		`# ${kind}/${name}`,
-		`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
-		'# last run: ' +
-			(lastRun.phase === ''
-				? 'none recorded'
-				: `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}` +
-					(lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`)),
-		manifest.trim(),
-	].join('\n');
-
-const emptyPartMessages: Readonly<Record<RecordPartName, string>> = {
-	values: 'No user-supplied values. The chart defaults apply.',
-	'all-values': 'The chart has no values.',
-	manifest: 'The manifest is empty.',
-	hooks: 'This revision has no hooks.',
-};
-
-function formatRecordPart(part: RecordPartName, value: JsonValue): string {
-	if (value === null || value === '' || (isList(value) && value.length === 0)) {
-		return emptyPartMessages[part];
-	}
-
-	if (part === 'hooks') {
-		// For hooks, the value is the hook list of the release record, with redacted manifests.
-		return (value as unknown as readonly Hook[]).map(hook => formatHook(hook)).join('\n---\n');
-	}
-
-	if (typeof value === 'string') {
-		return value;
-	}
-
-	const text = printYaml(value);
-	return text === '{}\n' ? emptyPartMessages[part] : text;
-}
-
-/** Returns the values, manifest or hooks of a revision as redacted text. */
-async function* loadRecordPart(
-	session: Session,
-	{history, revision, part}: EffectSignatures['read-part']['input'],
-	signal: AbortSignal,
-): AsyncTask<RecordPartText> {
-	yield createProgressStep('reading the release record');
-	const all = part === 'all-values';
-	const result = await readRevisionPart(
-		session,
-		{history, revision, part: all ? 'values' : part, all, reveal: false},
-		signal,
-	);
-	if (!result.ok) {
-		return result;
-	}
-
-	return ok({part, text: formatRecordPart(part, result.value.value)});
-}
-
 /**
  * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
  * paths.
@@ -315,13 +252,12 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	...createListEffects(session),
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
 	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
-	'read-part': (input, signal) => loadRecordPart(session, input, signal),
+	'read-part': (input, signal) => readRecordPart(session, input, signal),
+	'save-part': (input, signal) => saveRecordPart(session, input, signal),
+	'read-resources': (input, signal) => readResourceTree(session, input, signal),
+	'format-yaml': live => formatLiveYaml(session, live),
 	'annotate-values': (input, signal) => annotateValues(session, input, signal),
 	'read-drift': (input, signal) => loadDriftText(session, input, signal),
-	async *'read-sequence'(input, signal) {
-		const report = yield* forwardProgress(inspectSequence(session, input, signal));
-		return report.ok ? ok(formatSequence(report.value)) : report;
-	},
 	'read-object': (input, signal) => loadResourceYaml(session, input, signal),
 	'read-diff': (input, signal) => loadRevisionDiff(session, input, signal),
 	'read-acts': input => loadAuditEntries(session, input),

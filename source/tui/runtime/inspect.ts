@@ -6,7 +6,8 @@ import type {History} from '../../release/history/types.ts';
 import {createReleaseReport} from '../../report/collect.ts';
 import {formatReportMarkdown} from '../../report/markdown.ts';
 import type {Session} from '../../session/types.ts';
-import {isApiObject} from '../../shared/json.ts';
+import {asMapping, getChildMapping, isApiObject, type JsonValue} from '../../shared/json.ts';
+import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {EffectSignatures} from '../state/effect.ts';
@@ -21,12 +22,12 @@ const followIntervalMs = 1000;
  */
 export async function* readLog(
 	{cluster, clock, redactor}: Session,
-	{source, follow}: EffectSignatures['read-log']['input'],
+	{source, follow, lines: maxLines = logTail.lines}: EffectSignatures['read-log']['input'],
 	signal: AbortSignal,
 ): AsyncTask<EffectSignatures['read-log']['value']> {
 	let lastText: string | null = null;
 	while (!signal.aborted) {
-		const result = (await cluster?.log({...source, ...logTail}, signal)) ?? ok(null);
+		const result = (await cluster?.log({...source, ...logTail, lines: maxLines}, signal)) ?? ok(null);
 		if (!result.ok) {
 			return result;
 		}
@@ -95,4 +96,12 @@ export async function* writeReport(
 	return report.ok
 		? session.files.saveFile(path, `${formatReportMarkdown(report.value, session.redactor)}\n`, false)
 		: report;
+}
+
+export async function* formatLiveYaml({redactor}: Session, live: JsonValue): AsyncTask<string> {
+	yield createProgressStep('formatting the resource');
+	const {managedFields: _managedFields, ...metadata} = getChildMapping(live, 'metadata');
+	const object = {...asMapping(live), metadata};
+	redactor.learnJson(object);
+	return ok(redactor.text(printYaml(redactor.json(object))));
 }

@@ -4,7 +4,7 @@ import type {EffectRunner} from './runner.ts';
 /** Terminal operations other than rendering. */
 export type TerminalControls = {
 	/** Copies text to the clipboard of the user's terminal. */
-	readonly copy: (text: string) => void;
+	readonly copy: (text: string, isRevealed?: boolean) => void;
 	/** Repaints the screen, for example after another process wrote to it. */
 	readonly redraw: () => void;
 	/** Returns control to the shell until the process is resumed. */
@@ -64,7 +64,7 @@ export const createCommandHandler =
 			}
 
 			case 'copy': {
-				terminal.copy(command.text);
+				terminal.copy(command.text, command.isRevealed);
 				break;
 			}
 

@@ -1,9 +1,3 @@
-import {changesScreen} from './changes/model.ts';
-import {ChangesView} from './changes/view.ts';
-import {RulesView} from './rules/view.tsx';
-import {rulesScreen} from './rules/model.ts';
-import {eventsScreen} from './events/model.ts';
-import {logsScreen} from './logs/model.ts';
 import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/span.ts';
 import {TextScreenView} from '../components/text-pane.tsx';
@@ -11,8 +5,12 @@ import type {UiSettings} from '../state/environment.ts';
 import type {Screen} from '../state/screen.ts';
 import {backupsScreen} from './backups/model.ts';
 import {BackupsView} from './backups/view.ts';
+import {changesScreen} from './changes/model.ts';
+import {ChangesView} from './changes/view.ts';
 import {diffScreen} from './diff/model.ts';
+import {eventsScreen} from './events/model.ts';
 import {groupScreen} from './group/model.ts';
+import {logsScreen} from './logs/model.ts';
 import {resourceScreen} from './object/model.ts';
 import {planScreen} from './plan/model.ts';
 import {PlanView} from './plan/view.tsx';
@@ -22,8 +20,11 @@ import {releasesScreen} from './releases/model.ts';
 import {ReleasesView} from './releases/view.tsx';
 import {repairsScreen} from './repairs/model.ts';
 import {RepairsView} from './repairs/view.ts';
+import {rulesScreen} from './rules/model.ts';
+import {RulesView} from './rules/view.tsx';
 import {runbookScreen} from './runbook/model.ts';
 import {RunbookView} from './runbook/view.tsx';
+import {yamlScreen} from './yaml/model.ts';
 
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},
@@ -39,6 +40,7 @@ const screens = {
 	releases: {...releasesScreen, view: ReleasesView},
 	repairs: {...repairsScreen, view: RepairsView},
 	rules: {...rulesScreen, view: RulesView},
+	yaml: {...yamlScreen, view: TextScreenView},
 };
 
 type ScreenId = keyof typeof screens;

@@ -5,34 +5,31 @@ import type {FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
+import type {ResourceTree} from '../../drift/collect-tree.ts';
 import type {ResourceSection} from '../../drift/format.ts';
-import type {SequenceRequest} from '../../drift/inspect-sequence.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
 import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
 import type {ReleaseContainer, ReleaseEvent, ReleaseListing} from '../../health/release-pods.ts';
 import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect.ts';
 import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
-import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
+import type {History, ReleaseReference, ReleaseRow} from '../../release/history/types.ts';
 import type {ChangesQuery, FleetChanges} from '../../report/changes.ts';
 import type {ListedReleases} from '../../session/list-releases.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Triage} from '../../triage/types.ts';
 import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
+import type {RecordRequest, RecordText} from '../screens/release/record/state.ts';
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
 export type LoadedRelease = LoadedHistory & {readonly triage: Triage};
-
-export type RecordPartName = 'values' | 'all-values' | 'manifest' | 'hooks';
-
-/** The redacted text of a revision's values, manifest or hooks. */
-export type RecordPartText = {readonly part: RecordPartName; readonly text: string};
 
 /** The formatted lines of one resource. `object` is its index in the drift report. */
 export type IndexedResourceBlock = ResourceSection & {readonly object: number};
@@ -83,17 +80,19 @@ export type EffectSignatures = {
 		readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean};
 		readonly value: LoadedRelease;
 	};
-	'read-part': {
-		readonly input: {readonly history: History; readonly revision: Revision; readonly part: RecordPartName};
-		readonly value: RecordPartText;
-	};
+	'read-part': {readonly input: RecordRequest; readonly value: RecordText};
+	/** Never overwrites a file. Returns the path that was written. */
+	'save-part': {readonly input: RecordRequest & {readonly path: string}; readonly value: string};
+	/** Without `revision`, reads the resources of the latest one. */
+	'read-resources': {readonly input: ReleaseName & {readonly revision?: number | null}; readonly value: ResourceTree};
+	/** Returns a live resource as redacted YAML. */
+	'format-yaml': {readonly input: JsonValue; readonly value: string};
 	/** A null `revision` means the deployed revision. `server` uses a server-side dry run. */
 	'read-drift': {
 		readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean};
 		readonly value: DriftText;
 	};
 	'annotate-values': {readonly input: AnnotationRequest; readonly value: ValuesAnnotations};
-	'read-sequence': {readonly input: SequenceRequest; readonly value: readonly StyledLine[]};
 	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
 	'read-diff': {
@@ -112,7 +111,7 @@ export type EffectSignatures = {
 	'list-events': {readonly input: ReleaseName; readonly value: ReleaseListing<ReleaseEvent>};
 	/** Returns redacted lines. With `follow`, it reports them as partial results until it is stopped. */
 	'read-log': {
-		readonly input: {readonly source: LogSource; readonly follow: boolean};
+		readonly input: {readonly source: LogSource; readonly follow: boolean; readonly lines?: number};
 		readonly value: readonly string[];
 	};
 	/** What each revision changed, by revision number. */
@@ -197,7 +196,7 @@ export type RuntimeCommand =
 	| {readonly kind: 'run'; readonly effect: Effect}
 	/** Aborts the effects of `owner`, or all effects if it is null. `writes` also aborts exclusive effects. */
 	| {readonly kind: 'stop'; readonly owner: string | null; readonly key: string | null; readonly writes: boolean}
-	| {readonly kind: 'copy'; readonly text: string}
+	| {readonly kind: 'copy'; readonly text: string; readonly isRevealed?: boolean}
 	| {readonly kind: 'redraw'}
 	| {readonly kind: 'suspend'}
 	| {readonly kind: 'quit'};

@@ -3,32 +3,9 @@ import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName} from './effect.ts';
 
-export const releaseTabs = [
-	'decision',
-	'history',
-	'drift',
-	'live',
-	'values',
-	'manifest',
-	'hooks',
-	'record',
-	'sequence',
-] as const;
+export const releaseTabs = ['decision', 'history', 'live', 'drift', 'record'] as const;
 
 export type ReleaseTab = (typeof releaseTabs)[number];
-
-/** The shortcut of each tab. Users rely on these, so do not renumber them. */
-export const tabDigits: Readonly<Record<ReleaseTab, string>> = {
-	decision: '1',
-	history: '2',
-	drift: '3',
-	live: '4',
-	values: '5',
-	manifest: '6',
-	hooks: '7',
-	record: '8',
-	sequence: '9',
-};
 
 /** The severity of a status message: information, success or error. */
 export type FlashTone = 'said' | 'done' | 'wrong';
@@ -39,7 +16,7 @@ export type Intent =
 	| OpenModalIntent
 	| {readonly kind: 'back'}
 	| {readonly kind: 'flash'; readonly tone: FlashTone; readonly text: string}
-	| {readonly kind: 'copy'; readonly text: string; readonly notice: string}
+	| {readonly kind: 'copy'; readonly text: string; readonly notice: string; readonly isRevealed?: boolean}
 	| {readonly kind: 'stop'; readonly key: string}
 	/** Sent by a modal to the screen below it. */
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}

@@ -116,7 +116,7 @@ describe.each([
 		await release.see('match 1 of 1 for strategy');
 		expect(await release.frame()).not.toContain('manager: ');
 		release.press('back');
-		await release.see('3 Drift', '▸   - spec.replicas: 2');
+		await release.see('4 Drift', '▸   - spec.replicas: 2');
 		release.press('open');
 		await release.see('Deployment.apps/payments/api: 2 fields differ');
 	});
@@ -148,29 +148,5 @@ describe('resource YAML diff', () => {
 			'+   mode: by-hand',
 			'>     app.kubernetes.io/managed-by: Helm',
 		);
-	});
-});
-
-describe('Live tab', () => {
-	it('lists unhealthy resources first', async () => {
-		const release = await openScenarioRelease('not-ready-helm4');
-		release.press('tab-live');
-		await release.see(' resources ready', '▸ ✖ Deployment.apps/payments/api  failed: 2 pods not ready');
-		const frame = await release.frame();
-		expect(frame.indexOf('Deployment.apps/payments/api')).toBeLessThan(frame.indexOf('Service/payments/api'));
-	});
-
-	it('expands and collapses the ready pods of a workload', async () => {
-		const release = await openScenarioRelease('hand-edited-helm4');
-		release.press('tab-live');
-		await release.see('Deployment.apps/payments/api');
-		release.press('first');
-		await release.see('pods hidden');
-		release.press('fold');
-		await release.see(': ready');
-		release.press('fold');
-		await release.gone(': ready');
-		release.press('all');
-		await release.see(': ready', 'u collapse all');
 	});
 });

@@ -69,10 +69,10 @@ describe('release screen', () => {
 		await openRelease(release, 'legacy/crm');
 		await release.see('cannot be decoded');
 		release.press('evidence');
-		await release.see('Record of revision 2', 'at byte', 'omits this record');
+		await release.see('Metadata of revision 2', 'at byte', 'omits this record');
 		release.press('previous');
-		await release.see('Record of revision 1 (1 before latest)');
-		release.press('tab-manifest');
+		await release.see('Values of revision 1 (1 before latest)');
+		release.press('part-manifest');
 		await release.see('Manifest of revision 1');
 	});
 
@@ -80,8 +80,8 @@ describe('release screen', () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'legacy/crm');
 		await release.see('cannot be decoded');
-		release.press('tab-values');
-		await release.see('Cannot decode the release record of crm revision 2', 'Restore the record', 'from a backup');
+		release.press('tab-record');
+		await release.see('base64 ✖', '[Metadata]', 'Restore the record', 'from a backup');
 	});
 
 	it('shows the revision selected in History on the other tabs', async () => {

@@ -2,7 +2,7 @@ import {expect, it} from 'vitest';
 import {openStuckRelease} from '../../sequence/manifests.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-it('shows the stuck batch and the uninstall order, with all nine tabs in 80 columns', async () => {
+it('shows the stuck batch and the uninstall order', async () => {
 	const {session} = await openStuckRelease();
 	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
 	await ui.see('shop/web');
@@ -10,7 +10,7 @@ it('shows the stuck batch and the uninstall order, with all nine tabs in 80 colu
 	await ui.see('Install stopped at batch 2 of 3 (api)');
 	ui.type('9');
 	await ui.see('Waiting  front', 'live value Starting', '◂ here');
-	expect(ui.terminal.rows()[1]).toMatch(/1 Triage.*8 Record.*9 Order/v);
+	expect(ui.terminal.rows()[4]).toMatch(/Values.*\[Order\].*Metadata/v);
 	ui.type('u');
 	await ui.see('Uninstall order: 3 batches', '1 front');
 });

@@ -9,7 +9,7 @@ it('marks an ignored key and explains the selected value', async () => {
 	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
 	await ui.see('shop/web');
 	ui.press('open');
-	await ui.see('5 Values');
+	await ui.see('5 Record');
 	ui.type('5');
 	await ui.see('tga: b  # probably ignored', 'Select a value');
 	expect(ui.terminal.rows().findIndex(row => row.includes('Select a value'))).toBe(18);

@@ -50,7 +50,16 @@ describe('use cases on the worker thread', () => {
 				drift.summary,
 				await valueOf(useCases['read-object']({object: drift.objects[0]!}, signal)),
 				await valueOf(
-					useCases['read-part']({history, revision: history.revisions[0]!, part: 'manifest'}, signal),
+					useCases['read-part'](
+						{
+							history,
+							revision: history.revisions[0]!,
+							part: 'manifest',
+							isAlternate: false,
+							isRevealed: false,
+						},
+						signal,
+					),
 				),
 				await valueOf(useCases['read-diff']({history, before: 2, after: 4, all: true}, signal)),
 			];

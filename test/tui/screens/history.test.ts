@@ -287,7 +287,7 @@ describe('state diagram', () => {
 describe('release tabs', () => {
 	it('show a loading message until the records arrive', () => {
 		expect(
-			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), screenContext).body,
+			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'record'), screenContext).body,
 		).toMatchObject({kind: 'said', title: 'Loading release web …'});
 	});
 
@@ -295,17 +295,14 @@ describe('release tabs', () => {
 		const state = await opened(...rolledBack);
 		const down = updateRelease(state, {kind: 'verb', verb: 'down'}, screenContext).state;
 		const record = updateRelease(down, {kind: 'verb', verb: 'tab-record'}, screenContext).state;
-		expect(selectRelease(record, screenContext).body).toMatchObject({
-			kind: 'text',
-			title: 'Record of revision 8 (1 before latest)',
-		});
+		expect(record.record.request?.revision.revision).toBe(8);
 	});
 
 	it("never show one revision's content under another's title", async () => {
 		const state = await opened(...rolledBack);
-		const values = updateRelease(state, {kind: 'verb', verb: 'tab-values'}, screenContext);
+		const values = updateRelease(state, {kind: 'verb', verb: 'tab-record'}, screenContext);
 		expect(values.effects).toMatchObject([
-			{use: 'read-part', key: 'values', input: {part: 'values', revision: {revision: 9}}},
+			{use: 'read-part', key: 'record', input: {part: 'values', revision: {revision: 9}}},
 		]);
 		const read = updateRelease(
 			values.state,
@@ -313,19 +310,20 @@ describe('release tabs', () => {
 				kind: 'effect',
 				event: {
 					use: 'read-part',
-					key: 'values',
-					report: {kind: 'ended', result: ok({part: 'values', text: 'of: nine'})},
+					key: 'record',
+					report: {kind: 'ended', result: ok({text: 'of: nine', tones: null, isRevealed: false})},
 				},
 			},
 			screenContext,
 		).state;
 		expect(selectRelease(read, screenContext).body).toMatchObject({
-			kind: 'values',
-			text: {pane: {lines: ['of: nine']}},
+			body: {title: 'Values of revision 9 (latest): user-supplied', pane: {lines: ['of: nine']}},
 		});
 		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, screenContext);
 		expect(older.effects).toHaveLength(1);
-		expect(selectRelease(older.state, screenContext).body).toMatchObject({kind: 'said', title: 'Loading …'});
+		expect(selectRelease(older.state, screenContext).body).toMatchObject({
+			body: {kind: 'said', title: 'Loading …'},
+		});
 	});
 });
 

@@ -6,7 +6,7 @@ import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {notLoaded} from '../../state/loading.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
+import {getReleaseBreadcrumbs, nextState, type Screen} from '../../state/screen.ts';
 import {
 	bindPaneKeys,
 	createLoadingNotice,
@@ -20,6 +20,8 @@ import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} fro
 type EventsState = TextScreenState<ReleaseListing<ReleaseEvent>> & {
 	readonly kind: 'events';
 	readonly release: ReleaseName;
+	/** Limits the events to these resources, given as `Kind/name`. The first one owns the others. */
+	readonly about: readonly string[] | null;
 };
 
 type EventsModel = {readonly kind: 'events'; readonly body: TextModel | NoticeModel};
@@ -41,41 +43,64 @@ const formatEvents = ({items, notChecked, now}: ReleaseListing<ReleaseEvent>): r
 		}),
 ];
 
+function getSelectedEvents({text: {value}, about: names}: EventsState): EventsState['text']['value'] {
+	return (
+		value && {
+			...value,
+			items: value.items.filter(({about}) => names?.includes(`${about.kind}/${about.name}`) ?? true),
+		}
+	);
+}
+
 function selectBody(state: EventsState, context: ScreenContext): EventsModel['body'] {
-	const {value, problem} = state.text;
+	const {problem} = state.text;
+	const value = getSelectedEvents(state);
+	const subject = state.about?.[0] ?? state.release.name;
 	if (value === null) {
 		return createLoadingNotice(state.text, 'Loading events');
 	}
 
 	if (value.items.length === 0) {
 		return value.notChecked.length === 0
-			? createNotice(
-					`No events for ${state.release.name}.`,
-					'plain',
-					'By default, Kubernetes keeps events for one hour.',
-				)
-			: createNotice(
-					`Cannot read the events of ${state.release.name}.`,
-					'attention',
-					value.notChecked.join('; '),
-				);
+			? createNotice(`No events for ${subject}.`, 'plain', 'By default, Kubernetes keeps events for one hour.')
+			: createNotice(`Cannot read the events of ${subject}.`, 'attention', value.notChecked.join('; '));
 	}
 
 	const warnings = value.items.filter(({isWarning}) => isWarning).length;
-	const title = `${formatCount(warnings, 'warning')}, ${formatCount(value.items.length - warnings, 'normal event')}`;
+	const title = `${formatCount(warnings, 'warning')}, ${formatCount(value.items.length - warnings, 'normal event')}${state.about === null ? '' : ` for ${subject}`}`;
 	return selectTextScreen(state, context, title, problem?.message ?? 'Warnings first, then newest first');
 }
 
-export const eventsScreen: Screen<EventsState, EventsModel, Pick<EventsState, 'release'>> = {
-	open: ({release}) => ({kind: 'events', release, text: notLoaded, lines: [], pane: {...emptyPane, wrap: true}}),
-	update: (state, event, context) =>
-		updateTextScreen(state, event, context, {
-			request: {use: 'list-events', key: 'events', mode: 'latest', input: state.release},
-			layout: loaded => withLines(loaded, formatEvents(loaded.text.value!)),
-		}),
+export const eventsScreen: Screen<
+	EventsState,
+	EventsModel,
+	Pick<EventsState, 'release'> & {readonly about?: readonly string[]}
+> = {
+	open: ({release, about = null}) => ({
+		kind: 'events',
+		release,
+		about,
+		text: notLoaded,
+		lines: [],
+		pane: {...emptyPane, wrap: true},
+	}),
+	update(state, event, context) {
+		const isWidened = event.kind === 'verb' && event.verb === 'all';
+		const layout = (loaded: EventsState): EventsState =>
+			withLines(loaded, formatEvents(getSelectedEvents(loaded)!));
+		return isWidened
+			? nextState(layout({...state, about: null}))
+			: updateTextScreen(state, event, context, {
+					request: {use: 'list-events', key: 'events', mode: 'latest', input: state.release},
+					layout,
+				});
+	},
 	select: (state, context) => ({kind: 'events', body: selectBody(state, context)}),
-	bindings: ({pane}) => [
+	bindings: ({pane, about, text}) => [
 		...navigationBindings,
+		...(about === null || text.value === null
+			? []
+			: [bind('all', {hint: 'whole release', label: 'show all events of the release'})]),
 		...bindPaneKeys(pane),
 		bind('reload', {hint: true}),
 		bind('back', {hint: true}),

@@ -26,8 +26,8 @@ import {
 } from '../../state/text-pane.ts';
 import {getMaxScrollTop, getTextViewport, type TextPane} from '../../state/text-rows.ts';
 
-/** `owners` lists the workloads or hooks to show first, as `Kind/name`. */
-type LogsInput = {readonly release: ReleaseName; readonly owners?: readonly string[]};
+/** `owners` lists the workloads or hooks to show first, as `Kind/name`. `pod` takes precedence. */
+type LogsInput = {readonly release: ReleaseName; readonly owners?: readonly string[]; readonly pod?: string | null};
 
 type LogsState = Required<LogsInput> & {
 	readonly kind: 'logs';
@@ -96,7 +96,10 @@ function handleContainers(state: LogsState, containers: LogsState['containers'])
 
 	const {items} = containers.value;
 	if (selected === null) {
-		return showContainer({...state, containers}, items.find(({owner}) => owners.includes(owner)) ?? items[0]);
+		return showContainer(
+			{...state, containers},
+			items.find(({pod}) => pod === state.pod) ?? items.find(({owner}) => owners.includes(owner)) ?? items[0],
+		);
 	}
 
 	const current = items.find(item => getId(item) === getId(selected)) ?? selected;
@@ -214,7 +217,7 @@ function updateLogs(state: LogsState, event: ScreenEvent, context: ScreenContext
 	}
 }
 
-function getLineTone(line: string): Tone {
+export function getLogLineTone(line: string): Tone {
 	if (/\b(?:error|fatal|panic|exception)\b/iu.test(line)) {
 		return 'bad';
 	}
@@ -270,7 +273,7 @@ function selectBody(state: LogsState, context: ScreenContext): LogsModel['body']
 		where: state.canFollow ? `${state.isFollowing ? 'following' : 'paused'} · ${pane.where}` : pane.where,
 		aside: log.problem?.message ?? status,
 		pane,
-		tones: pane.lines.map(line => getLineTone(line)),
+		tones: pane.lines.map(line => getLogLineTone(line)),
 	};
 }
 
@@ -294,10 +297,11 @@ function getBindings({selected, isFollowing, canFollow, pane}: LogsState): reado
 }
 
 export const logsScreen: Screen<LogsState, LogsModel, LogsInput> = {
-	open: ({release, owners = []}, {backend}) => ({
+	open: ({release, owners = [], pod = null}, {backend}) => ({
 		kind: 'logs',
 		release,
 		owners,
+		pod,
 		containers: notLoaded,
 		selected: null,
 		canFallBack: true,

@@ -3,12 +3,12 @@ import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {bindPaneKeys} from '../../state/text-pane.ts';
 import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
-import {getPreviousRevisionNumber} from './navigation.ts';
+import {getLiveBindings} from './live/update.ts';
+import {getComparedRevisions, getPreviousRevisionNumber} from './navigation.ts';
+import {getRecordBindings} from './record/update.ts';
 import {
 	getLoadedRevisions,
 	getSelectedRevision,
-	isDriftTab,
-	isRecordPartTab,
 	isWatchingLock,
 	type DriftTabName,
 	type ReleaseState,
@@ -26,6 +26,7 @@ const tabBindings: readonly Binding[] = [
 	bind('next-tab'),
 	bind('previous-tab'),
 	...releaseTabs.map(tab => bind(`tab-${tab}`)),
+	...(['manifest', 'hooks', 'metadata', 'order'] as const).map(part => bind(`part-${part}`)),
 ];
 
 const getLoadingReason = ({opened}: ReleaseState): string | null =>
@@ -143,8 +144,8 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 	const previousRevision = getPreviousRevisionNumber(state);
 	return [
 		bind('open', {
-			hint: 'record',
-			label: 'open the release record of this revision',
+			hint: getComparedRevisions(state) === null ? 'record' : 'diff',
+			label: 'open the diff, or the record of the oldest revision',
 			unavailable: getSelectedRevision(state) === null ? 'no revision is selected' : null,
 		}),
 		bind('mark', {
@@ -163,7 +164,6 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 			unavailable: singleItemReason ?? noRevisionReason,
 		}),
 		bind('diff', {
-			hint: previousRevision === null ? true : `diff rev ${previousRevision}`,
 			label:
 				previousRevision === null
 					? 'compare with the previous revision'
@@ -172,33 +172,21 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 		}),
 		bindRollback(state, state.history.cursor === 0 ? true : 'roll back here'),
 		bindUndo(state.acts.value?.some(({backupId}) => backupId !== null) === true),
-		bind('machine', {hint: true}),
+		bind('machine', {hint: 'all states'}),
+		bind('evidence', {hint: 'record', label: 'open the release record of this revision'}),
 		bindLockOverride(state),
 	];
 };
 
-const getTextTabBindings = (state: ReleaseState, tab: ReleaseTab): readonly Binding[] => {
-	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
-	return [
-		...(tab === 'sequence'
-			? [bind('all', {hint: 'reverse', label: 'switch between deploy and uninstall order'})]
-			: []),
-
-		bind('previous', {hint: 'older', label: 'show the previous revision', unavailable: singleItemReason}),
-		bind('next', {hint: 'newer', label: 'show the next revision', unavailable: singleItemReason}),
-		...bindPaneKeys(isRecordPartTab(tab) || tab === 'sequence' ? state[tab].pane : state.record),
-		...(tab === 'values'
-			? [
-					bind('all', {
-						hint: state.computed ? 'user values' : true,
-						label: state.computed
-							? 'show user-supplied values only'
-							: 'show computed values, including chart defaults',
-					}),
-				]
-			: []),
-		bindRollback(state, false),
-	];
+const getRecordTabBindings = (state: ReleaseState): readonly Binding[] => {
+	const unavailable = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
+	return getSelectedRevision(state) === null
+		? []
+		: [
+				...getRecordBindings(state.record),
+				bind('previous', {hint: 'older', label: 'show the previous revision', unavailable}),
+				bind('next', {hint: 'newer', label: 'show the next revision', unavailable}),
+			];
 };
 
 const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Binding[] => {
@@ -236,20 +224,26 @@ const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Bind
 	];
 };
 
-export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
-	...navigationBindings,
-	...(state.tab === 'decision' ? getTriageBindings(state) : []),
-	...(state.tab === 'history' ? getHistoryBindings(state) : []),
-	...(isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : []),
-	...(isRecordPartTab(state.tab) || state.tab === 'record' || state.tab === 'sequence'
-		? getTextTabBindings(state, state.tab)
-		: []),
-	...(state.tab === 'decision' ? [] : [bind('logs', {hint: state.tab === 'hooks' || state.tab === 'live'})]),
-	bind('events', {hint: state.tab === 'decision' || state.tab === 'live'}),
-	bind('report', {hint: state.tab === 'decision'}),
-	...getActionBindings(state),
-	...(state.tab === 'history' ? [] : [bindUndo(false)]),
-	bind('reload'),
-	...tabBindings,
-	bind('back', {hint: true}),
-];
+const bindingsByTab: Readonly<Record<ReleaseTab, (state: ReleaseState) => readonly Binding[]>> = {
+	decision: getTriageBindings,
+	history: getHistoryBindings,
+	live: getLiveBindings,
+	drift: state => getDriftBindings(state, 'drift'),
+	record: getRecordTabBindings,
+};
+
+/** A tab's own binding of a command replaces the shared one. */
+export const getReleaseBindings = (state: ReleaseState): readonly Binding[] =>
+	[
+		...navigationBindings,
+		...bindingsByTab[state.tab](state),
+		bind('logs', {hint: state.tab === 'record' && state.record.part === 'hooks'}),
+		bind('events', {hint: state.tab === 'decision'}),
+		bind('report', {hint: state.tab === 'decision'}),
+		bindRollback(state, false),
+		...getActionBindings(state),
+		bindUndo(false),
+		bind('reload'),
+		...tabBindings,
+		bind('back', {hint: true}),
+	].filter(({verb}, index, all) => all.findIndex(other => other.verb === verb) === index);

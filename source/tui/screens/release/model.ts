@@ -1,96 +1,35 @@
 import type {ScreenContext} from '../../state/environment.ts';
-import {releaseTabs, tabDigits, type ReleaseTab} from '../../state/intent.ts';
+import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
-import {selectTextScreen} from '../../state/text-screen.ts';
 import {getReleaseBindings} from './bindings.ts';
 import {selectDrift} from './drift.ts';
 import {selectHistory, type HistoryModel} from './history/model.ts';
-import {buildRecordTabLines} from './record.ts';
-import {selectSequence} from './sequence.ts';
-import {
-	createReleaseState,
-	getLoadedRevisions,
-	getSelectedRevision,
-	type RecordPartTabName,
-	type ReleaseState,
-} from './state.ts';
+import {selectLive, type LiveModel} from './live/select.ts';
+import {selectRecord, type RecordModel} from './record/select.ts';
+import {createReleaseState, getRecordSource, type ReleaseState} from './state.ts';
 import {selectTriage, type TriageModel} from './triage/select.ts';
-import {selectValues, updateWithAnnotations, withoutFooter, type ValuesModel} from './values/model.ts';
+import {updateRelease} from './update.ts';
 
 export type ReleaseModel = {
 	readonly kind: 'release';
-	readonly body: TriageModel | HistoryModel | TextModel | ValuesModel | NoticeModel;
+	readonly body: TriageModel | HistoryModel | LiveModel | TextModel | RecordModel | NoticeModel;
 };
 
 const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 	decision: 'Triage',
 	history: 'History',
-	drift: 'Drift',
 	live: 'Live',
-	values: 'Values',
-	manifest: 'Manifest',
-	hooks: 'Hooks',
+	drift: 'Drift',
 	record: 'Record',
-	sequence: 'Order',
 };
 
 const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
-	releaseTabs.map(tab => ({digit: tabDigits[tab], label: tabLabels[tab], current: tab === state.tab}));
+	releaseTabs.map((tab, index) => ({digit: String(index + 1), label: tabLabels[tab], current: tab === state.tab}));
 
 const selectLoadingNotice = ({opened, release}: ReleaseState): NoticeModel =>
 	createLoadingNotice(opened, `Loading release ${release.name}`);
-
-const describeSelectedRevision = (state: ReleaseState): string => {
-	const revision = getSelectedRevision(state);
-	const count = getLoadedRevisions(state).length;
-	const position =
-		state.history.cursor === 0
-			? count === 1
-				? 'only revision'
-				: 'latest'
-			: `${state.history.cursor} before latest`;
-	return `revision ${revision?.revision ?? '·'} (${position})`;
-};
-
-const recordPartTitles: Readonly<Record<RecordPartTabName, string>> = {
-	values: 'Values',
-	manifest: 'Manifest',
-	hooks: 'Hooks',
-};
-
-const selectRecordPartTab = (
-	state: ReleaseState,
-	tab: RecordPartTabName,
-	context: ScreenContext,
-): ReleaseModel['body'] => {
-	const {text, pane} = state[tab];
-	if (getSelectedRevision(state) === null) {
-		return createNotice('This release has no release records.', 'attention');
-	}
-
-	if (text.problem !== null || text.value === null) {
-		return createLoadingNotice(text, 'Loading');
-	}
-
-	const title = tab === 'values' && state.computed ? 'Computed values' : recordPartTitles[tab];
-	const titleSuffix = tab === 'values' ? (state.computed ? ': chart defaults included' : ': user-supplied') : '';
-	const heading = `${title} of ${describeSelectedRevision(state)}${titleSuffix}`;
-	const model = selectTextScreen({pane, lines: []}, withoutFooter(state, context), heading);
-	const body = {...model, pane: {...model.pane, isYaml: true}};
-	return tab === 'values' ? selectValues(state, body) : body;
-};
-
-const selectRecordTab = (state: ReleaseState, context: ScreenContext): ReleaseModel['body'] => {
-	const revision = getSelectedRevision(state);
-	if (revision === null) {
-		return createNotice('This release has no release records.', 'attention');
-	}
-
-	const text = {pane: state.record, lines: buildRecordTabLines(revision)};
-	return selectTextScreen(text, context, `Record of ${describeSelectedRevision(state)}`);
-};
 
 export const selectRelease = (state: ReleaseState, context: ScreenContext): ReleaseModel => {
 	if (state.opened.value === null) {
@@ -106,21 +45,23 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 			return {kind: 'release', body: selectHistory(state, context) ?? selectLoadingNotice(state)};
 		}
 
-		case 'drift':
 		case 'live': {
+			return {kind: 'release', body: selectLive(state, context)};
+		}
+
+		case 'drift': {
 			return {kind: 'release', body: selectDrift(state, state.tab, context)};
 		}
 
-		case 'sequence': {
-			return {kind: 'release', body: selectSequence(state, context)};
-		}
-
 		case 'record': {
-			return {kind: 'release', body: selectRecordTab(state, context)};
-		}
-
-		default: {
-			return {kind: 'release', body: selectRecordPartTab(state, state.tab, context)};
+			const source = getRecordSource(state);
+			return {
+				kind: 'release',
+				body:
+					source === null
+						? createNotice('This release has no release records.', 'attention')
+						: selectRecord(state.record, source, context),
+			};
 		}
 	}
 };
@@ -155,7 +96,7 @@ export const releaseScreen: Screen<
 		...createReleaseState(release, row, tab),
 		requestedRevision: revision,
 	}),
-	update: updateWithAnnotations,
+	update: updateRelease,
 	select: selectRelease,
 	bindings: getReleaseBindings,
 	helpTitle: ({tab}) => `${tabLabels[tab]} tab`,

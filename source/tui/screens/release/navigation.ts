@@ -6,17 +6,15 @@ import type {Intent, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import {setPaneText} from '../../state/text-pane.ts';
 import {ensureDriftCheck} from './drift.ts';
-import {buildRecordTabLines} from './record.ts';
-import {ensureSequence} from './sequence.ts';
+import {ensureLive} from './live/update.ts';
+import type {RecordState} from './record/state.ts';
+import {ensureRecordText} from './record/update.ts';
 import {
 	getHistoryPageSize,
 	getLoadedRevisions,
+	getRecordSource,
 	getSelectedRevision,
-	getTabRecordPart,
-	isDriftTab,
-	isRecordPartTab,
 	type ReleaseState,
 } from './state.ts';
 
@@ -63,55 +61,53 @@ const ensureRevisionChanges = ({state, effects}: NavigationUpdate): NavigationUp
 			]);
 };
 
-/** Loads the text of the active tab if the selected revision or record part has changed. */
-const ensureRecordPart = (state: ReleaseState): NavigationUpdate => {
-	const {tab} = state;
-	const history = state.opened.value?.history ?? null;
-	const revision = getSelectedRevision(state);
-	if (!isRecordPartTab(tab) || history === null || revision === null) {
-		return nextState(state);
+/** Compares the selected revision with the marked one, or else with the one before it. */
+export const getComparedRevisions = (state: ReleaseState): readonly [number, number] | null => {
+	const selected = getSelectedRevision(state)?.revision ?? null;
+	const other = state.marked === null || state.marked === selected ? getPreviousRevisionNumber(state) : state.marked;
+	return selected === null || other === null ? null : [Math.min(selected, other), Math.max(selected, other)];
+};
+
+const ensureHistoryDiff = ({state, effects}: NavigationUpdate): NavigationUpdate => {
+	const history = state.opened.value?.history;
+	const compared = getComparedRevisions(state);
+	const key = compared?.join(' ') ?? '';
+	if (history === undefined || compared === null || key === state.diff.key) {
+		return nextState(state, effects);
 	}
 
-	const part = getTabRecordPart(state, tab);
-	const cacheKey = `${part} ${getRecordCacheKey(revision.record.object)}`;
-	if (state[tab].of === cacheKey) {
-		return nextState(state);
-	}
-
-	// Clear another revision's text, so that it does not appear under the new title while loading.
-	const subject = `${part} ${revision.record.object.name}`;
-	const text = state[tab].subject === subject ? state[tab].text : notLoaded;
-	return nextState({...state, [tab]: {...state[tab], of: cacheKey, subject, text}}, [
-		{use: 'read-part', key: tab, mode: 'latest', input: {history, revision, part}},
+	const [before, after] = compared;
+	return nextState({...state, diff: {key, text: notLoaded}}, [
+		...effects,
+		{use: 'read-diff', key: 'diff', mode: 'latest', input: {history, before, after, all: false}},
 	]);
 };
 
-const syncRecordTab = (state: ReleaseState): ReleaseState => {
-	const revision = getSelectedRevision(state);
-	return state.tab === 'record' && revision !== null
-		? {
-				...state,
-				record: setPaneText(
-					state.record,
-					buildRecordTabLines(revision)
-						.map(({text}) => text)
-						.join('\n'),
-					true,
-				),
-			}
-		: state;
-};
+export const withRecordUpdate = (state: ReleaseState, update: ScreenUpdate<RecordState>): NavigationUpdate => ({
+	...update,
+	state: {...state, record: update.state},
+});
 
 export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
-	if (state.tab === 'history') {
-		return ensureRevisionChanges(ensureAuditEntries(state));
-	}
+	switch (state.tab) {
+		case 'decision':
+		case 'live': {
+			return ensureLive(state);
+		}
 
-	if (state.tab === 'sequence') {
-		return ensureSequence(state);
-	}
+		case 'history': {
+			return ensureHistoryDiff(ensureRevisionChanges(ensureAuditEntries(state)));
+		}
 
-	return isDriftTab(state.tab) ? ensureDriftCheck(state) : ensureRecordPart(syncRecordTab(state));
+		case 'drift': {
+			return ensureDriftCheck(state);
+		}
+
+		case 'record': {
+			const source = getRecordSource(state);
+			return source === null ? nextState(state) : withRecordUpdate(state, ensureRecordText(state.record, source));
+		}
+	}
 };
 
 /** Selects a revision by its index in the history. The selection applies to all tabs. */
@@ -121,19 +117,22 @@ export const goToRevision = (state: ReleaseState, cursor: number, context: Scree
 		getLoadedRevisions(state).length,
 		getHistoryPageSize(context),
 	);
-	const selected = {...state, history};
-	return loadActiveTab(
-		history.cursor === state.history.cursor ? selected : {...selected, record: {...state.record, top: 0, left: 0}},
-	);
+	return loadActiveTab({...state, history});
 };
 
-export const openTab = (state: ReleaseState, tab: ReleaseTab): NavigationUpdate => loadActiveTab({...state, tab});
+/** Leaving the Record tab hides its secrets again. */
+export const openTab = (state: ReleaseState, tab: ReleaseTab, part = state.record.part): NavigationUpdate =>
+	loadActiveTab({
+		...state,
+		tab,
+		record: {...state.record, part, isRevealed: state.record.isRevealed && tab === 'record'},
+	});
 
-/** Opens the Record tab and selects the given revision if it exists. */
-export const openRecord = (state: ReleaseState, revision: number | null, context: ScreenContext): NavigationUpdate => {
-	const index =
+/** Opens the metadata of a revision's record, or of the selected one if there is no such revision. */
+export const openRecord = (state: ReleaseState, revision: number | null): NavigationUpdate => {
+	const cursor =
 		revision === null ? -1 : getLoadedRevisions(state).findIndex(candidate => candidate.revision === revision);
-	return index === -1 ? openTab(state, 'record') : goToRevision({...state, tab: 'record'}, index, context);
+	return openTab(cursor === -1 ? state : {...state, history: {...state.history, cursor}}, 'record', 'metadata');
 };
 
 export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent => ({

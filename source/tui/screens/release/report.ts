@@ -11,13 +11,14 @@ export const askForReportPath = ({name}: ReleaseName, now: number): Intent => ({
 		steps: [{prompt: 'file:', expected: null}],
 	},
 	// The name comes from a release record, which could contain a path.
-	suggestion: `incident-${name.replaceAll(/[^\w\-]/gu, '-')}-${formatUtcTime(now).replaceAll(/[\-:]|\.\d+/gu, '')}.md`,
+	suggestion: `incident-${name.replaceAll(/[^\w-]/gu, '-')}-${formatUtcTime(now).replaceAll(/[-:]|\.\d+/gu, '')}.md`,
 });
 
-export function describeReportProgress(report: EffectReport<string>): readonly Intent[] {
+/** `key` starts another attempt. */
+export function describeSavedFile(report: EffectReport<string>, key: string): readonly Intent[] {
 	if (report.kind !== 'ended') {
 		return report.kind === 'started'
-			? [{kind: 'flash', tone: 'said', text: 'Writing the report. Leaving this release cancels it.'}]
+			? [{kind: 'flash', tone: 'said', text: 'Writing the file. Leaving this release cancels it.'}]
 			: [];
 	}
 
@@ -25,6 +26,6 @@ export function describeReportProgress(report: EffectReport<string>): readonly I
 	return [
 		result.ok
 			? {kind: 'flash', tone: 'done', text: `Wrote ${result.value}`}
-			: {kind: 'flash', tone: 'wrong', text: `${result.problem.message} Press I to try again.`},
+			: {kind: 'flash', tone: 'wrong', text: `${result.problem.message} Press ${key} to try again.`},
 	];
 }

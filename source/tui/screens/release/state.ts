@@ -1,25 +1,16 @@
 import type {AuditEntry} from '../../../audit/entries.ts';
-import type {SequenceRequest} from '../../../drift/inspect-sequence.ts';
 import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
 import {lockWatchProgressPrefix} from '../../../triage/facts/locks/activity.ts';
-import type {ValuesAnnotations} from '../../../values/inspect.ts';
-import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
+import type {DiffText, DriftText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 import {emptyPane} from '../../state/text-pane.ts';
 import type {TextPane} from '../../state/text-rows.ts';
-
-/** The state of the Values, Manifest or Hooks tab. `of` identifies the revision and part that were loaded. */
-type RecordPartTabState = {
-	readonly text: LoadState<RecordPartText>;
-	readonly of: string | null;
-	/** Like `of`, but unchanged when Helm updates the record's status. */
-	readonly subject: string | null;
-	readonly pane: TextPane;
-};
+import {initialLiveState, type LiveState} from './live/state.ts';
+import {initialRecordState, type RecordSource, type RecordState} from './record/state.ts';
 
 export type ReleaseState = {
 	readonly kind: 'release';
@@ -48,18 +39,11 @@ export type ReleaseState = {
 	/** What each revision changed, and the records that were compared. */
 	readonly changes: LoadState<ReadonlyMap<number, string>>;
 	readonly changesOf: string | null;
-	readonly computed: boolean;
-	readonly values: RecordPartTabState;
-	readonly annotations: LoadState<ValuesAnnotations>;
-	readonly manifest: RecordPartTabState;
-	readonly hooks: RecordPartTabState;
-	readonly record: TextPane;
+	/** The diff that follows the cursor on the History tab. `key` names its two revisions. */
+	readonly diff: {readonly key: string; readonly text: LoadState<DiffText>};
+	readonly live: LiveState;
 	readonly comparison: DriftTabsState;
-	readonly sequence: {
-		readonly request: SequenceRequest | null;
-		readonly text: LoadState<readonly StyledLine[]>;
-		readonly pane: TextPane;
-	};
+	readonly record: RecordState;
 };
 
 /** A line of the Drift or Live tab. `block` is the index of the resource it belongs to, if any. */
@@ -85,8 +69,6 @@ type DriftTabsState = {
 	readonly drift: ResourceListState;
 	readonly live: ResourceListState;
 };
-
-const emptyRecordPartTab: RecordPartTabState = {text: notLoaded, subject: null, of: null, pane: emptyPane};
 
 const emptyWrappedPane: TextPane = {...emptyPane, wrap: true};
 
@@ -123,27 +105,13 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	acts: notLoaded,
 	changes: notLoaded,
 	changesOf: null,
-	computed: false,
-	values: {...emptyRecordPartTab, pane: {...emptyPane, cursor: 0}},
-	annotations: notLoaded,
-	manifest: emptyRecordPartTab,
-	hooks: emptyRecordPartTab,
-	record: {...emptyPane, wrap: true},
+	diff: {key: '', text: notLoaded},
+	live: initialLiveState,
 	comparison: emptyDriftTabs,
-	sequence: {request: null, text: notLoaded, pane: emptyWrappedPane},
+	record: initialRecordState,
 });
 
-export type RecordPartTabName = 'values' | 'manifest' | 'hooks';
-
 export type DriftTabName = 'drift' | 'live';
-
-export const isDriftTab = (tab: ReleaseTab): tab is DriftTabName => tab === 'drift' || tab === 'live';
-
-export const isRecordPartTab = (tab: ReleaseTab): tab is RecordPartTabName =>
-	['values', 'manifest', 'hooks'].includes(tab);
-
-export const getTabRecordPart = (state: ReleaseState, tab: RecordPartTabName): RecordPartName =>
-	tab === 'values' && state.computed ? 'all-values' : tab;
 
 /** Whether a pending release is being watched. The preliminary diagnosis is displayed until the watch ends. */
 export const isWatchingLock = ({opened}: Pick<ReleaseState, 'opened'>): boolean =>
@@ -155,6 +123,11 @@ export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] =>
 
 export const getSelectedRevision = (state: ReleaseState): Revision | null =>
 	getLoadedRevisions(state)[state.history.cursor] ?? null;
+
+export const getRecordSource = (state: ReleaseState): RecordSource | null => {
+	const revision = getSelectedRevision(state);
+	return revision && {history: state.opened.value!.history, revision, isPasted: false};
+};
 
 /** Excludes the rows of the table header and the summary. */
 export const getHistoryPageSize = ({height}: ScreenContext): number => Math.max(height - 6, 1);

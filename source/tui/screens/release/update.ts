@@ -8,21 +8,29 @@ import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs} from '../..
 import {applyEffectReport} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.ts';
-import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import {searchPane} from '../../state/text-pane.ts';
+import {getTextViewport} from '../../state/text-rows.ts';
 import {getSelectedBlock, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
-import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
-import {askForReportPath, describeReportProgress} from './report.ts';
-import {ensureSequence, handleSequenceEffect} from './sequence.ts';
+import {applyLiveEffect, filterLive, handleLiveCommand} from './live/update.ts';
+import {
+	goToRevision,
+	loadActiveTab,
+	openPlan,
+	openTab,
+	requestReleaseRefresh,
+	requestTriage,
+	withRecordUpdate,
+} from './navigation.ts';
+import {recordParts} from './record/state.ts';
+import {updateRecord} from './record/update.ts';
+import {askForReportPath, describeSavedFile} from './report.ts';
 import {
 	getHistoryPageSize,
 	getLoadedRevisions,
+	getRecordSource,
 	getSelectedRevision,
-	isDriftTab,
-	isRecordPartTab,
 	isWatchingLock,
-	type RecordPartTabName,
 	type ReleaseState,
 } from './state.ts';
 import {findSuggestedAction, getSelectedFinding, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
@@ -86,68 +94,26 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 
 type ReleaseUpdate = ScreenUpdate<ReleaseState>;
 
-const getActivePane = (state: ReleaseState): TextPane | null => {
-	if (state.tab === 'record') {
-		return state.record;
+const updateRecordTab = (state: ReleaseState, event: ScreenEvent, context: ScreenContext): ReleaseUpdate | null => {
+	if (event.kind === 'verb' && (event.verb === 'next' || event.verb === 'previous')) {
+		return goToRevision(state, state.history.cursor + (event.verb === 'previous' ? 1 : -1), context);
 	}
 
-	if (isDriftTab(state.tab)) {
-		return state.comparison[state.tab].pane;
-	}
-
-	return isRecordPartTab(state.tab) || state.tab === 'sequence' ? state[state.tab].pane : null;
+	const source = getRecordSource(state);
+	const update = source && updateRecord(state.record, source, event, context);
+	return update && withRecordUpdate(state, update);
 };
 
-const setActivePane = (state: ReleaseState, pane: TextPane): ReleaseState => {
-	const {tab} = state;
-	if (tab === 'record') {
-		return {...state, record: pane};
+const searchActiveTab = (state: ReleaseState, text: string, context: ScreenContext): ReleaseUpdate => {
+	if (state.tab !== 'drift') {
+		return state.tab === 'live'
+			? filterLive(state, text)
+			: (updateRecordTab(state, {kind: 'filtered', text}, context) ?? nextState(state));
 	}
 
-	if (isDriftTab(tab)) {
-		return {...state, comparison: {...state.comparison, [tab]: {...state.comparison[tab], pane}}};
-	}
-
-	return isRecordPartTab(tab) || tab === 'sequence' ? {...state, [tab]: {...state[tab], pane}} : state;
-};
-
-const searchActivePane = (state: ReleaseState, query: string, context: ScreenContext): ReleaseState => {
-	const pane = getActivePane(state);
-	return pane === null ? state : setActivePane(state, searchPane(pane, query, getTextViewport(context)));
-};
-
-/** Returns null if text tabs do not handle the command. */
-const handleTextTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
-	if (verb === 'next' || verb === 'previous') {
-		return goToRevision(state, state.history.cursor + (verb === 'previous' ? 1 : -1), context);
-	}
-
-	if (verb === 'all' && state.tab === 'sequence') {
-		return ensureSequence(state, state.sequence.request?.reverse !== true);
-	}
-
-	if (verb === 'all' && state.tab === 'values') {
-		return loadActiveTab({...state, computed: !state.computed});
-	}
-
-	const pane = getActivePane(state);
-	const moved = pane === null ? null : handlePaneCommand(pane, verb, getTextViewport(context));
-	return moved === null ? null : nextState(setActivePane(state, moved));
-};
-
-const handleRecordPartEffect = (
-	state: ReleaseState,
-	tab: RecordPartTabName,
-	event: Extract<EffectEvent, {use: 'read-part'}>,
-	now: number,
-): ReleaseState => {
-	const before = state[tab];
-	const text = applyEffectReport(before.text, event.report, now);
-	const pane =
-		text.value === null || text.value === before.text.value
-			? before.pane
-			: setPaneText(before.pane, text.value.text, true);
-	return {...state, [tab]: {...before, text, pane}};
+	const {comparison} = state;
+	const pane = searchPane(comparison.drift.pane, text, getTextViewport(context));
+	return nextState({...state, comparison: {...comparison, drift: {...comparison.drift, pane}}});
 };
 
 const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
@@ -168,26 +134,30 @@ const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: Screen
 			return handleHistoryCommand(state, verb, context);
 		}
 
-		case 'drift':
 		case 'live': {
+			return handleLiveCommand(state, verb, context);
+		}
+
+		case 'drift': {
 			return handleDriftCommand(state, state.tab, verb, context);
 		}
 
-		default: {
-			return handleTextTabCommand(state, verb, context);
+		case 'record': {
+			return updateRecordTab(state, {kind: 'verb', verb}, context);
 		}
 	}
 };
 
 /** The workloads or hooks that the user is looking at, whose logs open first. */
 const getFocusedResources = (state: ReleaseState): ReadonlyArray<{readonly kind: string; readonly name: string}> => {
-	if (state.tab === 'hooks') {
+	if (state.tab === 'record' && state.record.part === 'hooks') {
 		return getSelectedRevision(state)?.record.decoded?.release?.hooks ?? [];
 	}
 
-	const resource = isDriftTab(state.tab)
-		? state.comparison.text.value?.objects[getSelectedBlock(state, state.tab)?.object ?? -1]
-		: getSelectedFinding(state)?.cause?.resource;
+	const resource =
+		state.tab === 'drift'
+			? state.comparison.text.value?.objects[getSelectedBlock(state, state.tab)?.object ?? -1]
+			: getSelectedFinding(state)?.cause?.resource;
 	return resource === undefined ? [] : [resource];
 };
 
@@ -195,6 +165,11 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	const tab = releaseTabs.find(name => verb === `tab-${name}`);
 	if (tab !== undefined) {
 		return openTab(state, tab);
+	}
+
+	const part = recordParts.find(name => verb === `part-${name}`);
+	if (part !== undefined) {
+		return openTab(state, 'record', part);
 	}
 
 	if (verb === 'next-tab' || verb === 'previous-tab') {
@@ -233,10 +208,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 		}
 
 		case 'filter': {
-			const pane = getActivePane(state);
-			return pane === null
-				? nextState(state)
-				: withIntents(state, {kind: 'filter', text: pane.query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: state.comparison.drift.pane.query, prompt: '/'});
 		}
 
 		case 'reload': {
@@ -282,7 +254,11 @@ const handleTriageEffect = (
 		}
 	}
 
-	const loaded = {...state, opened};
+	const loaded = {
+		...state,
+		opened,
+		live: event.report.kind === 'started' ? {...state.live, isOutdated: true} : state.live,
+	};
 	if (opened.value === state.opened.value) {
 		return nextState(loaded);
 	}
@@ -324,8 +300,17 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 			return event.report.kind === 'ended' ? loadActiveTab(checked) : nextState(checked);
 		}
 
-		case 'read-sequence': {
-			return nextState(handleSequenceEffect(state, event, context.now));
+		case 'read-resources':
+		case 'read-log': {
+			const loaded = applyLiveEffect(state, event, context.now);
+			return event.report.kind === 'ended' ? loadActiveTab(loaded) : nextState(loaded);
+		}
+
+		case 'read-diff': {
+			return nextState({
+				...state,
+				diff: {...state.diff, text: applyEffectReport(state.diff.text, event.report, context.now)},
+			});
 		}
 
 		case 'describe-revisions': {
@@ -333,24 +318,15 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 		}
 
 		case 'write-report': {
-			return withIntents(state, ...describeReportProgress(event.report));
+			return withIntents(state, ...describeSavedFile(event.report, 'I'));
 		}
 
 		case 'read-acts': {
 			return nextState({...state, acts: applyEffectReport(state.acts, event.report, context.now)});
 		}
 
-		case 'read-part': {
-			const tab = releaseTabs.find(name => name === event.key);
-			return nextState(
-				tab !== undefined && isRecordPartTab(tab)
-					? handleRecordPartEffect(state, tab, event, context.now)
-					: state,
-			);
-		}
-
 		default: {
-			return nextState(state);
+			return updateRecordTab(state, {kind: 'effect', event}, context) ?? nextState(state);
 		}
 	}
 };
@@ -390,7 +366,9 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 				]);
 			}
 
-			const planned = handleActionAnswer(state, event.question, event.texts[0] ?? '');
+			const planned =
+				handleActionAnswer(state, event.question, event.texts[0] ?? '') ??
+				updateRecordTab(state, event, context);
 			if (planned !== null) {
 				return planned;
 			}
@@ -408,7 +386,7 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'filtered': {
-			return nextState(searchActivePane(state, event.text, context));
+			return searchActiveTab(state, event.text, context);
 		}
 
 		case 'resized': {

@@ -2,9 +2,10 @@ import type {ReactElement} from 'react';
 import type {ViewProperties} from '../../components/span.ts';
 import {NoticeView, TextView} from '../../components/text-pane.tsx';
 import {HistoryView} from './history/view.tsx';
+import {LiveView} from './live/view.tsx';
 import type {ReleaseModel} from './model.ts';
+import {RecordView} from './record/view.tsx';
 import {TriageView} from './triage/view.tsx';
-import {ValuesView} from './values/view.tsx';
 
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
@@ -16,8 +17,12 @@ export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<Rel
 			return <HistoryView model={body} columns={columns} height={height} />;
 		}
 
-		case 'values': {
-			return <ValuesView model={body} columns={columns} height={height} />;
+		case 'live': {
+			return <LiveView model={body} columns={columns} height={height} />;
+		}
+
+		case 'record': {
+			return <RecordView model={body} columns={columns} height={height} />;
 		}
 
 		case 'text': {

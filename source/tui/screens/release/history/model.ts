@@ -9,7 +9,14 @@ import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import {drawStateDiagram, inferReleaseTransitions} from '../../../state/state-machine.ts';
-import {getPreviousRevisionNumber, goToRevision, openDiff, openPlan, openTab} from '../navigation.ts';
+import {
+	getComparedRevisions,
+	getPreviousRevisionNumber,
+	goToRevision,
+	openDiff,
+	openPlan,
+	openTab,
+} from '../navigation.ts';
 import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
@@ -119,6 +126,12 @@ export const handleHistoryCommand = (
 
 	switch (verb) {
 		case 'open': {
+			const compared = getComparedRevisions(state);
+			const diff = compared && openDiff(state, ...compared);
+			return diff === null ? openTab(state, 'record') : withIntents(state, diff);
+		}
+
+		case 'evidence': {
 			return openTab(state, 'record');
 		}
 

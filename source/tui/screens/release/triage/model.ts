@@ -128,7 +128,7 @@ export const optionToActionRequest = ({id, command, request}: Option): ActionReq
 
 type TriageUpdate = ScreenUpdate<ReleaseState>;
 
-const openSelectedTriageLine = (state: ReleaseState, context: ScreenContext): TriageUpdate => {
+const openSelectedTriageLine = (state: ReleaseState): TriageUpdate => {
 	const line = getSelectedTriageLine(state);
 	if (line === null) {
 		return nextState(state);
@@ -136,7 +136,7 @@ const openSelectedTriageLine = (state: ReleaseState, context: ScreenContext): Tr
 
 	switch (line.kind) {
 		case 'evidence': {
-			return openRecord(state, line.evidence.revision, context);
+			return openRecord(state, line.evidence.revision);
 		}
 
 		case 'finding': {
@@ -173,7 +173,7 @@ export const handleTriageCommand = (
 
 	switch (verb) {
 		case 'open': {
-			return openSelectedTriageLine(state, context);
+			return openSelectedTriageLine(state);
 		}
 
 		case 'copy': {
@@ -183,11 +183,7 @@ export const handleTriageCommand = (
 		}
 
 		case 'evidence': {
-			return openRecord(
-				state,
-				getSelectedFinding(state)?.evidence.find(({seen}) => seen)?.revision ?? null,
-				context,
-			);
+			return openRecord(state, getSelectedFinding(state)?.evidence.find(({seen}) => seen)?.revision ?? null);
 		}
 
 		case 'fold': {

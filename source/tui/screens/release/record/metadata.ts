@@ -1,7 +1,7 @@
-import type {Revision} from '../../../release/history/types.ts';
-import type {DecodeError, HelmDecodeBehavior} from '../../../release/record/types.ts';
-import {formatBytes, formatPercent} from '../../../shared/format.ts';
-import {withTone, type TonedText} from '../../state/model.ts';
+import type {Revision} from '../../../../release/history/types.ts';
+import type {DecodeError, HelmDecodeBehavior} from '../../../../release/record/types.ts';
+import {formatBytes, formatPercent} from '../../../../shared/format.ts';
+import {withTone, type TonedText} from '../../../state/model.ts';
 
 const padFieldLabel = (name: string): string => name.padEnd(16);
 const formatRecordField = (name: string, value: string | number | null): TonedText =>
@@ -137,8 +137,8 @@ const formatRecordMismatches = ({mismatches}: Revision): readonly TonedText[] =>
 				),
 			];
 
-/** Builds the lines of the Record tab, starting with any decode error. */
-export const buildRecordTabLines = (revision: Revision): readonly TonedText[] => [
+/** Describes a record and its storage object, starting with any decode error. */
+export const buildMetadataLines = (revision: Revision): readonly TonedText[] => [
 	...(revision.fault === null ? [] : [...formatDecodeError(revision.fault), withTone('')]),
 	...formatStorageObject(revision),
 	...formatRecordMismatches(revision),

@@ -1,0 +1,88 @@
+import {formatCount} from '../../../../shared/format.ts';
+import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
+import {withTone, type TonedText} from '../../../state/model.ts';
+import {buildTable, type TableModel} from '../../../state/table.ts';
+import {createLoadingNotice, type NoticeModel} from '../../../state/text-pane.ts';
+import {getLogLineTone} from '../../logs/model.ts';
+import type {ReleaseState} from '../state.ts';
+import {getResourceIcon, resourceColumns, type ResourceRow} from './columns.ts';
+import {getLiveCursor, listLiveRows, type LiveRow} from './state.ts';
+import {getFocusedPod} from './update.ts';
+
+export type LogModel = {readonly title: string; readonly lines: readonly TonedText[]};
+
+export type LiveModel = {
+	readonly kind: 'live';
+	readonly notices: readonly string[];
+	readonly table: TableModel;
+	/** The numbers of rows that are too far from the cursor to be in `table`. */
+	readonly omitted: {readonly above: number; readonly below: number};
+	readonly title: string;
+	readonly details: readonly string[];
+	readonly log: LogModel | null;
+};
+
+export const getTreeTime = ({live: {tree}}: ReleaseState, {now, backend}: ScreenContext): number | null =>
+	estimateServerTime({time: tree.value?.now ?? null, floor: backend === 'folder', at: tree.at ?? now}, now);
+
+function selectLog(state: ReleaseState, height: number): LogModel | null {
+	const source = getFocusedPod(state)?.log ?? null;
+	const {log} = state.live;
+	if (source === null || log?.pod !== source.pod) {
+		return null;
+	}
+
+	const {value, problem} = log.lines;
+	const notice = problem?.message ?? (value === null ? 'Loading …' : 'No output.');
+	return {
+		title: `Log of ${source.pod}/${source.container}${source.previous ? ' (previous run)' : ''}`,
+		lines:
+			value === null || value.length === 0
+				? [withTone(notice, 'quiet')]
+				: value.slice(-height).map(text => withTone(text, getLogLineTone(text))),
+	};
+}
+
+/** On the Triage tab, the table has no cursor. */
+export function selectLive(state: ReleaseState, context: ScreenContext): LiveModel | NoticeModel {
+	const {live, tab} = state;
+	const {value, problem} = live.tree;
+	if (value === null) {
+		return createLoadingNotice(live.tree, 'Reading the live resources');
+	}
+
+	const isActive = tab === 'live';
+	const rows = listLiveRows(isActive ? live : {...live, filter: '', isExpanded: false});
+	const cursor = isActive ? getLiveCursor(live, rows) : 0;
+	const from = Math.max(cursor - context.height, 0);
+	const visible = rows.slice(from, cursor + context.height + 1);
+	const now = getTreeTime(state, context);
+	const selected = rows[cursor];
+	return {
+		kind: 'live',
+		notices: [
+			...(problem === null ? [] : [`Refresh failed: ${problem.message}`]),
+			...(live.revision === null
+				? []
+				: [`These are the resources of revision ${live.revision}, selected in History.`]),
+			...(isActive && live.filter !== ''
+				? [`/ ${live.filter}: ${formatCount(rows.length, 'match', 'matches')}`]
+				: []),
+			...(value.nodes.length === 0 ? ['The stored manifest has no resources.'] : []),
+			...(value.notChecked.length === 0 ? [] : [`Not checked: ${value.notChecked.join('; ')}`]),
+		],
+		table: buildTable<ResourceRow & LiveRow>(
+			resourceColumns,
+			visible.map(row => ({...row, now})),
+			({node, summary, id}) => ({
+				...getResourceIcon(node),
+				...(isActive && {selected: id === selected?.id}),
+				...(summary !== undefined && {note: summary}),
+			}),
+		),
+		omitted: {above: from, below: rows.length - from - visible.length},
+		title: selected === undefined ? '' : (selected.summary ?? `${selected.node.kind}/${selected.node.name}`),
+		details: selected?.node.details ?? [],
+		log: selectLog(state, context.height),
+	};
+}

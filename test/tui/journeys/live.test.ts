@@ -1,0 +1,59 @@
+import {describe, expect, it} from 'vitest';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import type {Driver} from '../../support/ui/drive.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+
+async function openLiveTab(name: string): Promise<Driver> {
+	const {session} = await demoSession({}, undefined, '../demo/recording');
+	const ui = openInTest(session);
+	await ui.see('payments/fraud');
+	ui.type(`/${name}\r\r`);
+	await ui.see('3 Live');
+	ui.press('tab-live');
+	await ui.see('RESTARTS');
+	return ui;
+}
+
+const getSelectedPod = (ui: Driver): string => /^▸. [├└] (\S+)/mv.exec(ui.terminal.rows().join('\n'))![1]!;
+
+describe('Live tab', () => {
+	it('starts on a failing pod, with its revision and log', async () => {
+		const ui = await openLiveTab('payments/fraud');
+		await ui.see('✖ Deployment/fraud', 'Log of fraud-', '412 MB');
+		expect(await ui.frame()).toMatch(/^▸✖ ├ fraud-\S+ +0\/1 +OOMKilled +\d+ +4 +\d+m$/mv);
+	});
+
+	it('opens the log, events and YAML of the selected pod, and plans deleting it', async () => {
+		const ui = await openLiveTab('payments/fraud');
+		const first = getSelectedPod(ui);
+		ui.press('down');
+		await ui.gone(`▸✖ ├ ${first}`);
+		const pod = getSelectedPod(ui);
+		for (const [command, text] of [
+			['logs', 'following'],
+			['events', `for Pod/${pod}`],
+			['open', 'kind: Pod'],
+			['delete-pod', 'delete pods'],
+		] as const) {
+			ui.press(command);
+			await ui.see(text, pod);
+			expect(await ui.frame()).not.toContain(first);
+			ui.press('back');
+			await ui.see('3 Live');
+		}
+
+		ui.press('restart');
+		await ui.see('restart workloads', 'Deployment/fraud');
+	});
+
+	it('lists healthy resources on request, and filters the rows', async () => {
+		const ui = await openLiveTab('payments/api');
+		expect(await ui.frame()).not.toContain('ConfigMap/');
+		ui.press('last', 'open');
+		await ui.see('ConfigMap/');
+		ui.type('/service\r');
+		await ui.gone('ConfigMap/', 'Deployment/');
+		ui.press('delete-pod');
+		await ui.see('Service/api', 'select a pod first');
+	});
+});
