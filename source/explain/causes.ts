@@ -1,5 +1,7 @@
 import {causeCatalog} from './catalog/causes.ts';
+import {webhookCauses} from './catalog/causes/admission.ts';
 import type {CauseEntry} from './catalog/types.ts';
+import {extractInnermostError} from './error-text.ts';
 import type {ExplainFinding} from './types.ts';
 
 /** A diagnosis that is more specific than the runbook rule of an error, and replaces its advice. */
@@ -8,6 +10,20 @@ export type ErrorCause = CauseEntry & {readonly code: string; readonly meaning: 
 const knownCauses: readonly ErrorCause[] = Object.values(causeCatalog).flatMap(entries =>
 	Object.entries(entries).map(([code, entry]) => ({code, meaning: `${entry.title}.`, ...entry})),
 );
+
+export const getErrorCause = (code: string): ErrorCause => knownCauses.find(cause => cause.code === code)!;
+
+/** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
+export const normalizeQuotes = (text: string): string =>
+	text
+		.replaceAll(/[\u{2018}-\u{201D}]/gu, '"')
+		.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gu, match =>
+			match.replaceAll("''", ' "').replaceAll("'", '"').replace(/ "$/u, '" '),
+		)
+		.replaceAll('`', '"');
+
+/** The form of a message that the patterns of causes expect. */
+export const normalizeMessage = (text: string): string => normalizeQuotes(text).replaceAll(/\s+/gu, ' ');
 
 /** A connection error inside an admission error concerns the webhook, not the API server. */
 const admissionPattern = /(?:call(?:ing)?|admission|conversion) webhook|denied request/u;
@@ -23,10 +39,14 @@ const findRepeatedName = (text: string): string | undefined =>
 		)[0] ?? /duplicate entries for key \[name="(?<name>[\w\-.]+)"/u.exec(text)?.groups?.['name'];
 
 /** Returns null if the runbook rule is already the best description of the error. */
-export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>): ErrorCause | null {
-	const message = text.replaceAll(/\s+/gu, ' ');
-	const cause = knownCauses.find(({rules = [], pattern}) => rules.includes(row) && pattern?.test(message));
-	if (cause === undefined || admissionPattern.test(message)) {
+export function findErrorCause({row, clause}: Pick<ExplainFinding, 'row' | 'clause'>): ErrorCause | null {
+	const message = normalizeMessage(clause);
+	const isAdmission = row === 'cluster-blocks' && admissionPattern.test(message);
+	const cause = knownCauses.find(
+		({code, rules = [], pattern}) =>
+			rules.includes(row) && isAdmission === Object.hasOwn(webhookCauses, code) && pattern?.test(message),
+	);
+	if (cause === undefined) {
 		return null;
 	}
 
@@ -46,4 +66,19 @@ export function findErrorCause({row, text}: Pick<ExplainFinding, 'row' | 'text'>
 			? findRepeatedName(message)
 			: (unset ?? cause.pattern?.exec(message)?.groups?.['subject']);
 	return subject === undefined ? cause : {...cause, title: `${cause.title}: ${subject}`};
+}
+
+/**
+ * Returns what to tell the user about a finding, or null if its rule says it best. A broad finding gets no advice of
+ * any rule or cause: it names the resource and quotes the innermost error.
+ */
+export function describeFinding(finding: ExplainFinding, redact: (text: string) => string): ErrorCause | null {
+	if (!finding.isBroad) {
+		return findErrorCause(finding);
+	}
+
+	// The redactor needs the whole message to recognize a secret by its key.
+	const error = extractInnermostError(redact(finding.clause));
+	const subject = finding.object === null ? 'Unrecognized error' : `Unrecognized error for ${finding.object}`;
+	return {...getErrorCause('not-recognized'), title: `${subject}: ${error}`};
 }

@@ -52,10 +52,34 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'command-line',
 		pattern:
-			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:unknown (?:shorthand )?flag|flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|could not convert revision|release name is invalid|invalid release name/u,
+			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:unknown (?:shorthand )?flag|flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|cannot set --(?:generate-name|name-template) and|system reserved label|secrets requires a dry-run|description must be \d+ characters|invalid label value: |unknown post-render strategy|could not convert revision|[rR]elease name is invalid|invalid release name/u,
 		title: 'The Helm command line is wrong',
 		meaning: 'Helm rejected its arguments, so nothing changed.',
 		fix: 'Correct the command; in a pipeline, look for an empty or unquoted variable',
+	},
+	{
+		code: 'storage-driver',
+		pattern: /unknown driver "|unable to instantiate SQL driver/u,
+		title: 'Helm cannot open its release storage',
+		meaning,
+		fix: 'Check HELM_DRIVER and, for SQL, HELM_DRIVER_SQL_CONNECTION_STRING and access to the database',
+	},
+	{
+		code: 'values-not-decrypted',
+		pattern: /sops metadata not found|Failed to get the data key|MAC mismatch|Error while decrypting file/u,
+		title: 'SOPS cannot decrypt a values file',
+		meaning:
+			'The file is not encrypted with SOPS (no metadata), was edited without it, or its key is not available. Helm did not run.',
+		fix: 'Try sops --decrypt on the file; encrypt a plain file, or pass it as ordinary values',
+	},
+	{
+		code: 'argo-diff-failed',
+		pattern:
+			/[fF]ailed to compare desired state to live state|pre-diff normalization|error calculating structured merge diff/u,
+		title: 'Argo CD cannot compare a resource with its live state',
+		meaning:
+			'Nothing was applied. If a field is "not declared in schema", Argo CD is older than the cluster or the CRD, and the chart is not at fault.',
+		fix: 'Update Argo CD or hard-refresh the Application; ServerSideDiff=true lets the API server compare instead',
 	},
 	{
 		code: 'argo-dependency-failed',
@@ -78,6 +102,14 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 		title: 'A helmfile release needs one that is not defined or not selected',
 		meaning: 'helmfile stopped before it ran Helm, so nothing changed.',
 		fix: 'Correct the entry in needs, written as [KUBECONTEXT/][NAMESPACE/]NAME, or select it with --include-needs',
+	},
+	{
+		code: 'helmfile-invalid',
+		pattern:
+			/\bin \S+\.(?:ya?ml|gotmpl): (?:in \S+ )*(?:error during \S+ parsing|failed to (?:read|load|render)|failed executing release templates)|failed to render values files/u,
+		title: 'helmfile cannot read or render its own files',
+		meaning: 'The error is in the helmfile or one of its values templates, not in the chart. Helm did not run.',
+		fix: 'Correct the expression or file at the end of the message, and check it with helmfile build',
 	},
 ];
 

@@ -1,4 +1,5 @@
 import {getImmutableFields} from '../kubernetes/immutable-fields.ts';
+import {findErrorCause, normalizeQuotes} from './causes.ts';
 import {extractFieldPath, extractNamespace, extractRelease, extractResourceNamespace} from './extract-names.ts';
 import {errorDepths} from './patterns/pattern.ts';
 import {scanKnownLiterals, signaturesByLiteralIndex} from './patterns/registry.ts';
@@ -44,11 +45,10 @@ const extractManagedByLabel = (text: string): string | null =>
 	managedByErrorPattern.exec(text)?.groups?.['manager'] ?? null;
 
 /** An error found in a message. `from` is the offset of the match, and `scope` is the offset of its clause. */
-export type LogError = ExtractedNames & {
-	readonly fragment: ErrorSignature;
-	readonly from: number;
-	readonly scope: number;
-};
+type MatchedError = ExtractedNames & {readonly fragment: ErrorSignature; readonly from: number; readonly scope: number};
+
+/** `cause` is the code of the cause that explains the error, if any. */
+export type LogError = MatchedError & {readonly clause: string; readonly cause: string | null};
 
 /** Rules whose error messages contain a field path or a values key. */
 const rulesWithFieldPath: ReadonlySet<RuleId> = new Set([
@@ -59,15 +59,6 @@ const rulesWithFieldPath: ReadonlySet<RuleId> = new Set([
 	'record-too-large',
 	'cluster-blocks',
 ]);
-
-/** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
-const normalizeQuotes = (text: string): string =>
-	text
-		.replaceAll(/[\u{2018}-\u{201D}]/gu, '"')
-		.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gu, match =>
-			match.replaceAll("''", ' "').replaceAll("'", '"').replace(/ "$/u, '" '),
-		)
-		.replaceAll('`', '"');
 
 /** Separates the clauses of a message that each report their own error. */
 const clauseSeparatorPattern =
@@ -155,10 +146,10 @@ const buildLogErrors = (
 	{fragment: signature, from}: SignatureMatch,
 	mention: ResourceMention | null,
 	releaseHint: ClauseRelease,
-): readonly LogError[] => {
+): readonly MatchedError[] => {
 	const hasPath = rulesWithFieldPath.has(signature.row);
 	const path = (text: string): string | null => (hasPath ? extractFieldPath(text) : null);
-	const error: LogError = {
+	const error: MatchedError = {
 		fragment: signature,
 		from: clause.from + from,
 		scope: clause.from,
@@ -188,7 +179,7 @@ const buildLogErrors = (
 /** Rules that identify the phase that failed. They are kept as alternatives when a deeper cause is found. */
 const phaseRules: ReadonlySet<RuleId> = new Set(['hook-failed', 'uninstall-stuck', 'immutable-field']);
 
-const addPhaseAlternatives = (error: LogError, others: readonly SignatureMatch[]): LogError => {
+const addPhaseAlternatives = (error: MatchedError, others: readonly SignatureMatch[]): MatchedError => {
 	const ruleIds = others
 		.map(({fragment: signature}) => signature.row)
 		.filter(
@@ -212,13 +203,13 @@ const classifyClause = (
 	clause: MessageClause,
 	candidates: readonly SignatureMatch[],
 	releaseHint: ClauseRelease,
-): readonly LogError[] => {
+): readonly MatchedError[] => {
 	if (candidates.length === 0) {
 		return [];
 	}
 
 	const mentions = findResourceMentions(clause.text);
-	const errors: LogError[] = [];
+	const errors: MatchedError[] = [];
 	const objects = new Set<string | null>();
 	for (const candidate of candidates) {
 		const found = findNearestMention(mentions, candidate);
@@ -253,6 +244,16 @@ const adjustForFirstInstall = (signature: ErrorSignature, text: string): ErrorSi
 		? {...signature, row: 'object-invalid', alternatives: []}
 		: signature;
 
+/** Looks for the cause. Without one, the match of a broad signature stays broad and cannot be certain. */
+const resolveCause = (error: MatchedError, text: string): LogError => {
+	const start = text.lastIndexOf(' && ', error.from);
+	const clause = text.slice(start === -1 ? 0 : start + ' && '.length).split(' && ', 1)[0]!;
+	const cause = findErrorCause({row: error.fragment.row, clause})?.code ?? null;
+	const isBroad = error.fragment.isBroad && cause === null;
+	const confidence = isBroad && error.fragment.confidence === 'certain' ? 'likely' : error.fragment.confidence;
+	return {...error, clause, cause, fragment: {...error.fragment, isBroad, confidence}};
+};
+
 /**
  * Returns the errors in a message, in order. The text must be cleaned, unwrapped and at most a few thousand characters
  * long.
@@ -275,7 +276,7 @@ export const classifyMessage = (text: string): readonly LogError[] => {
 	const normalized = normalizeQuotes(text);
 	const release = extractRelease(normalized);
 	const releaseHint = {release: release.release, namespace: release.namespace ?? extractNamespace(normalized)};
-	return splitClauses(normalized).flatMap(clause =>
-		classifyClause(clause, findClauseMatches(clause, normalized, found), releaseHint),
-	);
+	return splitClauses(normalized)
+		.flatMap(clause => classifyClause(clause, findClauseMatches(clause, normalized, found), releaseHint))
+		.map(error => resolveCause(error, text));
 };

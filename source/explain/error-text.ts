@@ -28,6 +28,24 @@ export function extractRejectionReason(text: string): string | null {
 	return reason?.split(/ \(e\.g\. |, (?:spec|metadata)\./u, 1)[0]!.replace(/\.$/u, '') ?? null;
 }
 
+/** Go wraps an error as `context: cause`. A colon inside quotes or brackets belongs to a value. */
+const errorLayerPattern = /(?:"(?:[^"\\]|\\.)*"|\{[^{}]*\}|\([^()]*\)|[^:]|:(?! ))+/gu;
+
+/** A last layer such as `EOF` or `not found` says too little without the one before it. */
+const minInnermostLength = 30;
+const maxInnermostLength = 200;
+
+/** Strips the layers that Helm and the API server wrap around an error. */
+export function extractInnermostError(text: string): string {
+	const message = text
+		.replaceAll(/\s+/gu, ' ')
+		.replace(/^.*\d errors? occurred: \* /u, '')
+		.trim();
+	const starts = Array.from(message.matchAll(errorLayerPattern), ({index}) => index);
+	const error = message.slice(starts.findLast(start => message.length - start >= minInnermostLength)).trim();
+	return error.length > maxInnermostLength ? `${error.slice(0, maxInnermostLength)}…` : error;
+}
+
 /** What Helm did about a failure under `--atomic` or `--rollback-on-failure`. */
 type FailureOutcome = {readonly code: string; readonly summary: string};
 

@@ -1,5 +1,4 @@
 import type {ErrorCause} from './causes.ts';
-import {findErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
 import {contextKindByLiteralIndex, scanKnownLiterals} from './patterns/registry.ts';
@@ -38,11 +37,7 @@ const pickBestInterpretation = (interpretations: readonly MessageInterpretation[
 };
 
 /** A finding with the extra fields needed for merging and sorting. */
-type DraftFinding = ExplainFinding & {
-	readonly isWeak: boolean;
-	readonly piece: number;
-	readonly eventCode: string | null;
-};
+type DraftFinding = ExplainFinding & {readonly isWeak: boolean; readonly piece: number; readonly cause: string | null};
 
 const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<
 	keyof ExtractedNames
@@ -52,14 +47,10 @@ const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] 
 const stripPodSuffix = (object: string | null): string | null =>
 	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/u, '') : object;
 
-/** Pod events share one rule, so their cause tells them apart. */
-const getEventCode = (draft: Pick<ExplainFinding, 'row' | 'text'>): string | null =>
-	draft.row === 'not-ready' ? (findErrorCause(draft)?.code ?? null) : null;
-
-/** Two findings are duplicates if they have the same rule and none of their known names conflict. */
+/** Two findings are duplicates if they have the same rule and neither their causes nor their known names conflict. */
 const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
 	a.row === b.row &&
-	a.eventCode === b.eventCode &&
+	(a.cause === b.cause || (a.row !== 'not-ready' && (a.cause === null || b.cause === null))) &&
 	extractedNameKeys.every(
 		name =>
 			a[name] === null ||
@@ -69,14 +60,16 @@ const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
 	);
 
 const combineFindings = (first: DraftFinding, second: DraftFinding): DraftFinding => {
-	const [better, other] = first.isWeak && !second.isWeak ? [second, first] : [first, second];
+	const isSecondBetter = first.isWeak === second.isWeak ? first.isBroad && !second.isBroad : first.isWeak;
+	const [better, other] = isSecondBetter ? [second, first] : [first, second];
 	return {
 		...better,
 		...Object.fromEntries(extractedNameKeys.map(name => [name, better[name] ?? other[name]])),
 		alternatives: better.alternatives,
-		confidence: [first, second].some(({confidence, isWeak}) => confidence === 'certain' && !isWeak)
-			? 'certain'
-			: better.confidence,
+		confidence:
+			!better.isBroad && [first, second].some(({confidence, isWeak}) => confidence === 'certain' && !isWeak)
+				? 'certain'
+				: better.confidence,
 	};
 };
 
@@ -104,7 +97,8 @@ const symptomRules: ReadonlySet<RuleId> = new Set(['wait-timed-out']);
 const dropWeakFindings = (drafts: readonly DraftFinding[]): readonly DraftFinding[] => {
 	const hasCause = drafts.some(({isWeak, row}) => !isWeak && !symptomRules.has(row));
 	// A pod event explains a timeout.
-	const isStrong = ({isWeak, eventCode}: DraftFinding): boolean => !isWeak || (eventCode !== null && !hasCause);
+	const isStrong = ({isWeak, row, cause}: DraftFinding): boolean =>
+		!isWeak || (row === 'not-ready' && cause !== null && !hasCause);
 	const strong = drafts.filter(draft => isStrong(draft));
 	const weak = deduplicateFindings(drafts.filter(draft => !isStrong(draft)));
 	const [only] = weak;
@@ -131,7 +125,7 @@ const mergeFindings = (drafts: readonly DraftFinding[], lastSuccessIndex: number
 				? a.line - b.line
 				: Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)),
 		)
-		.map(({isWeak: _, piece: __, eventCode: ___, ...finding}) => finding);
+		.map(({isWeak: _, piece: __, cause: ___, ...finding}) => finding);
 };
 
 /** Analysis stops at this limit. A log with more distinct errors is unlikely to come from a deployment. */
@@ -183,7 +177,9 @@ const buildDraftFindings = (
 			line: segments.at(segmentIndex)!.line,
 			isWeak: fragment.isWeak,
 			piece: segmentIndex,
-			eventCode: getEventCode({row: fragment.row, text}),
+			cause: error.cause,
+			clause: trimFindingText(error.clause),
+			isBroad: fragment.isBroad,
 		};
 	});
 };
@@ -212,7 +208,9 @@ const includeFailedRows = (drafts: readonly DraftFinding[], rows: readonly LogSe
 			line,
 			isWeak: false,
 			piece: 0,
-			eventCode: null,
+			cause: null,
+			clause: text,
+			isBroad: true,
 		})),
 ];
 
@@ -268,7 +266,7 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
 			const key = JSON.stringify([
 				rule,
-				draft.eventCode,
+				draft.cause,
 				release,
 				namespace,
 				object,

@@ -19,7 +19,14 @@ const explainShortError = (text: string): readonly ExplainFinding[] => {
 			message.slice(helmPrefix.length, from),
 		),
 	);
-	return isBare ? explainLog(message).map(finding => ({...finding, confidence: 'likely', text})) : [];
+	return isBare
+		? explainLog(message).map(finding => ({
+				...finding,
+				confidence: finding.confidence === 'certain' ? 'likely' : finding.confidence,
+				text,
+				clause: finding.clause.replace(helmPrefix, ''),
+			}))
+		: [];
 };
 
 const helmFailurePattern = /\b(?:UPGRADE|INSTALLATION) FAILED/u;

@@ -89,6 +89,10 @@ export type ExplainFinding = ExtractedNames & {
 	readonly alternatives: readonly RuleId[];
 	/** The message without colors, timestamps or wrapping, but with its own line breaks. Not redacted. */
 	readonly text: string;
+	/** The part of `text` that is about this error. Helm joins the errors of several resources with ` && `. */
+	readonly clause: string;
+	/** Only a general part of the message was recognized, so `row` is no more than the closest rule. */
+	readonly isBroad: boolean;
 	/** The one-based input line where the error first appears. */
 	readonly line: number;
 };
@@ -133,7 +137,7 @@ export type ErrorSignature = {
 	 * A pattern that the surrounding text must also match. Quotes are normalized to double quotes, and line breaks are
 	 * preserved.
 	 */
-	readonly needs: RegExp | null;
+	readonly needs: Pick<RegExp, 'test'> | null;
 	/** A pattern that the surrounding text must not match. */
 	readonly unless: RegExp | null;
 	/** If several signatures match one message, the deepest is the cause and the rest are symptoms. */
@@ -143,4 +147,6 @@ export type ErrorSignature = {
 	 * follows.
 	 */
 	readonly isWeak: boolean;
+	/** Whether the text is too general for a diagnosis unless the pattern of a cause matches too. */
+	readonly isBroad: boolean;
 };

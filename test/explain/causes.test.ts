@@ -1,11 +1,12 @@
 import {expect, it} from 'vitest';
-import {findErrorCause} from '../../source/explain/causes.ts';
+import {describeFinding, findErrorCause} from '../../source/explain/causes.ts';
 import {findChartError} from '../../source/explain/chart-errors.ts';
 import {extractRejectionReason, findFailureOutcome, summarizeError} from '../../source/explain/error-text.ts';
 import {explainLog} from '../../source/explain/explain-log.ts';
 
 const failed = 'Error: UPGRADE FAILED:';
-const listCauses = (log: string) => explainLog(log).map(finding => findErrorCause(finding)?.code ?? finding.row);
+const listCauses = (log: string) =>
+	explainLog(log).map(finding => describeFinding(finding, String)?.code ?? finding.row);
 
 it.each([
 	[
@@ -32,7 +33,7 @@ it.each([
 		`${failed} failed to create typed patch object (a/b; example.test/v1, Kind=Widget): .spec.size: field not declared in schema`,
 	],
 	[
-		'object-invalid',
+		'field-unknown',
 		`${failed} failed to create typed patch object (a/b; networking.k8s.io/v1, Kind=Ingress): .spec.size: field not declared in schema`,
 	],
 	[
@@ -45,7 +46,7 @@ it.each([
 	],
 	['cluster-unreachable', 'Error: Kubernetes cluster unreachable: dial tcp: i/o timeout'],
 	['control-plane-transient', `${failed} etcdserver: no leader`],
-	['cluster-blocks', `${failed} failed calling webhook "a.example.test": x509: certificate has expired`],
+	['webhook-certificate', `${failed} failed calling webhook "a.example.test": x509: certificate has expired`],
 	['release-not-found', 'Error: release: "db" not found'],
 	['release-not-found', `${failed} release not found`],
 	['wait-timed-out', 'deploy: helm upgrade failed: timeout waiting for the condition'],
@@ -74,7 +75,7 @@ it.each([
 		'template-error',
 		'==> Linting charts/api\n[INFO] Chart.yaml: icon is recommended\n[ERROR] templates/: parse error at (api/templates/app.yaml:3): unclosed action\n\nError: 1 chart(s) linted, 1 chart(s) failed',
 	],
-	['not-ready', 'error: deployment "api" exceeded its progress deadline'],
+	['progress-deadline', 'error: deployment "api" exceeded its progress deadline'],
 	[
 		'crash-loop',
 		'Warning  BackOff  2m (x10 over 5m)  kubelet  Back-off restarting failed container api in pod api-0_shop(1234)',
@@ -95,7 +96,7 @@ it.each([
 	['flux-dependency', "dependency 'shop/database' is not ready"],
 	['kube-version', 'Error: Failed to render chart: exit status 1: Error: chart requires kubeVersion'],
 	[
-		'not-ready',
+		'progress-deadline',
 		'kubectl rollout status deployment/ledger\nerror: deployment "ledger" exceeded its progress deadline',
 	],
 	[

@@ -1,5 +1,5 @@
 import {runbookRules} from '../../explain/catalog/runbook.ts';
-import {findErrorCause, type ErrorCause} from '../../explain/causes.ts';
+import {describeFinding, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
@@ -21,21 +21,18 @@ const serializeLogFindings = ({findings, chartError, errorLine}: ExplainedLog, o
 	...(errorLine !== undefined && {errorLine: {line: errorLine.line, text: output.text(errorLine.text)}}),
 });
 
-const serializeLogFinding = (
-	{row: ruleId, confidence, alternatives, release, namespace, object, path, manager, text, line}: ExplainFinding,
-	output: Output,
-): SafeJson => ({
-	row: output.name(ruleId),
-	confidence: safeLiteral(confidence),
-	alternatives: alternatives.map(output.name),
-	release: output.name(release),
-	namespace: output.name(namespace),
-	object: output.text(object),
-	path: output.text(path),
-	manager: output.text(manager),
-	text: output.text(text),
-	line,
-	...serializeDiagnosis({row: ruleId, text}, output),
+const serializeLogFinding = (finding: ExplainFinding, output: Output): SafeJson => ({
+	row: output.name(finding.row),
+	confidence: safeLiteral(finding.confidence),
+	alternatives: finding.alternatives.map(output.name),
+	release: output.name(finding.release),
+	namespace: output.name(finding.namespace),
+	object: output.text(finding.object),
+	path: output.text(finding.path),
+	manager: output.text(finding.manager),
+	text: output.text(finding.text),
+	line: finding.line,
+	...serializeDiagnosis(finding, output),
 });
 
 const serializeCause = ({code, title, meaning, fix}: ErrorCause, output: Output): SafeJson => ({
@@ -45,12 +42,9 @@ const serializeCause = ({code, title, meaning, fix}: ErrorCause, output: Output)
 	fix: output.text(fix),
 });
 
-const serializeDiagnosis = (
-	finding: Pick<ExplainFinding, 'row' | 'text'>,
-	output: Output,
-): Record<string, SafeJson> => {
-	const cause = findErrorCause(finding);
-	const reason = extractRejectionReason(output.text(finding.text));
+const serializeDiagnosis = (finding: ExplainFinding, output: Output): Record<string, SafeJson> => {
+	const cause = describeFinding(finding, output.text);
+	const reason = extractRejectionReason(output.text(finding.clause));
 	const outcome = findFailureOutcome(finding.text);
 	return {
 		cause: cause === null ? null : serializeCause(cause, output),
@@ -71,10 +65,21 @@ const emptyText = safeLiteral('');
 /** Longer messages are truncated in text output, but not in JSON. */
 const maxExcerptLength = 1000;
 
+/** One message can reject several resources for the same reason. */
+const groupRepeatedFindings = (
+	findings: readonly ExplainFinding[],
+	output: Output,
+): ReadonlyArray<readonly ExplainFinding[]> =>
+	Map.groupBy(findings, finding =>
+		JSON.stringify([finding.text, finding.row, finding.release, describeFinding(finding, output.text)?.title]),
+	)
+		.values()
+		.toArray();
+
 const formatLogFindings = ({findings, lines, chartError, errorLine}: ExplainedLog, output: Output): SafeText => {
 	if (findings.length > 0) {
 		return joinSafeText(
-			findings.map(finding => formatLogFinding(finding, output)),
+			groupRepeatedFindings(findings, output).map(group => formatLogFinding(group, output)),
 			safeLiteral('\n\n'),
 		);
 	}
@@ -125,10 +130,11 @@ const truncateExcerpt = (text: SafeText): SafeText =>
 		? safeText`${sliceSafeText(text, 0, maxExcerptLength / 2)} … ${sliceSafeText(text, text.length - maxExcerptLength / 2, text.length)}`
 		: text;
 
-const formatLogFinding = (finding: ExplainFinding, output: Output): SafeText => {
+const formatLogFinding = (group: readonly ExplainFinding[], output: Output): SafeText => {
+	const finding = group[0]!;
 	const {row: id, confidence, text, line} = finding;
 	const rule = runbookRules.find(candidate => candidate.id === id)!;
-	const cause = findErrorCause(finding);
+	const cause = describeFinding(finding, output.text);
 	const outcome = findFailureOutcome(text);
 	const heading = joinSafeText(
 		wrapText(
@@ -137,9 +143,9 @@ const formatLogFinding = (finding: ExplainFinding, output: Output): SafeText => 
 		),
 		newline,
 	);
-	const affected = formatAffected(finding, output);
+	const affected = formatAffected(group, output);
 	const otherCauses = cause === null ? formatAlternativeCauses(finding, output) : null;
-	const commands = listNextCommands(finding, cause);
+	const commands = listNextCommands(group, cause);
 	return joinSafeText(
 		[
 			output.color ? colorize(heading, severityTones[rule.severity]) : heading,
@@ -172,17 +178,18 @@ const formatLogFinding = (finding: ExplainFinding, output: Output): SafeText => 
 	);
 };
 
-const formatAffected = (
-	{release, namespace, object, path, manager}: ExplainFinding,
-	output: Output,
-): readonly SafeText[] =>
-	[
+const formatAffected = (group: readonly ExplainFinding[], output: Output): readonly SafeText[] => {
+	const {release, namespace} = group[0]!;
+	return [
 		release === null ? emptyText : safeText`release ${output.name(release)}`,
 		namespace === null ? emptyText : safeText`namespace ${output.name(namespace)}`,
-		object === null ? emptyText : safeText`resource ${output.text(object)}`,
-		path === null ? emptyText : safeText`field ${output.text(path)}`,
-		manager === null ? emptyText : safeText`managed by ${output.text(manager)}`,
+		...group.flatMap(({object, path, manager}) => [
+			object === null ? emptyText : safeText`resource ${output.text(object)}`,
+			path === null ? emptyText : safeText`field ${output.text(path)}`,
+			manager === null ? emptyText : safeText`managed by ${output.text(manager)}`,
+		]),
 	].filter(line => line !== emptyText);
+};
 
 /** Lists the other rules that match the same message. */
 const formatAlternativeCauses = ({alternatives}: ExplainFinding, output: Output): SafeText | null =>
@@ -203,13 +210,15 @@ const missingReleasePattern =
 	/continue\s+with\s+install|has\s+been\s+uninstalled|release:\s+(?:\S+\s+)?not\s+found|INSTALLATION\s+FAILED:\s+(?:unable\s+to\s+build|template|execution|parse|YAML|values|chart|Kubernetes)/u;
 
 const listNextCommands = (
-	{release, namespace, object, row: id, text}: ExplainFinding,
+	group: readonly ExplainFinding[],
 	cause: ErrorCause | null,
 ): ReadonlyArray<readonly string[]> => {
+	const {release, namespace, row: id, text} = group[0]!;
+	const objects = group.flatMap(({object}) => object ?? []);
 	const target = release === null || namespace === null ? release : `${namespace}/${release}`;
 	return [
-		target !== null && object !== null && id === 'ownership-refused'
-			? ['helm-triage', 'adopt', target, object, '--dry-run']
+		target !== null && objects.length > 0 && id === 'ownership-refused' && cause === null
+			? ['helm-triage', 'adopt', target, ...objects, '--dry-run']
 			: null,
 		cause?.check ?? null,
 		target === null || missingReleasePattern.test(text) ? null : ['helm-triage', 'triage', target],

@@ -1,8 +1,11 @@
+import {admissionCauses, webhookCauses} from './causes/admission.ts';
 import {errorCauses} from './causes/errors.ts';
 import {gitOpsCauses} from './causes/gitops.ts';
 import {networkCauses} from './causes/network.ts';
 import {operationCauses} from './causes/operations.ts';
 import {podCauses} from './causes/pods.ts';
+import {releaseCauses} from './causes/releases.ts';
+import {resourceCauses} from './causes/resources.ts';
 import {rolloutCauses} from './causes/rollouts.ts';
 import {storageCauses} from './causes/storage.ts';
 import {valueCauses} from './causes/values.ts';
@@ -17,5 +20,9 @@ export const causeCatalog: Readonly<Record<string, CauseEntries>> = {
 	Storage: storageCauses,
 	Values: valueCauses,
 	'Rejected operations': operationCauses,
+	'Admission webhooks': webhookCauses,
+	'Built-in admission': admissionCauses,
 	'Helm errors': errorCauses,
+	'Release history and flags': releaseCauses,
+	'Rejected resources': resourceCauses,
 };

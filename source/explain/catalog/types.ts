@@ -25,6 +25,8 @@ export type CauseEntry = {
 	/** Recognizes the cause in an error message that belongs to one of `rules`. The first match wins. */
 	readonly pattern?: RegExp;
 	readonly rules?: readonly RuleId[];
+	/** Triage describes this error from the release and the cluster, so only explain uses this entry for it. */
+	readonly hasDetector?: boolean;
 };
 
 /** Entries by code. Codes appear in JSON output, so never rename one. */

@@ -2,7 +2,9 @@ import type {ErrorSignature} from '../types.ts';
 import {
 	buildCausePattern,
 	chartRepositoryPattern,
-	defineErrorSignature,
+	defineBroadSignature,
+	defineCauseSignature,
+	defineExactSignature,
 	errorDepths,
 	helmErrorPattern,
 	helmErrorPrefixSource,
@@ -33,6 +35,27 @@ const connectionErrorTexts = [
 	'the server is currently unable to handle the request',
 ] as const;
 
+const failedRequestTexts = [
+	'could not get information about the resource',
+	'could not get server version from kubernetes',
+	'could not get apiversions from kubernetes',
+	'could not get kubernetes discovery client',
+	'unable to generate config for kubernetes client',
+	'failed to download openapi',
+	'unable to get data for current object',
+	'unable to verify resource ownership',
+	'failed to refresh resource information',
+	'failed to refresh object after replace',
+	'failed to upgrade managed fields for object',
+	'failed to patch object to upgrade csa field manager',
+	'unable to cleanup resources',
+	'deletion errors. first is',
+	'get: failed to get',
+	'list: failed to list',
+	'query: failed to query with labels',
+	'create: failed to create',
+] as const;
+
 /** Matches connections to something other than the cluster, such as a chart repository or a database. */
 const nonClusterEndpointPattern = new RegExp(
 	String.raw`${chartRepositoryPattern.source}|\b(?!https?:)[a-z][\-+.0-9a-z]{1,20}:\/\/`,
@@ -55,77 +78,84 @@ const removedApiPattern =
 
 /** Errors caused by the cluster: admission denials, quotas, terminating namespaces, RBAC and connectivity. */
 export const clusterErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature(
+	defineBroadSignature(
 		'cluster-blocks',
 		errorDepths.admission,
 		['failed calling webhook', 'failed calling admission webhook'],
 		{needs: /failed\s+calling\s+(?:admission\s+)?webhook\s+"[^\s"]{1,253}"/u},
 	),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {
-		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/u,
+	defineBroadSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {
+		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error|the\s+server)/u,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['denied the request'], {
+	defineBroadSignature('cluster-blocks', errorDepths.admission, ['denied the request'], {
 		needs: /\badmission\s+webhook\s+"[^\s"]{1,253}"\s+denied\s+the\s+request/u,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['validatingadmissionpolicy'], {
+	defineBroadSignature('cluster-blocks', errorDepths.admission, ['validatingadmissionpolicy'], {
 		needs: /ValidatingAdmissionPolicy\s+"[^"]{1,253}"\s+with\s+binding\s+"[^"]{1,253}"\s+denied\s+request/u,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['conversion webhook for'], {
+	defineBroadSignature('cluster-blocks', errorDepths.admission, ['conversion webhook for'], {
 		needs: /\bconversion\s+webhook\s+for\s+\S{1,253},\s+Kind=\w{1,63}\s+failed/u,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['no endpoints available for service'], {
+	defineBroadSignature('cluster-blocks', errorDepths.admission, ['no endpoints available for service'], {
 		confidence: 'likely',
 	}),
-	defineErrorSignature(
+	defineBroadSignature(
 		'cluster-blocks',
 		errorDepths.namespace,
 		['is forbidden: exceeded quota:', 'is forbidden: failed quota:', 'violates podsecurity'],
 		{unless: /\bwould\s+violate/u},
 	),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['unable to create new content in namespace'], {
+	defineBroadSignature('cluster-blocks', errorDepths.namespace, ['unable to create new content in namespace'], {
 		needs: /because\s+it\s+is\s+being\s+terminated/u,
 	}),
-	defineErrorSignature(
-		'cluster-blocks',
-		errorDepths.namespace,
-		['is forbidden: maximum', 'is forbidden: minimum', 'is forbidden: [maximum', 'is forbidden: [minimum'],
-		{needs: /usage\s+per\s+(?:Container|Pod|PersistentVolumeClaim)/u},
-	),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['not found'], {
+	defineBroadSignature('cluster-blocks', errorDepths.namespace, ['usage per', 'request ratio per'], {
+		needs: /is\s+forbidden:[^\n]{0,100}\sper\s+(?:Container|Pod|PersistentVolumeClaim)/u,
+	}),
+	defineBroadSignature('cluster-blocks', errorDepths.namespace, ['not found'], {
 		needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/u,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['no priorityclass with name'], {
-		confidence: 'likely',
-	}),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, [
+	defineCauseSignature('class-missing', errorDepths.namespace, [
+		'no priorityclass with name',
+		'pod rejected: runtimeclass',
+	]),
+	defineCauseSignature('security-constraint', errorDepths.namespace, [
+		'unable to validate against any',
+		'unable to admit pod',
+	]),
+	defineCauseSignature('crd-terminating', errorDepths.namespace, ['custom resource definition is terminating']),
+	defineCauseSignature('webhook-rejects-dry-run', errorDepths.admission, ['does not support dry run']),
+	defineCauseSignature('server-side-unsupported', errorDepths.owner, [
+		'server-side apply not available on the server',
+	]),
+	defineBroadSignature('cluster-blocks', errorDepths.owner, [
 		'kubernetes cluster unreachable',
 		'unable to connect to the server:',
 		'cluster reachability check failed',
 	]),
-	defineErrorSignature(
+	defineBroadSignature(
 		'cluster-blocks',
 		errorDepths.owner,
 		['was refused - did you specify the right host or port'],
 		{},
 	),
-	defineErrorSignature(
+	defineBroadSignature(
 		'cluster-blocks',
 		errorDepths.owner,
 		['the server has asked for the client to provide credentials'],
 		{confidence: 'likely', alternatives: ['forbidden', 'final-write-lost']},
 	),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, ['unable to retrieve the complete list of server apis']),
-	defineErrorSignature('cluster-blocks', errorDepths.field, ['the kubernetes api could not find'], {
+	defineBroadSignature('cluster-blocks', errorDepths.owner, ['unable to retrieve the complete list of server apis']),
+	defineBroadSignature('cluster-blocks', errorDepths.field, ['the kubernetes api could not find'], {
 		needs: /Make\s+sure\s+the\s+"[^"]{1,100}"\s+CRD/u,
 		alternatives: ['removed-api'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, connectionErrorTexts, {
+	defineBroadSignature('cluster-blocks', errorDepths.connection, connectionErrorTexts, {
 		confidence: 'likely',
 		needs: clusterConnectionPattern,
 		unless: nonClusterEndpointPattern,
 		alternatives: ['final-write-lost'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, [': eof'], {
+	defineBroadSignature('cluster-blocks', errorDepths.connection, [': eof'], {
 		confidence: 'likely',
 		needs: new RegExp(
 			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}"https?:\/\/[^"\s]{1,900}":\s+EOF\b`,
@@ -134,11 +164,11 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		unless: chartRepositoryPattern,
 		alternatives: ['final-write-lost'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, ['getting credentials: exec'], {
+	defineBroadSignature('cluster-blocks', errorDepths.connection, ['getting credentials: exec'], {
 		confidence: 'likely',
 		alternatives: ['forbidden'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, ['context deadline exceeded'], {
+	defineBroadSignature('cluster-blocks', errorDepths.connection, ['context deadline exceeded'], {
 		confidence: 'likely',
 		needs: new RegExp(
 			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}${kubernetesApiUrlPattern.source}`,
@@ -147,7 +177,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		unless: chartRepositoryPattern,
 		alternatives: ['final-write-lost', 'wait-timed-out'],
 	}),
-	defineErrorSignature(
+	defineBroadSignature(
 		'cluster-blocks',
 		errorDepths.connection,
 		[
@@ -157,14 +187,18 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 			'mvcc: database space exceeded',
 			'apiserver is shutting down',
 			'the server has received too many requests',
+			'unable to return a response in the time allotted',
+			'request did not complete within',
+			'timed out evaluating quota',
+			'resource quota evaluation timed out',
 		],
 		{confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['final-write-lost']},
 	),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, ['transport is closing'], {
+	defineBroadSignature('cluster-blocks', errorDepths.connection, ['transport is closing'], {
 		confidence: 'likely',
 		needs: helmErrorPattern,
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, [
+	defineBroadSignature('cluster-blocks', errorDepths.connection, [
 		'you must be logged in to the server',
 		'exec plugin: invalid apiversion',
 		'no configuration has been provided',
@@ -173,67 +207,68 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		'incompatible versions client[',
 	]),
 	// RBAC.
-	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
+	defineExactSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
 		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+(?:resource|[\w.]{1,253}\s+(?:in\s+the\s+namespace|at\s+the\s+cluster))/u,
 		unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/u,
 	}),
-	defineErrorSignature('forbidden', errorDepths.permissions, [
+	defineBroadSignature('forbidden', errorDepths.permissions, [
 		'is attempting to grant rbac permissions not currently held',
 		'attempt to grant extra privileges',
 	]),
-	defineErrorSignature('forbidden', errorDepths.connection, ['unauthorized'], {
+	defineBroadSignature('forbidden', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
 		needs: /(?:list|query|get):\s+failed\s+to\s+[^\n]{0,120}:\s+Unauthorized\b/u,
 		unless: chartRepositoryPattern,
 		alternatives: ['cluster-blocks'],
 	}),
 	// Helm could not write the final status to the release record.
-	defineErrorSignature(
+	defineExactSignature(
 		'final-write-lost',
 		errorDepths.record,
 		['update: failed to update', 'failed to record the release', 'failed to store updated release'],
 		{confidence: 'likely', alternatives: ['stale-upgrade-lock', 'cluster-blocks', 'forbidden']},
 	),
-	defineErrorSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {
+	defineBroadSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
 		needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mu,
 		unless: chartRepositoryPattern,
 		alternatives: ['forbidden', 'cluster-blocks'],
 	}),
 	// The release history takes too long to list.
-	defineErrorSignature('huge-ledger', errorDepths.record, ['unable to return a response in the time allotted'], {
-		confidence: 'likely',
-		alternatives: ['cluster-blocks'],
-	}),
-	defineErrorSignature(
+	defineBroadSignature(
 		'huge-ledger',
 		errorDepths.record,
-		['stream error:', 'internal_error', 'context deadline exceeded', 'client.timeout'],
+		['stream error:', 'internal_error', 'context deadline exceeded', 'client.timeout', 'in the time allotted'],
 		{
 			confidence: 'likely',
-			needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout)/u,
+			needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout|time\s+allotted)|time\s+allotted[^\n]{0,80}\(get\s+(?:secrets|configmaps)\)/u,
 			alternatives: ['cluster-blocks'],
 		},
 	),
 	// An unknown built-in kind was probably removed, while an unknown custom kind probably lacks its CRD. The message
 	// alone proves neither.
-	defineErrorSignature('removed-api', errorDepths.field, ['no matches for kind'], {
+	defineExactSignature('removed-api', errorDepths.field, ['no matches for kind'], {
 		confidence: 'likely',
 		needs: removedApiPattern,
 		unless: /\bfrom\s*"[^\s"]/u,
 		alternatives: ['cluster-blocks'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.field, ['no matches for kind'], {
+	defineBroadSignature('cluster-blocks', errorDepths.field, ['no matches for kind'], {
 		confidence: 'likely',
 		alternatives: ['removed-api'],
 	}),
 	// The second line of the same error, which some loggers emit as a separate entry.
-	defineErrorSignature('cluster-blocks', errorDepths.act, ['ensure crds are installed first'], {
+	defineBroadSignature('cluster-blocks', errorDepths.act, ['ensure crds are installed first'], {
 		confidence: 'likely',
 		isWeak: true,
 		alternatives: ['removed-api'],
 	}),
-	defineErrorSignature('cluster-blocks', errorDepths.act, ['failed to install crd'], {
+	// Helm names the request that failed, and the API server's answer is not a known one.
+	defineBroadSignature('cluster-blocks', errorDepths.act, failedRequestTexts, {
+		confidence: 'cannot-tell',
+		needs: helmOrGenericErrorPattern,
+	}),
+	defineBroadSignature('cluster-blocks', errorDepths.act, ['failed to install crd'], {
 		confidence: 'likely',
 		needs: helmErrorPattern,
 		alternatives: ['object-invalid', 'apply-conflict'],

@@ -1,12 +1,12 @@
 import type {ErrorSignature} from '../types.ts';
-import {defineErrorSignature, errorDepths} from './pattern.ts';
+import {defineBroadSignature, defineExactSignature, errorDepths} from './pattern.ts';
 
 /** Routine Flux progress, and a GitLab runner pulling its own image. */
 const unrelatedEventPattern = /latest\s+generation|image\s+(?:\S+\s+)?with\s+policy/u;
 
 /** Healthy rollouts emit warning events too, so an event counts only if no success follows it. */
 const defineEvent = (literals: readonly string[], needs: RegExp | null = null): ErrorSignature =>
-	defineErrorSignature('not-ready', errorDepths.end, literals, {
+	defineBroadSignature('not-ready', errorDepths.end, literals, {
 		confidence: 'likely',
 		isWeak: true,
 		needs,
@@ -15,24 +15,24 @@ const defineEvent = (literals: readonly string[], needs: RegExp | null = null): 
 
 /** Flux conditions, and events from the kubelet, the scheduler and workload controllers. */
 export const controllerErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature('no-deployed-release', errorDepths.end, [
+	defineExactSignature('no-deployed-release', errorDepths.end, [
 		'missing target release for rollback',
 		'missingrollbacktarget',
 	]),
-	defineErrorSignature(
+	defineBroadSignature(
 		'failed-but-serving',
 		errorDepths.end,
 		['install retries exhausted', 'upgrade retries exhausted', 'exceeded maximum retries: cannot remediate'],
 		{confidence: 'likely', isWeak: true},
 	),
-	defineErrorSignature('failed-but-serving', errorDepths.end, ['attempt(s)'], {
+	defineBroadSignature('failed-but-serving', errorDepths.end, ['attempt(s)'], {
 		confidence: 'likely',
 		isWeak: true,
 		needs: /Failed\s+to\s+(?:install|upgrade)\s+after\s+\d/u,
 	}),
-	defineErrorSignature('object-invalid', errorDepths.template, ['chart values reference']),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['failed early due to stalled resources']),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['timeout waiting for: [']),
+	defineBroadSignature('object-invalid', errorDepths.template, ['chart values reference']),
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['failed early due to stalled resources']),
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['timeout waiting for: [']),
 	defineEvent(['is not ready'], /\b(?:dependency|HelmChart|OCIRepository)\s+"[^"]{1,320}"\s+is\s+not\s+ready/u),
 	defineEvent([
 		'failed to pull image',

@@ -2,7 +2,9 @@ import type {ErrorSignature} from '../types.ts';
 import {
 	buildCausePattern,
 	chartRepositoryPattern,
-	defineErrorSignature,
+	defineBroadSignature,
+	defineCauseSignature,
+	defineExactSignature,
 	errorDepths,
 	helmErrorPattern,
 	helmOrGenericErrorPattern,
@@ -34,10 +36,10 @@ const hookCreationFailurePattern = String.raw`\b[Ww]arning:\s+[Hh]ook\s+[\w,\-]{
  * Hook, wait and uninstall errors (`pkg/action/hooks.go` and `pkg/kube/{ready,wait,statuswait}.go` in Helm 3 and 4).
  */
 export const operationErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature('hook-failed', errorDepths.hook, ['hooks failed'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['hooks failed'], {
 		needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]\}]|\s*$)/u,
 	}),
-	defineErrorSignature(
+	defineExactSignature(
 		'hook-failed',
 		errorDepths.hook,
 		[
@@ -52,66 +54,66 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 	),
 	// A hook resource is left over from an earlier run. Client-side apply reports that it already exists; server-side
 	// apply reports an immutable field or a field manager conflict (verified on Helm 3.22.0 and 4.3.1).
-	defineErrorSignature('hook-failed', errorDepths.leftover, ['already exists'], {
+	defineExactSignature('hook-failed', errorDepths.leftover, ['already exists'], {
 		needs: new RegExp(String.raw`${hookCreationFailurePattern}[\s\S]{0,300}"\s+already\s+exists`, 'u'),
 		alternatives: ['hook-leftover'],
 	}),
-	defineErrorSignature(
+	defineExactSignature(
 		'hook-leftover',
 		errorDepths.leftover,
 		['field is immutable', 'conflict occurred while applying'],
 		{needs: new RegExp(hookCreationFailurePattern, 'u'), alternatives: ['hook-failed']},
 	),
-	defineErrorSignature('hook-failed', errorDepths.hook, ['warning: hook'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['warning: hook'], {
 		needs: new RegExp(hookCreationFailurePattern, 'u'),
 	}),
 	// Rollback and uninstall print hook failures without a prefix, while their wait errors start with the release name
 	// (verified on Helm 4.3.1).
-	defineErrorSignature('hook-failed', errorDepths.hook, ['not ready. status: failed'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['not ready. status: failed'], {
 		confidence: 'likely',
 		needs: /(?:^|\n)Error:\s+resource\s+(?:Job|Pod)\/\S{1,320}\s+not\s+ready\.\s+status:\s+Failed/u,
 		alternatives: ['wait-timed-out', 'pending-rollback', 'uninstall-stuck'],
 	}),
-	defineErrorSignature('hook-failed', errorDepths.hook, ['backofflimitexceeded', 'deadlineexceeded'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['backofflimitexceeded', 'deadlineexceeded'], {
 		needs: /\bjobs?\s+(?:\S{1,253}\s+)?failed:\s+(?:BackoffLimitExceeded|DeadlineExceeded)/u,
 	}),
-	defineErrorSignature('hook-failed', errorDepths.hook, ['already exists'], {
+	defineBroadSignature('hook-failed', errorDepths.hook, ['already exists'], {
 		confidence: 'likely',
 		needs: /\bjobs\.batch\s+"[^"]{1,253}"\s+already\s+exists/u,
 		unless: /Error\s+from\s+server/u,
 		alternatives: ['hook-leftover'],
 	}),
-	defineErrorSignature('hook-failed', errorDepths.hook, ['error: pod', '* pod'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['error: pod', '* pod'], {
 		confidence: 'likely',
 		needs: /(?:Error:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
 	}),
-	defineErrorSignature('hook-failed', errorDepths.hook, ['has reached the specified backoff limit'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['has reached the specified backoff limit'], {
 		confidence: 'likely',
 		needs: /synchronization\s+tasks?\s+(?:are\s+not\s+valid|completed\s+unsuccessfully)/u,
 	}),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['not ready. status:'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['not ready. status:'], {
 		needs: /\bresource\s+\S{1,400}\s+not\s+ready\.\s+status:/u,
 	}),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['timed out waiting for the condition'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['timed out waiting for the condition'], {
 		needs: helmWaitTimeoutPattern,
 		unless: nonHelmTimeoutPattern,
 	}),
 	// Tools that wrap Helm reword its message.
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['time out waiting for', 'timeout waiting for'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['time out waiting for', 'timeout waiting for'], {
 		confidence: 'likely',
 		needs: /(?:upgrade|install|installation)\s+failed:\s+time\s?out\s+waiting\s+for\s+(?:the\s+)?condition/iu,
 	}),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['context deadline exceeded'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['context deadline exceeded'], {
 		needs: helmWaitTimeoutPattern,
 		unless: nonHelmTimeoutPattern,
 	}),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['client rate limiter wait returned an error'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['client rate limiter wait returned an error'], {
 		confidence: 'likely',
 		needs: helmWaitTimeoutPattern,
 		alternatives: ['cluster-blocks'],
 	}),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['reporter failed to start: event funnel closed']),
-	defineErrorSignature(
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['reporter failed to start: event funnel closed']),
+	defineBroadSignature(
 		'wait-timed-out',
 		errorDepths.end,
 		['due to atomic being set', 'due to rollback-on-failure being set'],
@@ -121,18 +123,18 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 			alternatives: ['hook-failed'],
 		},
 	),
-	defineErrorSignature(
+	defineBroadSignature(
 		'wait-timed-out',
 		errorDepths.end,
 		['was created but has a failed status', 'but failed to initialize completely'],
 		{confidence: 'likely', needs: helmErrorPattern, alternatives: ['hook-failed', 'failed-but-serving']},
 	),
-	defineErrorSignature('wait-timed-out', errorDepths.end, ['an error occurred while rolling back the release'], {
+	defineBroadSignature('wait-timed-out', errorDepths.end, ['an error occurred while rolling back the release'], {
 		confidence: 'cannot-tell',
 		isWeak: true,
 	}),
 	// Progress messages that Helm prints while waiting, including in successful runs.
-	defineErrorSignature(
+	defineExactSignature(
 		'wait-timed-out',
 		errorDepths.wait,
 		['is not ready:', 'is not bound:', 'is not completed:', 'does not have load balancer ingress ip address:'],
@@ -146,36 +148,43 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 			alternatives: ['not-ready'],
 		},
 	),
-	defineErrorSignature('wait-timed-out', errorDepths.wait, ['waiting for resource'], {
+	defineExactSignature('wait-timed-out', errorDepths.wait, ['waiting for resource'], {
 		confidence: 'likely',
 		isWeak: true,
 		needs: /\bwaiting\s+for\s+resource\s[\s\S]{0,600}?expectedStatus=/u,
 		alternatives: ['not-ready'],
 	}),
+	defineCauseSignature('waited-job-failed', errorDepths.hook, ['job is failed:']),
+	defineCauseSignature('test-logs-missing', errorDepths.hook, ['unable to get pod']),
+	defineCauseSignature('operation-canceled', errorDepths.act, ['context canceled'], {
+		confidence: 'likely',
+		needs: new RegExp(buildCausePattern(String.raw`context\s+canceled`), 'u'),
+		unless: chartRepositoryPattern,
+	}),
 	// Uninstall.
-	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, [
+	defineExactSignature('uninstall-stuck', errorDepths.uninstall, [
 		'deletion in progress (or silently failed)',
 		'uninstallation completed with',
 		'failed to delete release',
 	]),
-	defineErrorSignature('uninstall-stuck', errorDepths.schema, ['object is being deleted:'], {
+	defineBroadSignature('uninstall-stuck', errorDepths.schema, ['object is being deleted:'], {
 		confidence: 'likely',
 		alternatives: ['cluster-blocks'],
 	}),
-	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['is already deleted'], {
+	defineExactSignature('uninstall-stuck', errorDepths.uninstall, ['is already deleted'], {
 		needs: /\bthe\s+release\s+named\s+"[^"]{1,253}"\s+is\s+already\s+deleted/u,
 		alternatives: ['uninstalled-kept'],
 	}),
-	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['still exists. status:'], {
+	defineExactSignature('uninstall-stuck', errorDepths.uninstall, ['still exists. status:'], {
 		needs: /\bresource\s+\S{1,400}\s+still\s+exists\.\s+status:/u,
 	}),
-	defineErrorSignature(
+	defineExactSignature(
 		'uninstall-stuck',
 		errorDepths.uninstall,
 		['unable to determine state for release with status'],
 		{confidence: 'likely', needs: /status\s+"uninstalling"/u},
 	),
-	defineErrorSignature('uninstall-stuck', errorDepths.uninstall, ['failed to delete resource'], {
+	defineBroadSignature('uninstall-stuck', errorDepths.uninstall, ['failed to delete resource'], {
 		confidence: 'likely',
 		needs: helmOrGenericErrorPattern,
 		alternatives: ['forbidden', 'cluster-blocks'],
@@ -197,63 +206,63 @@ const alternativeLockRules = [
  * Errors about pending operations and missing revisions (`pkg/action/{upgrade,install,rollback}.go` in Helm 3 and 4).
  */
 export const lockErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature(
+	defineExactSignature(
 		'stale-upgrade-lock',
 		errorDepths.schema,
 		['another operation (install/upgrade/rollback) is in progress'],
 		{confidence: 'cannot-tell', alternatives: alternativeLockRules},
 	),
 	// The status of the latest revision, as printed by `helm history` and `helm status`.
-	defineErrorSignature('stale-upgrade-lock', errorDepths.ledger, ['status: pending-upgrade'], {
+	defineExactSignature('stale-upgrade-lock', errorDepths.ledger, ['status: pending-upgrade'], {
 		confidence: 'cannot-tell',
 		alternatives: alternativeLockRules.filter(
 			rule => rule === 'operation-in-progress' || rule === 'final-write-lost',
 		),
 	}),
-	defineErrorSignature('first-install-stuck', errorDepths.ledger, ['status: pending-install'], {
+	defineExactSignature('first-install-stuck', errorDepths.ledger, ['status: pending-install'], {
 		confidence: 'cannot-tell',
 		alternatives: ['operation-in-progress'],
 	}),
-	defineErrorSignature('pending-rollback', errorDepths.ledger, ['status: pending-rollback'], {
+	defineExactSignature('pending-rollback', errorDepths.ledger, ['status: pending-rollback'], {
 		confidence: 'cannot-tell',
 		alternatives: ['operation-in-progress'],
 	}),
-	defineErrorSignature('uninstall-stuck', errorDepths.ledger, ['status: uninstalling'], {
+	defineExactSignature('uninstall-stuck', errorDepths.ledger, ['status: uninstalling'], {
 		confidence: 'likely',
 		alternatives: ['operation-in-progress'],
 	}),
-	defineErrorSignature('no-deployed-release', errorDepths.schema, ['has no deployed releases'], {
+	defineExactSignature('no-deployed-release', errorDepths.schema, ['has no deployed releases'], {
 		alternatives: ['uninstall-stuck', 'ledger-mismatch'],
 	}),
-	defineErrorSignature(
+	defineExactSignature(
 		'no-deployed-release',
 		errorDepths.wait,
 		['unable to find a previously successful release when attempting to rollback'],
 		{confidence: 'likely', alternatives: ['first-install-stuck']},
 	),
-	defineErrorSignature('name-in-use', errorDepths.schema, ['a name that is still in use'], {
+	defineExactSignature('name-in-use', errorDepths.schema, ['a name that is still in use'], {
 		needs: /use\s+a\s+name/u,
 		alternatives: ['first-install-stuck', 'uninstalled-kept'],
 	}),
-	defineErrorSignature('name-in-use', errorDepths.schema, ['a release named'], {
+	defineExactSignature('name-in-use', errorDepths.schema, ['a release named'], {
 		needs: /a\s+release\s+named\s+\S{1,60}\s+(?:already\s+exists|is\s+in\s+use)/u,
 	}),
-	defineErrorSignature('history-hole', errorDepths.ledger, ['not found'], {
+	defineBroadSignature('history-hole', errorDepths.ledger, ['not found'], {
 		confidence: 'likely',
 		needs: /\brelease:\s+"[^"]{1,63}"\s+not\s+found/u,
 	}),
-	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['release has no'], {
+	defineExactSignature('wrong-rollback-target', errorDepths.ledger, ['release has no'], {
 		needs: /\brelease\s+has\s+no\s+\d{1,9}\s+version/u,
 	}),
-	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['invalid release revision'], {
+	defineExactSignature('wrong-rollback-target', errorDepths.ledger, ['invalid release revision'], {
 		confidence: 'likely',
 	}),
-	defineErrorSignature('history-hole', errorDepths.ledger, ['release not found'], {
+	defineBroadSignature('history-hole', errorDepths.ledger, ['release not found'], {
 		confidence: 'likely',
 		needs: new RegExp(buildCausePattern(String.raw`release\s+not\s+found`), 'u'),
 		alternatives: ['no-deployed-release'],
 	}),
-	defineErrorSignature('history-hole', errorDepths.ledger, ['release: not found'], {
+	defineBroadSignature('history-hole', errorDepths.ledger, ['release: not found'], {
 		confidence: 'likely',
 		needs: /(?:^|[\s:])release:\s+not\s+found/u,
 		alternatives: ['no-deployed-release', 'wrong-rollback-target'],

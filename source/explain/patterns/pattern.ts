@@ -1,8 +1,22 @@
+import {getErrorCause, normalizeMessage} from '../causes.ts';
 import type {ErrorSignature, RuleId} from '../types.ts';
 
-type SignatureOptions = Partial<Omit<ErrorSignature, 'row' | 'depth' | 'find'>>;
+type SignatureOptions = Partial<Omit<ErrorSignature, 'row' | 'depth' | 'find' | 'isBroad'>>;
 
-export const defineErrorSignature = (
+/** Rules that cover unrelated causes, so that their advice fits no single message. */
+type UmbrellaRuleId =
+	| 'cluster-blocks'
+	| 'object-invalid'
+	| 'values-lost'
+	| 'mixed-writers'
+	| 'history-hole'
+	| 'not-ready';
+
+/**
+ * For text that shows only where to look, such as `cannot patch`. Unless a cause from the catalog explains the rest of
+ * the message, its finding is broad: never certain, and without the advice of the rule.
+ */
+export const defineBroadSignature = (
 	ruleId: RuleId,
 	depth: number,
 	literals: readonly string[],
@@ -16,8 +30,31 @@ export const defineErrorSignature = (
 	needs: null,
 	unless: null,
 	isWeak: false,
+	isBroad: true,
 	...options,
 });
+
+/** For text that means just what its rule says, whatever surrounds it. */
+export const defineExactSignature = (
+	ruleId: Exclude<RuleId, UmbrellaRuleId>,
+	depth: number,
+	literals: readonly string[],
+	options: SignatureOptions = {},
+): ErrorSignature => ({...defineBroadSignature(ruleId, depth, literals, options), isBroad: false});
+
+/** For text that counts only if the pattern of a cause matches too. */
+export const defineCauseSignature = (
+	code: string,
+	depth: number,
+	literals: readonly string[],
+	{needs, ...options}: SignatureOptions = {},
+): ErrorSignature => {
+	const {rules, pattern} = getErrorCause(code);
+	return defineBroadSignature(rules![0]!, depth, literals, {
+		needs: {test: text => pattern!.test(normalizeMessage(text)) && needs?.test(text) !== false},
+		...options,
+	});
+};
 
 /**
  * Ranks errors by how deeply Helm nests them, so that the root cause wins when several match one message. Helm wraps an
@@ -45,7 +82,7 @@ export const errorDepths = {
 } as const;
 
 /** Error prefixes specific to Helm and tools that call it. A bare `Error: ` could come from any program. */
-export const helmErrorPrefixSource = String.raw`(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+(?:install|upgrade|rollback|uninstall|test|release|chart)\b|\b(?:Upgrade|Rollback|Release|Install(?:ation)?)\s+"[^"]{1,253}"\s+failed|\bfailed,\s+and\s+has\s+been\s|\brelease\s+[0-9a-z][\-.0-9a-z]{0,60}\s+failed:|\b(?:pre|post)-\w{1,20}\s+hooks\s+failed:|\bfailed\s+(?:pre|post)-\w{1,20}:|\boriginal\s+\w{1,20}\s+error:|\bsh\.helm\.release|\b(?:create|update|get|list|query|delete|uninstall):\s+[Ff]ailed\s+to\b|\brelease\s+\S{1,60}\s+with\s+chart\b`;
+export const helmErrorPrefixSource = String.raw`(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+(?:install|upgrade|rollback|uninstall|test|release|chart)\b|\bcannot\s+patch\s+\S{1,255}\s+with\s+kind\b|\b(?:Upgrade|Rollback|Release|Install(?:ation)?)\s+"[^"]{1,253}"\s+failed|\bfailed,\s+and\s+has\s+been\s|\brelease\s+[0-9a-z][\-.0-9a-z]{0,60}\s+failed:|\b(?:pre|post)-\w{1,20}\s+hooks\s+failed:|\bfailed\s+(?:pre|post)-\w{1,20}:|\boriginal\s+\w{1,20}\s+error:|\bsh\.helm\.release|\b(?:create|update|get|list|query|delete|uninstall):\s+[Ff]ailed\s+to\b|\brelease\s+\S{1,60}\s+with\s+chart\b`;
 
 export const helmErrorPattern = new RegExp(helmErrorPrefixSource, 'u');
 

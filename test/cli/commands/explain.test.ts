@@ -1,6 +1,7 @@
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {findErrorCause} from '../../../source/explain/causes.ts';
+import {describeFinding} from '../../../source/explain/causes.ts';
+import {explainLog} from '../../../source/explain/explain-log.ts';
 import {stripControlCharacters} from '../../../source/shared/safe-text.ts';
 import {messages} from '../../explain/messages.ts';
 import {findLeaks} from '../../support/secrets/leaks.ts';
@@ -69,7 +70,7 @@ describe('explain', () => {
 		for (const message of messages) {
 			const {code, stdout} = await runCli(['explain', file('sample.log', message.text)]);
 			expect(code).toBe(3);
-			expect(stdout).toContain(findErrorCause(message)?.code ?? message.row);
+			expect(stdout).toContain(describeFinding(explainLog(message.text)[0]!, String)?.code ?? message.row);
 		}
 	});
 

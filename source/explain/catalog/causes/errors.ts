@@ -97,7 +97,7 @@ export const errorCauses: CauseEntries = {
 		meaning: 'The chart rendered, but a patch or program that edits the result failed. Nothing was applied.',
 		fix: 'Check that the targets and paths of the post-renderer exist in this chart version',
 		rules: ['object-invalid'],
-		pattern: /running post.render/iu,
+		pattern: /running post.render|parsing post rendered/iu,
 	},
 	'force-needs-server-side': {
 		title: '--force-conflicts needs server-side apply',
@@ -139,6 +139,15 @@ export const errorCauses: CauseEntries = {
 		pattern:
 			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iu,
 	},
+	'chart-uses-removed-api': {
+		title: 'The chart uses an API version that the cluster does not serve',
+		meaning: 'Kubernetes has removed this version, or does not have it yet. Nothing was applied.',
+		fix: 'Use a chart version made for this Kubernetes version, or turn the resource off in the values',
+		check: ['kubectl', 'api-versions'],
+		rules: ['removed-api'],
+		pattern: /from (?:new )?release manifest: .*no matches for kind "(?<subject>\w+)"/iu,
+		hasDetector: true,
+	},
 	'api-service-unavailable': {
 		title: 'An aggregated APIService is unavailable',
 		meaning: 'API discovery fails for the group in the message, which can block Helm for every release.',
@@ -149,12 +158,27 @@ export const errorCauses: CauseEntries = {
 		rules: ['cluster-blocks'],
 		pattern: /complete list of server APIs/iu,
 	},
+	'kube-context-missing': {
+		title: 'The kubeconfig lacks this context',
+		meaning: 'Helm did not contact any cluster.',
+		fix: 'Correct --kube-context, or point KUBECONFIG at the file that has it',
+		check: ['kubectl', 'config', 'get-contexts'],
+		rules: ['cluster-blocks'],
+		pattern: /context "(?<subject>[^"]+)" does not exist|context was not found for specified context/iu,
+	},
+	'kubeconfig-invalid': {
+		title: 'The kubeconfig cannot be read',
+		meaning: 'The file, or a certificate that it names, is missing or malformed. Helm did not contact any cluster.',
+		fix: 'Check the path and content of the file; a CI variable may still be base64-encoded',
+		rules: ['cluster-blocks'],
+		pattern: /error loading config file|unreachable: (?:stat |open |invalid configuration: (?!no configuration))/iu,
+	},
 	'credentials-rejected': {
 		title: 'The cluster credentials are missing or expired',
 		meaning: 'The API server rejected the login, or the credential plugin in the kubeconfig failed.',
 		fix: 'Log in again or update the credential plugin, then retry',
 		check: ['kubectl', 'auth', 'whoami'],
-		rules: ['cluster-blocks', 'forbidden'],
+		rules: ['cluster-blocks', 'forbidden', 'final-write-lost'],
 		pattern: /provide credentials|getting credentials|exec plugin|must be logged in|: Unauthorized/iu,
 	},
 	'certificate-untrusted': {
@@ -188,7 +212,7 @@ export const errorCauses: CauseEntries = {
 		check: ['kubectl', 'get', '--raw=/readyz?verbose'],
 		rules: ['cluster-blocks'],
 		pattern:
-			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iu,
+			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|time allotted|did not complete within|quota evaluation|evaluating quota|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iu,
 	},
 	'cluster-unreachable': {
 		title: 'The cluster is unreachable',
@@ -197,7 +221,7 @@ export const errorCauses: CauseEntries = {
 		check: ['kubectl', 'cluster-info'],
 		rules: ['cluster-blocks'],
 		pattern:
-			/cluster unreachable|reachability check|unable to connect to the server|right host or port|dial tcp|handshake timeout/iu,
+			/cluster unreachable|reachability check|unable to connect to the server|right host or port|dial tcp|handshake timeout|Client\.Timeout|"https:[^"]+": context deadline/iu,
 	},
 	'tiller-unavailable': {
 		title: 'Helm 2 cannot use Tiller',
@@ -223,7 +247,7 @@ export const errorCauses: CauseEntries = {
 			'with. A keep policy or failed upgrade left it behind.',
 		fix: 'Run the rollback again or use a newer Helm; for an upgrade, back up and delete the resource first',
 		rules: ['mixed-writers'],
-		pattern: /no \w+ with the name "[^"]+" found/iu,
+		pattern: /no \w+ with the name "[^"]+" found|original object \w+ with the name "[^"]+" not found/iu,
 	},
 	'service-account-missing': {
 		title: 'The ServiceAccount does not exist',
@@ -242,10 +266,7 @@ export const errorCauses: CauseEntries = {
 	},
 	'not-recognized': {
 		title: 'The cause of the failure is not recognized',
-		meaning: 'Helm tried to undo a failed operation, but the original error is not a known one.',
-		fix: 'Read the original error at the end of the message',
-		rules: ['wait-timed-out'],
-		pattern:
-			/^(?!.*(?:timed? ?out|deadline|not ready|rate limiter|funnel|stalled)).*(?:being set|rolling back the release)/iu,
+		meaning: 'Only a general part of the message is known, so its cause is not recognized.',
+		fix: 'Start from the innermost error, and run triage to see the state of the release',
 	},
 };

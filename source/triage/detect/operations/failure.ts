@@ -1,4 +1,4 @@
-import {findErrorCause} from '../../../explain/causes.ts';
+import {describeFinding, type ErrorCause} from '../../../explain/causes.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
@@ -266,11 +266,17 @@ export const failedStates: readonly RuleId[] = ['no-deployed-release', 'failed-b
 export const linkFailure = ({revision, parsed}: OperationFailure): Pick<Cause, 'symptoms' | 'logError'> =>
 	revision === null ? {logError: parsed} : {symptoms: failedStates};
 
+/** Returns the description of an error that replaces the one of its detector, if any. */
+export function describeKnownError({redactor}: Facts, error: ExplainFinding): ErrorCause | null {
+	const cause = describeFinding(error, text => redactor.text(text));
+	return cause?.hasDetector === true ? null : cause;
+}
+
 /** Reports a failed operation, with an option to retry the upgrade once the cause is fixed. */
 export function createFailureCause(facts: Facts, failure: OperationFailure, input: FailureDetails): Cause {
 	const {row, confidence, parsed, revision} = failure;
-	const known = findErrorCause(parsed);
-	const resource = formatResourceForTitle(parsed.object, '');
+	const known = describeKnownError(facts, parsed);
+	const resource = parsed.isBroad ? '' : formatResourceForTitle(parsed.object, '');
 	const details = {
 		...input,
 		...(known !== null && {
@@ -280,6 +286,8 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 			effect: 'Applies the chart once the cause is gone.',
 			avoid: ['Do not force the upgrade: it does not address this error.'],
 		}),
+		// The fixes of a rule may delete or overwrite something, which needs more than a broad match.
+		...(parsed.isBroad && {first: [], upgrade: undefined, recommended: null}),
 	};
 	const {problem, meaning, avoid, first = [], liveEvidence = [], recommended = 'upgrade'} = details;
 	const hooks = warnAboutHooks(facts, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
@@ -317,6 +325,7 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 /** An error that no rule recognizes is still the best description of the failure. Returns the end of a summary. */
 export function quoteUnknownError({redactor}: Facts, revision: Revision): string {
 	const error = /^\w+ "[^"]*" failed: (.+)/su.exec(redactor.text(revision.description ?? ''))?.[1];
-	const isRecognized = (parseRevisionError(revision)?.confidence ?? 'cannot-tell') !== 'cannot-tell';
+	const parsed = parseRevisionError(revision);
+	const isRecognized = parsed !== null && !parsed.isBroad && !recordBasedRules.has(parsed.row);
 	return error === undefined || isRecognized ? '' : `. Helm reported: ${shortenError(error)}`;
 }

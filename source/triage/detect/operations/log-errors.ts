@@ -1,5 +1,5 @@
 import {getRule} from '../../../explain/catalog/runbook.ts';
-import {findErrorCause} from '../../../explain/causes.ts';
+import {describeFinding} from '../../../explain/causes.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import type {ExplainFinding} from '../../../explain/types.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
@@ -19,7 +19,7 @@ type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'su
 /** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
 const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSummary => {
 	const rule = getRule(logError.row);
-	const cause = findErrorCause(logError);
+	const cause = describeFinding(logError, text => facts.redactor.text(text));
 	const {title} = cause ?? rule;
 	const last = getLastRevision(facts.history);
 	const past = facts.history.revisions.find(revision => parseRevisionError(revision)?.row === logError.row) ?? null;

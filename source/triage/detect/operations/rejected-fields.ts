@@ -6,7 +6,13 @@ import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Cause} from '../../causes/types.ts';
-import {createFailureCause, formatResourceForTitle, type FailureDetails, type OperationFailure} from './failure.ts';
+import {
+	createFailureCause,
+	describeKnownError,
+	formatResourceForTitle,
+	type FailureDetails,
+	type OperationFailure,
+} from './failure.ts';
 import {detectRejection, findRejectedResource} from './rejection.ts';
 
 /** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */
@@ -35,7 +41,8 @@ function createFieldCause(
 	blame: Blame | null,
 	details: FailureDetails,
 ): Cause {
-	if (blame === null || failure.revision === null) {
+	const isReplacement = describeKnownError(facts, failure.parsed)?.code === 'replace-rejected';
+	if (blame === null || failure.revision === null || failure.parsed.isBroad || isReplacement) {
 		return createFailureCause(facts, failure, details);
 	}
 
@@ -84,10 +91,7 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 
 export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure) => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
-	const reason =
-		extractRejectionReason(failure.parsed.text) ??
-		/apply failed for object .*?Kind=\w+: (?!.* is invalid)(.+)/u.exec(failure.parsed.text)?.[1] ??
-		null;
+	const reason = extractRejectionReason(failure.parsed.text);
 	const details = [failure.parsed.path, reason].filter(part => part !== null);
 	return createFieldCause(facts, failure, blameRejectedField(facts, failure), {
 		problem: [`${object} is invalid`, ...details].join(': '),

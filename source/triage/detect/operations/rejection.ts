@@ -1,10 +1,9 @@
-import {findErrorCause} from '../../../explain/causes.ts';
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import type {RuleId} from '../../../explain/types.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
-import {findOperationFailure, type OperationFailure} from './failure.ts';
+import {describeKnownError, findOperationFailure, type OperationFailure} from './failure.ts';
 
 /** Errors often omit the namespace, which the failed revision's manifest supplies. */
 export function findRejectedResource({release}: Facts, {parsed, revision}: OperationFailure): ResourceReference {
@@ -31,7 +30,7 @@ export const detectRejection =
 
 		const {parsed, revision} = failure;
 		const cause = describe(facts, failure);
-		const code = findErrorCause(parsed)?.code ?? cause.code;
+		const code = parsed.isBroad ? rule : (describeKnownError(facts, parsed)?.code ?? cause.code);
 		const reason = extractRejectionReason(revision?.description ?? parsed.text);
 		return [{...cause, isRejection: true, code, reason, resource: findRejectedResource(facts, failure)}];
 	};
