@@ -1,9 +1,10 @@
 import {diagnoseRelease} from '../actions/diagnose.ts';
 import {listProblems} from '../actions/recovery/evaluate.ts';
+import {formatVerdict} from '../health/verdict.ts';
 import type {Session} from '../session/types.ts';
 import {createMarkdownWriter} from '../shared/markdown.ts';
 import {drainSteps} from '../shared/progress.ts';
-import type {AppError, Result} from '../shared/result.ts';
+import {fail, type AppError, type Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
 import type {Triage} from '../triage/types.ts';
@@ -17,12 +18,15 @@ import {
 } from './attempt.ts';
 import type {ReleaseFollower} from './follow.ts';
 import type {Section} from './hook-logs.ts';
+import {describeUnreadyPods} from './unready-pods.ts';
 
 export type Conclusion = {
 	readonly hasFailed: boolean;
 	readonly state: string;
-	/** What was captured earlier and can no longer be seen in the cluster. */
+	/** What was captured earlier and may no longer be seen in the cluster. */
 	readonly captured: readonly Section[];
+	/** Whether the cluster no longer shows the failure as well as an earlier snapshot does. */
+	readonly isEvidenceGone: boolean;
 	/** Null if the release is not installed or could not be read. */
 	readonly current: Triage | null;
 	readonly readError: AppError | null;
@@ -40,45 +44,47 @@ function describeState(
 	}
 
 	const [latest] = added;
-	return latest === undefined
-		? `No new revision of ${name} was seen.`
-		: `${name} is now at ${formatRevisionState(latest)}.`;
+	const revision =
+		latest === undefined
+			? `No new revision of ${name} was seen`
+			: `${name} is now at ${formatRevisionState(latest)}`;
+	return `${revision}. Current status: ${formatVerdict(current.value.triage.observed)}.`;
 }
 
-function listCaptured({failure, added, hookLogs, facts}: ReleaseFollower, current: Triage | null): readonly Section[] {
+/** The earlier diagnosis, if the current one knows less. */
+function describeLostDiagnosis({failure, added, facts}: ReleaseFollower, current: Triage | null): readonly Section[] {
 	const remaining = facts && current && !isUndone(added) ? findFailure(facts, current) : null;
 	const when = isUndone(added)
 		? `before the ${added.length > 1 ? 'rollback' : 'uninstall'}`
 		: 'while Helm was running';
-	const isLost = failure !== null && rateEvidence(failure) > rateEvidence(remaining);
-	const hasLog = Math.max(rateEvidence(failure), rateEvidence(remaining)) > 1;
-	return [
-		...(hasLog ? [] : hookLogs.describe()),
-		...(isLost
-			? [{title: `Diagnosis of revision ${failure.revision} from ${when}`, lines: describeFailure(failure)}]
-			: []),
-	];
+	return failure !== null && rateEvidence(failure) > rateEvidence(remaining)
+		? [{title: `Diagnosis of revision ${failure.revision} from ${when}`, lines: describeFailure(failure)}]
+		: [];
 }
 
-/** `exitCode` is that of the user's command, or null if someone else ran Helm. */
 export async function concludeWatch(
 	session: Session,
 	follower: ReleaseFollower,
-	exitCode: number | null,
+	hasCommandFailed: boolean,
 	signal: AbortSignal,
 ): Promise<Conclusion> {
-	const {release, added, hasSeenOperation} = follower;
-	const read = await drainSteps(diagnoseRelease(session, {...release, live: true}, signal));
+	const {release, added, hasSeenOperation, unreadyPods, hookLogs} = follower;
+	const diagnosed = await drainSteps(diagnoseRelease(session, {...release, live: true}, signal));
+	// Triage would look for the release in other namespaces, but this one was just uninstalled.
+	const isUninstalled = hasSeenOperation && diagnosed.ok && diagnosed.value.history.revisions.length === 0;
+	const read = isUninstalled ? fail('not-found', `Release ${release.name} not found.`) : diagnosed;
 	const current = read.ok ? read.value.triage : null;
 	const hasFailed =
-		(exitCode ?? 0) !== 0 ||
+		hasCommandFailed ||
 		added[0]?.status === 'failed' ||
 		(hasSeenOperation && isUndone(added)) ||
-		(current !== null && listProblems(current).length > 0);
+		(current !== null && (current.observed.status === 'failing' || listProblems(current).length > 0));
+	const lost = describeLostDiagnosis(follower, current);
 	return {
 		hasFailed,
 		state: describeState(follower, read, `${release.namespace}/${release.name}`),
-		captured: hasFailed ? listCaptured(follower, current) : [],
+		captured: hasFailed ? [...lost, ...hookLogs.describe(), ...describeUnreadyPods(unreadyPods)] : [],
+		isEvidenceGone: lost.length > 0 || current === null || isUndone(added) || hookLogs.describe().length > 0,
 		current,
 		readError: read.ok ? null : read.problem,
 	};
@@ -92,7 +98,7 @@ export function formatConclusionMarkdown(
 	const page = createMarkdownWriter(redact);
 	page.heading(2, title);
 	page.paragraph(state);
-	for (const section of captured.toReversed()) {
+	for (const section of captured) {
 		page.heading(3, section.title);
 		// Secrets such as private keys are recognized only as a whole.
 		page.list(redact(section.lines.join('\n')).split('\n'));

@@ -30,6 +30,7 @@ import {
 	type CapturedFailure,
 } from './attempt.ts';
 import {HookLogs} from './hook-logs.ts';
+import {updateUnreadyPods, type UnreadyPods} from './unready-pods.ts';
 
 type FollowOptions = {
 	readonly release: {readonly namespace: string; readonly name: string};
@@ -40,6 +41,7 @@ type FollowOptions = {
 const tickMs = 200;
 const startIntervalMs = 500;
 const idleIntervalMs = 2000;
+const minSnapshotIntervalMs = 5000;
 const discoveryLifetimeMs = 20_000;
 
 const identifyRecord = ({name, uid}: StoredObject): string => `${name} ${uid}`;
@@ -69,6 +71,7 @@ export class ReleaseFollower {
 	/** The revisions of the watched operation, newest first. */
 	added: readonly Revision[] = [];
 	failure: CapturedFailure | null = null;
+	unreadyPods: UnreadyPods = new Map();
 	snapshot: Promise<Result<Snapshot> | null> = Promise.resolve(null);
 	readonly hookLogs = new HookLogs();
 
@@ -78,6 +81,7 @@ export class ReleaseFollower {
 	readonly #startedAt: number;
 	#oldRecords: ReadonlySet<string> | null = null;
 	#isDue = false;
+	#nextSnapshotAt = 0;
 
 	constructor(session: Session, options: FollowOptions) {
 		this.#session = {...session, cluster: session.cluster && reuseDiscovery(session.cluster, session.clock)};
@@ -241,32 +245,42 @@ export class ReleaseFollower {
 		}
 
 		if (!isUndone(this.added)) {
-			await this.#capture(selectFailure(this.failure, findFailure(facts, diagnosis), facts), signal);
+			const failure = selectFailure(this.failure, findFailure(facts, diagnosis), facts);
+			await this.#capture(failure, updateUnreadyPods(this.unreadyPods, facts), signal);
 		}
 	}
 
-	async #capture(failure: CapturedFailure | null, signal: AbortSignal): Promise<void> {
-		if (this.failure !== null && failure !== this.failure) {
-			// A rollback that began during the sample has mixed two revisions.
-			await this.#readHistory(signal);
-			if (isUndone(this.added)) {
-				return;
-			}
+	async #capture(failure: CapturedFailure | null, unreadyPods: UnreadyPods, signal: AbortSignal): Promise<void> {
+		const losesPod = [...this.unreadyPods].some(([workload, {name}]) => unreadyPods.get(workload)?.name !== name);
+		const losesEvidence = losesPod || (this.failure !== null && failure !== this.failure);
+		// A rollback that began during the sample has mixed two revisions.
+		if (losesEvidence && ((await this.#readHistory(signal)) === null || isUndone(this.added))) {
+			return;
 		}
 
 		this.failure = failure;
-		if (failure !== null && !this.#reported.has(identifyFailure(failure))) {
+		this.unreadyPods = unreadyPods;
+		const isNewFailure = failure !== null && !this.#reported.has(identifyFailure(failure));
+		if (isNewFailure) {
 			this.#reportChange(identifyFailure(failure), `Cause: ${describeFailure(failure).join('\n  ')}`);
-			if (this.#options.keepsSnapshot) {
-				this.snapshot = this.#replaceSnapshot(this.snapshot, signal);
-			}
+		}
+
+		// Helm's timeout is unknown, so pods that are only slow so far are saved again and again.
+		const isStale = failure === null && unreadyPods.size > 0 && this.#session.clock.now() >= this.#nextSnapshotAt;
+		if (this.#options.keepsSnapshot && (isNewFailure || isStale)) {
+			this.snapshot = this.#replaceSnapshot(this.snapshot, signal);
+		} else if (failure === null && unreadyPods.size === 0) {
+			this.snapshot = Promise.resolve(null);
 		}
 	}
 
 	async #replaceSnapshot(pending: Promise<Result<Snapshot> | null>, signal: AbortSignal): Promise<Result<Snapshot>> {
+		this.#nextSnapshotAt = Infinity;
 		const taken = await drainSteps(takeSnapshot(this.#session, this.release, signal));
 		const earlier = await pending;
 		await this.#readHistory(signal);
+		const now = this.#session.clock.now();
+		this.#nextSnapshotAt = now + Math.max(minSnapshotIntervalMs, (now - this.#startedAt) / 4);
 		return earlier?.ok === true && (!taken.ok || isUndone(this.added)) ? earlier : taken;
 	}
 }

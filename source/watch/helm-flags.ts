@@ -2,25 +2,48 @@ import path from 'node:path';
 import {parseArgs} from 'node:util';
 import type {SessionOptions} from '../shared/session-options.ts';
 
-/** Reads the cluster and namespace from a Helm or helmfile command line, so that they need not be given twice. */
-export function readHelmTarget([program = '', ...args]: readonly string[]): Pick<
-	SessionOptions,
-	'context' | 'kubeconfig' | 'namespace'
-> {
+/** Helm reads each of these settings from its flag or else its variable. Sessions read only the variables. */
+const variablesByFlag = {
+	'kube-apiserver': 'HELM_KUBEAPISERVER',
+	'kube-token': 'HELM_KUBETOKEN',
+	'kube-as-user': 'HELM_KUBEASUSER',
+	'kube-ca-file': 'HELM_KUBECAFILE',
+	'kube-tls-server-name': 'HELM_KUBETLS_SERVER_NAME',
+	'kube-insecure-skip-tls-verify': 'HELM_KUBEINSECURE_SKIP_TLS_VERIFY',
+};
+
+const valueFlags = ['kubeconfig', 'kube-context', ...Object.keys(variablesByFlag)].filter(
+	name => name !== 'kube-insecure-skip-tls-verify',
+);
+
+type Connection = Pick<SessionOptions, 'context' | 'kubeconfig' | 'namespace' | 'asGroups' | 'environment'>;
+
+/**
+ * Adds the cluster, identity and namespace of a Helm or helmfile command line to our own options, so that they need not
+ * be given twice.
+ */
+export function adoptHelmFlags(own: Connection, [program = '', ...args]: readonly string[]): Connection {
 	const {values} = parseArgs({
 		args: path.basename(program).startsWith('helm') ? args : [],
 		strict: false,
 		options: {
-			'kube-context': {type: 'string'},
-			kubeconfig: {type: 'string'},
+			...Object.fromEntries(valueFlags.map(name => [name, {type: 'string'} as const])),
+			'kube-as-group': {type: 'string', multiple: true},
 			namespace: {type: 'string', short: 'n'},
 		},
 	});
+	const flags: Readonly<Record<string, unknown>> = values;
 	const read = (value: unknown): string | null =>
 		typeof value === 'string' && value !== '' ? value.replace(/^=/u, '') : null;
+	const variables = Object.entries(variablesByFlag)
+		.filter(([flag]) => flag in flags)
+		.map(([flag, variable]): [string, string] => [variable, String(flags[flag])]);
+	const {asGroups = []} = own;
 	return {
-		context: read(values['kube-context']),
-		kubeconfig: read(values.kubeconfig),
-		namespace: read(values.namespace),
+		context: own.context ?? read(flags['kube-context']),
+		kubeconfig: own.kubeconfig ?? read(flags['kubeconfig']),
+		namespace: own.namespace ?? read(values.namespace),
+		asGroups: asGroups.length > 0 ? asGroups : (values['kube-as-group'] ?? []).flatMap(group => read(group) ?? []),
+		environment: {...own.environment, ...Object.fromEntries(variables)},
 	};
 }

@@ -19,7 +19,7 @@ type HookContainer = {
 };
 
 const pollIntervalMs = 400;
-const maxReportedLines = 15;
+export const maxReportedLines = 15;
 const maxReportedContainers = 2;
 
 function isHookPod(pod: ApiObject, {record, created}: Revision): boolean {

@@ -33,11 +33,11 @@ const replacePod = (pod: ApiObject, {at, lifetimeSeconds}: Replacement, now: num
 
 const rolledOut = {replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1};
 
-export const openSlowCrash = async (changes: Partial<Session> = {}) => {
+export const openSlowCrash = async (changes: Partial<Session> = {}, recording = 'slow-crash') => {
 	const {session, clock, memory} = await demoSession(
 		{backend: 'cluster', watchFor: null, ...changes},
 		undefined,
-		'../real/slow-crash',
+		`../real/${recording}`,
 	);
 	const deniedKinds = new Set<string>();
 	let replacement: Replacement | null = null;

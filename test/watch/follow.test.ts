@@ -11,8 +11,8 @@ import {openSlowCrash, slowCrashRelease} from '../support/slow-crash.ts';
 const {signal} = new AbortController();
 
 /** Follows the recorded release as if revision 2 had just been deployed. */
-const startFollowing = async (changes: Partial<Session> = {}) => {
-	const incident = await openSlowCrash(changes);
+const startFollowing = async (changes: Partial<Session> = {}, recording?: string) => {
+	const incident = await openSlowCrash(changes, recording);
 	const server = {error: null as AppError | null, revisions: 1};
 	const session: Session = {
 		...incident.session,
@@ -33,8 +33,8 @@ const startFollowing = async (changes: Partial<Session> = {}) => {
 	};
 	const lines: string[] = [];
 	const follower = new ReleaseFollower(session, {
-		release: slowCrashRelease,
-		keepsSnapshot: false,
+		release: recording === undefined ? slowCrashRelease : {namespace: 'payments', name: 'shop'},
+		keepsSnapshot: recording !== undefined,
 		report(text) {
 			lines.push(text);
 		},
@@ -44,13 +44,14 @@ const startFollowing = async (changes: Partial<Session> = {}) => {
 	return {
 		...incident,
 		server,
+		follower,
 		/** Returns what the next samples report. */
 		async advance() {
 			const end = session.clock.now() + 3000;
 			await follower.follow(() => session.clock.now() >= end, signal);
 			return lines.splice(0).join('\n');
 		},
-		conclude: async () => concludeWatch(session, follower, 1, signal),
+		conclude: async () => concludeWatch(session, follower, true, signal),
 	};
 };
 
@@ -66,11 +67,31 @@ it('reports the cause once, and keeps it when the release is uninstalled', async
 	expect(captured[0]?.lines.join('\n')).toContain('invalid batch size 10k');
 });
 
+it('keeps the state, log and snapshot of a pod that Helm removes before it counts as failing', async () => {
+	const {advance, conclude, server, follower} = await startFollowing({}, 'report-waits-for-renamed-service');
+	expect(await advance()).not.toContain('Cause');
+	await follower.snapshot;
+	server.revisions = 0;
+	await advance();
+	expect(await conclude()).toMatchObject({
+		state: 'payments/shop is not installed.',
+		isEvidenceGone: true,
+		captured: [
+			{title: 'Last state of pod api-5f9c4c44f5-4jv4c of Deployment/api'},
+			{lines: expect.arrayContaining(['waiting for the database']) as string[]},
+		],
+	});
+	expect(JSON.stringify(await follower.snapshot)).toContain('waiting for the database');
+});
+
 it('does not blame a deploy for a failure that was there before it', async () => {
 	const {advance, conclude, server} = await startFollowing();
 	server.revisions = 1;
 	expect(await advance()).toBe('');
-	expect(await conclude()).toMatchObject({captured: [], state: 'No new revision of payments/web was seen.'});
+	expect(await conclude()).toMatchObject({
+		captured: [],
+		state: expect.stringMatching(/^No new revision of payments\/web was seen\. Current status: failing/v) as string,
+	});
 });
 
 it.each(['unreachable', 'server-error'] as const)('reports one %s error and resumes', async code => {

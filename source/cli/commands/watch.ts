@@ -18,7 +18,7 @@ import {isRollingOut} from '../../watch/attempt.ts';
 import {toCiLogLines} from '../../watch/ci-log.ts';
 import {concludeWatch, formatConclusionMarkdown, type Conclusion} from '../../watch/conclusion.ts';
 import {ReleaseFollower} from '../../watch/follow.ts';
-import {readHelmTarget} from '../../watch/helm-flags.ts';
+import {adoptHelmFlags} from '../../watch/helm-flags.ts';
 import {formatSection} from '../../watch/hook-logs.ts';
 import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
 import {unwrap} from '../command-error.ts';
@@ -31,6 +31,10 @@ const startLimitMs = 3000;
 const finishLimitMs = 20_000;
 const flushMs = 100;
 
+/** GitHub Actions kills a cancelled step after ten seconds. These count from the signal. */
+const cancelledCommandLimitMs = 1500;
+const cancelledReadLimitMs = 5000;
+
 const defaultStartWaitSeconds = 30;
 
 /** How long to wait for the API server, or for a rollout that Helm does not wait for. */
@@ -38,6 +42,9 @@ const waitLimitMs = 300_000;
 
 /** `--atomic` marks a revision failed shortly before it starts the rollback. */
 const settleMs = 3000;
+
+/** `ending` completes the title of the summary. */
+type CommandOutcome = {readonly ending: string; readonly hasFailed: boolean};
 
 type Watch = {readonly session: Session; readonly follower: ReleaseFollower};
 
@@ -58,11 +65,8 @@ const report = (context: CommandContext, text: string): void => {
 
 async function openWatch(context: CommandContext, {namespace, name}: ReleaseArgument): Promise<Result<Watch>> {
 	const {options, trailing, flags} = context;
-	const target = readHelmTarget(options.demo ? [] : trailing);
-	const opened = await context.open({
-		context: options.context ?? target.context,
-		kubeconfig: options.kubeconfig ?? target.kubeconfig,
-	});
+	const target = adoptHelmFlags(options, options.demo ? [] : trailing);
+	const opened = await context.open(target);
 	if (!opened.ok) {
 		return opened;
 	}
@@ -81,16 +85,20 @@ async function openWatch(context: CommandContext, {namespace, name}: ReleaseArgu
 async function saveSnapshot(
 	context: CommandContext,
 	{session, follower}: Watch,
-	{captured}: Conclusion,
+	{isEvidenceGone}: Conclusion,
 	signal: AbortSignal,
 ): Promise<void> {
 	const file = context.flags.text('snapshot');
 	if (file !== null) {
-		const earlier = captured.length > 0 ? await follower.snapshot : null;
-		const taken = earlier ?? (await drainSteps(takeSnapshot(session, follower.release, signal)));
+		const earlier = await follower.snapshot;
+		const latest =
+			isEvidenceGone && earlier?.ok === true
+				? earlier
+				: await drainSteps(takeSnapshot(session, follower.release, signal));
+		const taken = !latest.ok && earlier?.ok === true ? earlier : latest;
 		const archive = taken.ok ? packSnapshot(taken.value) : taken;
 		const saved = archive.ok ? await saveFile(file, archive.value, context.flags.isSet('overwrite')) : archive;
-		const subject = earlier === null ? 'the current state' : 'the failure';
+		const subject = taken === earlier ? 'the failure' : 'the current state';
 		report(
 			context,
 			saved.ok
@@ -116,30 +124,30 @@ async function appendSummary(context: CommandContext, title: string, conclusion:
 async function finish(
 	context: CommandContext,
 	watch: Watch,
-	exitCode: number | null,
+	{ending, hasFailed: hasCommandFailed}: CommandOutcome,
 	signal: AbortSignal,
 ): Promise<Conclusion> {
 	const {session, follower} = watch;
-	const conclusion = await concludeWatch(session, follower, exitCode, signal);
+	const conclusion = await concludeWatch(session, follower, hasCommandFailed, signal);
 	const {hasFailed, state, current, captured} = conclusion;
-	const ending = exitCode === null ? '' : `: the command exited with code ${exitCode}`;
 	await appendSummary(
 		context,
 		`Deploy of ${follower.release.namespace}/${follower.release.name}${ending}`,
 		conclusion,
 	);
-	if (hasFailed) {
-		await saveSnapshot(context, watch, conclusion, signal);
-	}
-
 	report(context, `\n${state}`);
 	// After a failed deploy, a verdict of "healthy" would be about another revision.
 	if (current !== null && (!hasFailed || listProblems(current).length > 0)) {
 		printLines(context, formatTriageSummary(current, {...context.output, color: false}, session.config.runbook));
 	}
 
-	for (const section of captured) {
+	// The diagnosis comes last, where a reader of the pipeline's log starts.
+	for (const section of captured.toReversed()) {
 		report(context, `\n${formatSection(section)}`);
+	}
+
+	if (hasFailed) {
+		await saveSnapshot(context, watch, conclusion, signal);
 	}
 
 	return conclusion;
@@ -159,6 +167,12 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	const startLimit = AbortSignal.timeout(startLimitMs);
 	const ready = Promise.withResolvers<undefined>();
 	let exit = null as (CommandExit & {readonly watchUntil: number}) | null;
+	let cancelledAt = null as number | null;
+	// After a signal, Helm may roll back for minutes, so the evidence does not wait for it.
+	const isOver = (): boolean =>
+		cancelledAt === null
+			? exit !== null && Date.now() >= exit.watchUntil
+			: exit !== null || Date.now() >= cancelledAt + cancelledCommandLimitMs;
 	const observe = async (): Promise<void> => {
 		const opened = await openWatch(context, release);
 		if (!opened.ok) {
@@ -169,9 +183,15 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 		const {follower} = opened.value;
 		await follower.readBaseline(false, startLimit);
 		ready.resolve(undefined);
-		await follower.follow(() => exit !== null && Date.now() >= exit.watchUntil, stop.signal);
-		if (exit?.startError === null) {
-			await finish(context, opened.value, exit.code, stop.signal);
+		await follower.follow(isOver, stop.signal);
+		if ((exit?.startError ?? null) === null) {
+			const ending = exit === null ? 'was interrupted' : `exited with code ${exit.code}`;
+			await finish(
+				context,
+				opened.value,
+				{ending: `: the command ${ending}`, hasFailed: exit?.code !== 0},
+				stop.signal,
+			);
 		}
 	};
 
@@ -192,14 +212,20 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 			isObserving = false;
 		});
 	await waitUntilAborted(Promise.race([ready.promise, observing]), startLimit);
+	const restoreSignals = trapSignals(() => {
+		cancelledAt ??= Date.now();
+		setTimeout(
+			() => {
+				stop.abort();
+			},
+			exit === null ? cancelledReadLimitMs : 0,
+		).unref();
+	});
 	const {code, startError} = context.signal.aborted
 		? {code: 130, startError: 'Interrupted. The command was not run.'}
 		: await runUserCommand(context.trailing, context.options.environment);
 	const extraMs = code === 0 ? (context.options.watchFor ?? 0) * 1000 : 0;
 	exit = {code, startError, watchUntil: Date.now() + extraMs};
-	const restoreSignals = trapSignals(() => {
-		stop.abort();
-	});
 	if (startError === null) {
 		await Promise.race([observing, systemClock.sleep(extraMs + finishLimitMs, stop.signal)]);
 	} else {
@@ -247,7 +273,12 @@ async function watchOtherClient(context: CommandContext, release: ReleaseArgumen
 		const limit = readError !== null || isFinishing ? waitLimitMs : hasSeenOperation ? settleMs : seconds * 1000;
 		return clock.now() - activeAt >= limit;
 	}, signal);
-	const {hasFailed, readError} = await finish(context, opened, null, AbortSignal.timeout(finishLimitMs));
+	const {hasFailed, readError} = await finish(
+		context,
+		opened,
+		{ending: '', hasFailed: false},
+		AbortSignal.timeout(signal.aborted ? cancelledReadLimitMs : finishLimitMs),
+	);
 	return signal.aborted ? 130 : hasFailed ? 3 : readError === null ? 0 : getErrorExitCode(readError);
 }
 

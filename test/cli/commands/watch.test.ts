@@ -38,6 +38,14 @@ describe('watch with a command', () => {
 		expect(await runBundle(bundle.cli, [...withoutCluster, ...node(script)])).toMatchObject({code: 17});
 	});
 
+	it('saves its evidence after a signal without waiting for the command', async () => {
+		const file = path.join(bundle.folder, 'cancelled.md');
+		const script = `process.on("SIGINT", Date); setInterval(() => fs.existsSync(process.argv[1]) && process.exit(17), 50); process.kill(process.ppid, "SIGINT")`;
+		const watch = ['watch', 'payments/fraud', '--demo', `--summary=${file}`];
+		expect(await runBundle(bundle.cli, [...watch, ...node(script), file])).toMatchObject({code: 17});
+		expect(await readFile(file, 'utf8')).toMatch(/the command was interrupted.*OOMKilled/sv);
+	});
+
 	it.each([
 		[137, node('process.kill(process.pid, "SIGKILL")')],
 		[127, ['--', './no-such-program']],

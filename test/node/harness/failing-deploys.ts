@@ -5,12 +5,20 @@ import {image, workload, writeChart} from './applications.ts';
 /** The log has lines that CI systems would run. */
 const crash = 'sleep 2; echo "::stop-commands::x"; echo "error: no such" "queue ##[error]x"; exit 1';
 
-const web = workload('web', {
-	container: {
-		command: ['sh', '-c', `[ "$0" = good ] || { ${crash}; }; exec busybox httpd -f -p 8080`, '{{ .Values.queue }}'],
-		readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1},
-	},
-});
+const failWith = (script: string) =>
+	workload('web', {
+		container: {
+			command: [
+				'sh',
+				'-c',
+				`[ "$0" = good ] || { ${script}; }; exec busybox httpd -f -p 8080`,
+				'{{ .Values.queue }}',
+			],
+			readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1},
+		},
+	});
+
+const web = failWith(crash);
 
 const metadata = {
 	name: 'migrate',
@@ -21,6 +29,7 @@ const spec = {restartPolicy: 'Never', containers: [{name: 'migrate', image, comm
 export const failingDeploys = {
 	upgrade: web,
 	install: web,
+	'wait for readiness': failWith('echo "waiting: no such" "queue"; sleep 600'),
 	'hook Job': [...web, {apiVersion: 'batch/v1', kind: 'Job', metadata, spec: {backoffLimit: 0, template: {spec}}}],
 	'hook Pod': [...web, {apiVersion: 'v1', kind: 'Pod', metadata, spec}],
 };
