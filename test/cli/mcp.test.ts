@@ -2,10 +2,11 @@
 import {writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import {Client} from '@modelcontextprotocol/sdk/client/index.js';
-import {StdioClientTransport} from '@modelcontextprotocol/sdk/client/stdio.js';
+import {Client, type VersionNegotiationMode} from '@modelcontextprotocol/client';
+import {StdioClientTransport} from '@modelcontextprotocol/client/stdio';
 import {afterAll, describe, expect, it, onTestFinished} from 'vitest';
 import {loadCommands} from '../../source/cli/command.ts';
+import {inspectCommands} from '../../source/cli/mcp/inspect-commands.ts';
 import {allCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
 import {buildBundle, runBundle} from './bundle.ts';
@@ -13,12 +14,12 @@ import {createReleaseSecret, releaseText} from './records.ts';
 
 const bundle = buildBundle();
 
-const connect = async (...flags: string[]) => {
-	const client = new Client({name: 'test', version: '1.0.0'});
+const connect = async (flag: string, mode: VersionNegotiationMode = 'legacy') => {
+	const client = new Client({name: 'test', version: '1.0.0'}, {versionNegotiation: {mode}});
 	await client.connect(
 		new StdioClientTransport({
 			command: process.execPath,
-			args: [bundle.cli, 'mcp', ...flags],
+			args: [bundle.cli, 'mcp', flag],
 			env: {HOME: bundle.folder},
 		}),
 	);
@@ -48,9 +49,9 @@ describe('tools', () => {
 	it('offers no flag that takes a path', async () => {
 		const [{tools}, commands] = await Promise.all([demo.listTools(), loadCommands(allCommands)]);
 		const offered = tools.flatMap(tool =>
-			getCommandFlags(commands.find(({name}) => name === tool.name.replace('preview-', ''))!).filter(
-				({name}) => name !== 'log' && name in tool.inputSchema.properties!,
-			),
+			getCommandFlags(
+				[...commands, ...inspectCommands].find(({name}) => name === tool.name.replace('preview-', ''))!,
+			).filter(({name}) => name !== 'log' && name in tool.inputSchema.properties!),
 		);
 		expect(offered.map(({name}) => name)).toContain('namespace');
 		expect(offered.filter(({value}) => /FILE|PATH|DIR|SNAPSHOT/v.test(value ?? ''))).toEqual([]);
@@ -64,6 +65,21 @@ describe('tools', () => {
 		expect([found.isError, missing.isError]).toEqual([false, true]);
 		expect(found.text).toContain('OOMKilled');
 		expect(missing.text).toContain('Release nothing not found');
+	});
+
+	it('returns the end of the log of a failing container, and names the other containers', async () => {
+		const release = {arguments: ['payments/fraud']};
+		const {text} = await call('logs', {...release, tail: 2});
+		const [, pod] = /^== (\S+)\/.*Deployment\/fraud.* run\n(?:\d{4}-.*\n){2}==/v.exec(text) ?? [];
+		expect(pod).toMatch(/^fraud-/v);
+		expect(text).toContain('not shown; select them with pod or container');
+		const longer = await call('logs', {...release, pod});
+		expect(longer.text.match(/^\d{4}-/gmv)?.length).toBeGreaterThan(2);
+	});
+
+	it('lists the newest events and says how many there are', async () => {
+		const {text} = await call('events', {arguments: ['payments/fraud'], warnings: true, max: 1});
+		expect(text).toMatch(/^Showing 1 of \d+ events\.\n\S+ Warning BackOff Pod\/fraud-.*\n$/v);
 	});
 
 	it('lists one namespace', async () => {
@@ -98,6 +114,8 @@ describe('tools', () => {
 	it.each([
 		['show', {arguments: ['payments/api', 'values'], reveal: true}, 'reveal'],
 		['show', {arguments: ['payments/api', 'values', '--reveal']}, 'Unexpected argument'],
+		['logs', {arguments: ['payments/fraud'], tail: 5000}, 'from 1 to 1000'],
+		['logs', {arguments: ['payments/fraud'], pod: 'of-another-release'}, 'No container of the release'],
 		['list', {kubeconfig: 'other.yaml'}, 'kubeconfig'],
 		['preview-rollback', {arguments: ['payments/fraud'], confirm: 'fraud'}, 'confirm'],
 		['preview-upgrade', {arguments: ['payments/fraud'], chart: './chart'}, 'chart'],
@@ -123,6 +141,26 @@ describe('tools', () => {
 });
 
 describe('process', () => {
+	it('serves a client that speaks only protocol 2026-07-28', async () => {
+		const client = await connect('--demo', {pin: '2026-07-28'});
+		onTestFinished(async () => client.close());
+		const {text} = await call('list', {namespace: 'search'}, client);
+		expect(text).toContain('indexer');
+	});
+
+	it('answers a call that is still running when its input ends', async () => {
+		const clientInfo = {name: 'test', version: '1.0.0'};
+		const input = [
+			{method: 'initialize', params: {protocolVersion: '2025-06-18', capabilities: {}, clientInfo}},
+			{method: 'tools/call', params: {name: 'triage', arguments: {arguments: ['payments/fraud']}}},
+		]
+			.map((request, id) => `${JSON.stringify({jsonrpc: '2.0', id, ...request})}\n`)
+			.join('');
+		const {code, stdout} = await runBundle(bundle.cli, ['mcp', '--demo'], {input});
+		expect(code).toBe(0);
+		expect(stdout).toContain('OOMKilled');
+	});
+
 	it('exits silently when the client closes its input', async () => {
 		expect(await runBundle(bundle.cli, ['mcp', '--demo'])).toMatchObject({code: 0, stdout: '', stderr: ''});
 	});

@@ -17,6 +17,8 @@ const readOnlyCommands = new Set([
 	'show',
 	'values',
 	'report',
+	'logs',
+	'events',
 ]);
 
 /** None of these names a file, program, chart source or other cluster, reveals secrets or confirms a plan. */
@@ -24,6 +26,7 @@ const allowedFlags = new Set([
 	...'namespace all-namespaces output revision all full max'.split(' '),
 	...'check deployed failed pending logs kube-version since around server reverse'.split(' '),
 	...'set set-string unset values-from no-hooks force-conflicts keep-history bring-back with-dependents'.split(' '),
+	...'pod container previous tail warnings'.split(' '),
 	...'to fix record believe object finalizer in-place keep let-go'.split(' '),
 ]);
 
