@@ -12,6 +12,7 @@ import type {Output} from './output/output.ts';
 import type {ReleaseArgument} from './parse/arguments.ts';
 import {parseFlags, takeBeforeSeparator} from './parse/flags.ts';
 import {parseSessionOptions} from './parse/global-flags.ts';
+import {translateHelmFlags} from './parse/helm-habits.ts';
 import {getCommandFlags} from './usage.ts';
 import {version} from './version.ts';
 
@@ -90,8 +91,13 @@ export const invokeCommand = async (
 ): Promise<number> => {
 	const ownTokens = command.acceptsCommand ? takeBeforeSeparator(tokens) : tokens;
 	const trailing = tokens.slice(ownTokens.length + 1);
+	const knownFlags = getCommandFlags(command);
 	const {positionals, flags} = unwrap(
-		parseFlags(ownTokens, getCommandFlags(command), `\`helm-triage help ${command.name}\` lists its flags.`),
+		parseFlags(
+			unwrap(translateHelmFlags(command.name, ownTokens, knownFlags)),
+			knownFlags,
+			`\`helm-triage help ${command.name}\` lists its flags.`,
+		),
 	);
 	const options = unwrap(parseSessionOptions(flags, host.environment));
 	const requested = (command.outputs.length > 1 ? flags.text('output') : null) ?? command.outputs[0];

@@ -69,16 +69,19 @@ export const isActionCommand = ({flags}: Command): boolean => flags.some(({name}
 /** Lazy command loaders, keyed by command name. */
 export type CommandRegistry = Readonly<Record<string, () => Promise<Command>>>;
 
-/** Helm's short command names. */
+/** Helm's other names for its commands. */
 const commandAliases: ReadonlyMap<string, string> = new Map([
 	['ls', 'list'],
 	['hist', 'history'],
+	['delete', 'uninstall'],
+	['del', 'uninstall'],
+	['un', 'uninstall'],
 ]);
 
 /** Every word that is treated as a command rather than a release name. */
 export const listCommandNames = (commands: CommandRegistry): readonly string[] => [
 	...Object.keys(commands),
-	...commandAliases.keys(),
+	...[...commandAliases].filter(([, name]) => Object.hasOwn(commands, name)).map(([alias]) => alias),
 	'help',
 ];
 

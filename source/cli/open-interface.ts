@@ -7,6 +7,7 @@ import {unwrap} from './command-error.ts';
 import {resolveReleaseArgument} from './parse/arguments.ts';
 import {parseFlags} from './parse/flags.ts';
 import {globalFlags, parseSessionOptions} from './parse/global-flags.ts';
+import {getHelmCommandHint} from './parse/helm-habits.ts';
 import {getCommandFlags} from './usage.ts';
 
 const flagsHint = '`helm-triage help` lists the flags.';
@@ -20,7 +21,10 @@ const noTerminalError: AppError = {
 /** `lookup` explains why the name could not be opened as a release either. */
 export const createUnknownCommandError = (name: string, commands: readonly string[], lookup?: AppError): AppError => {
 	const suggestion = suggestClosestMatch(name, commands);
-	const hints = [suggestion === null ? '`helm-triage help` lists the commands.' : `Did you mean ${suggestion}?`];
+	const hints = [
+		getHelmCommandHint(name) ??
+			(suggestion === null ? '`helm-triage help` lists the commands.' : `Did you mean ${suggestion}?`),
+	];
 	if (lookup !== undefined) {
 		hints.push(
 			lookup.code === 'not-found'
@@ -79,7 +83,7 @@ export const openRelease = async (
 		import('./commands/triage.ts'),
 		import('./target.ts'),
 	]);
-	const resemblesCommand = suggestClosestMatch(name, commands) !== null;
+	const resemblesCommand = (getHelmCommandHint(name) ?? suggestClosestMatch(name, commands)) !== null;
 	const parsed = parseFlags(argv, getCommandFlags(status), flagsHint);
 	if (!parsed.ok) {
 		return output.problem(resemblesCommand ? createUnknownCommandError(name, commands) : parsed.problem);

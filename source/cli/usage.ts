@@ -146,5 +146,5 @@ export const formatCommandHelp = (command: Command): SafeText =>
 		),
 		...command.notes.map(note => wrapHelpParagraph(note)),
 		formatHelpSection('Flags', formatFlags(getCommandFlags(command).filter(flag => !globalFlags.includes(flag)))),
-		formatHelpSection('Global flags', formatFlags(globalFlags)),
+		'`helm-triage help` lists the global flags, such as -n and --context.',
 	]);

@@ -37,7 +37,12 @@ const completionScripts: ReadonlyMap<string, string> = new Map(
     fi
   done < <(helm-triage __complete -- "\${words[@]:1}" </dev/null 2>/dev/null)
 }
-complete -F _helm_triage helm-triage`,
+# Bash 3.2 has no compopt, so it falls back to file names whenever there are no candidates.
+if type compopt >/dev/null 2>&1; then
+  complete -F _helm_triage helm-triage
+else
+  complete -o default -F _helm_triage helm-triage
+fi`,
 		zsh: `#compdef helm-triage
 _helm-triage() {
   local -a candidates
@@ -77,7 +82,7 @@ export const completion: Command = {
 	notes: [
 		'Completes commands, flags, release names, revisions, namespaces and rule IDs. ' +
 			'Add the line for your shell to its startup file (for zsh, after compinit):',
-		'  source <(helm-triage completion bash)\n  source <(helm-triage completion zsh)\n  helm-triage completion fish | source',
+		'  eval "$(helm-triage completion bash)"\n  source <(helm-triage completion zsh)\n  helm-triage completion fish | source',
 	],
 	flags: [],
 	outputs: ['text'],

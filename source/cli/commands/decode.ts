@@ -85,6 +85,8 @@ const parseDecodeArguments = (context: CommandContext): DecodeArguments => {
 	return {source, part, directory};
 };
 
+const releaseArgumentPattern = /^(?:[\da-z-]+\/)?[\da-z-]+(?:@\d+)?$/u;
+
 /** A file that is named like a Secret takes precedence over the cluster, unless `--from` or `--demo` is given. */
 const readSource = async (
 	source: string,
@@ -95,7 +97,17 @@ const readSource = async (
 	if (recordName === null || (options.from === null && !options.demo)) {
 		const session = await openLocal();
 		const file = await output.drain(decodeFile(session, {path: source}, signal));
-		if (file.ok || recordName === null || file.problem.code !== 'not-found') {
+		const isMissing = !file.ok && file.problem.code === 'not-found';
+		if (isMissing && recordName === null && releaseArgumentPattern.test(source)) {
+			throw new CommandError(
+				'not-found',
+				file.problem.message,
+				`${file.problem.hint}\nTo decode the release ${source}, run \`helm-triage show ${source} record\`; ` +
+					'values and manifest are parts too.',
+			);
+		}
+
+		if (!isMissing || recordName === null) {
 			return {...unwrap(file), session};
 		}
 	}

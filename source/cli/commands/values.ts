@@ -29,6 +29,9 @@ type Report = {readonly lines: readonly string[]; readonly json: Mapping; readon
 const serializeFields = (fields: readonly FieldChange[]): readonly Mapping[] =>
 	fields.map(({kind, name, path}) => ({kind, name, path: formatFieldPath(path)}));
 
+const formatReleaseArgument = ({namespace, name, version}: Release): string =>
+	`${namespace ? `${namespace}/` : ''}${name}@${version}`;
+
 const reportMistakes = async ({session, history, release}: Target, signal: AbortSignal): Promise<Report> => {
 	const subject = createValuesSubject(history, release);
 	const {ignored, notChecked} = await checkValues(session, subject, limitRenderTime(signal));
@@ -48,6 +51,7 @@ const reportMistakes = async ({session, history, release}: Target, signal: Abort
 			`Found ${messages.length === 0 ? 'no mistakes' : formatCount(messages.length, 'mistake')} in the ${supplied} of revision ${release.version}.`,
 			...messages.map(message => `  ${message}`),
 			...notChecked.map(what => `Not checked: ${what}`),
+			`To print the values, run: helm-triage get values ${formatReleaseArgument(release)}`,
 		],
 		json: {
 			ignored: ignored.map(({path, intended, confidence, changes}) => ({
