@@ -89,7 +89,7 @@ type Planted = Measurement & {readonly isFound: boolean; readonly isCorrected: b
 
 async function plantMistakes(chart: string, files: readonly string[], baseline: Release): Promise<readonly Planted[]> {
 	const compare = (other: Release | null): readonly string[] =>
-		listChangedFields(joinManifests(baseline), joinManifests(other))
+		listChangedFields(joinManifests(baseline), joinManifests(other), baseline.namespace)
 			.filter(({change, path: field}) => change !== 'added' || field.length > 0)
 			.map(field => formatField(field));
 	const noise = new Set(compare((await install(chart, files, {unknownKey: 1})) ?? (await install(chart, files))));

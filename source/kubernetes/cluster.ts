@@ -8,7 +8,7 @@ import pLimit, {type LimitFunction} from 'p-limit';
 import {takeLastLinesByBytes} from '../shared/format.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {createDiscoveryCache, type DiscoveryCache} from './discovery.ts';
+import {createDiscoveryCache, fetchServerVersion, type DiscoveryCache} from './discovery.ts';
 import {dryRunApply} from './dry-run.ts';
 import {getUid, objectAt} from './fields.ts';
 import {getJson, parseSuccessfulResponse} from './get.ts';
@@ -344,6 +344,7 @@ export const createKubernetesCluster = (
 			limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
 		log: async (query, signal) => limit(async () => fetchPodLog(connection, query, signal)),
 		checkAccess: async (questions, signal) => fetchPermissions(connection, limit, questions, signal),
+		version: async signal => limit(async () => fetchServerVersion(connection, signal)),
 		whoAmI: async signal => limit(async () => fetchCurrentUsername(connection, signal)),
 	};
 };

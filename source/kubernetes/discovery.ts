@@ -143,6 +143,15 @@ const discoverApis = async (connection: Connection, signal: AbortSignal): Promis
 		: versions;
 };
 
+export const fetchServerVersion = async (
+	connection: Connection,
+	signal: AbortSignal,
+): Promise<Result<string | null>> => {
+	const asked = {...discoveryRequestInfo, resource: 'version', title: 'server version'};
+	const response = await getJson(connection, {path: '/version', accept: 'application/json', asked}, signal);
+	return response.ok ? ok(getStringField(response.value.value, 'gitVersion')) : response;
+};
+
 type GroupVersionKind = {readonly apiVersion: string; readonly kind: string};
 
 /**

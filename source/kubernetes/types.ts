@@ -152,6 +152,8 @@ export type Cluster = {
 	 * offline input that has no discovery data.
 	 */
 	readonly discover: (signal: AbortSignal) => Promise<Result<Discovery>>;
+	/** Returns the API server's version, such as `v1.34.1`. Only a real cluster has one. */
+	readonly version?: (signal: AbortSignal) => Promise<Result<string | null>>;
 	/**
 	 * Reads live resources and returns one result per target, in order, so a `forbidden` error does not affect the
 	 * others. The namespace defaults to the session's.

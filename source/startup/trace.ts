@@ -170,6 +170,14 @@ const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 		({kinds, unavailableGroups: unanswered}) =>
 			`${kinds.length} kinds${unanswered.length === 0 ? '' : `, no response from ${unanswered.join(', ')}`}`,
 	),
+	...(cluster.version && {
+		version: traced(
+			trace,
+			cluster.version,
+			() => 'get server version',
+			version => version ?? 'unknown',
+		),
+	}),
 	async read(targets, signal) {
 		const responses = await cluster.read(targets, signal);
 		trace(

@@ -19,7 +19,7 @@ import {readStoredChart} from './subcharts.ts';
 
 export type RenderSession = {
 	readonly helm: Pick<HelmRunner, 'template'> | null;
-	readonly cluster?: Pick<Cluster, 'discover'> | null;
+	readonly cluster?: Pick<Cluster, 'discover' | 'version'> | null;
 	readonly redactor: Redactor;
 };
 
@@ -44,8 +44,8 @@ export type Experiment = (values: Mapping, options?: TrialOptions) => Promise<Re
 const renderTimeLimitMs = 15_000;
 const maxConcurrentRenders = 3;
 
-/** Helm's own default is as old as 1.20 in some builds, which current charts reject. */
-const kubeVersion = '1.33.0';
+/** For when the cluster does not report its version. Helm's own default is as old as 1.20 in some builds, which current charts reject. */
+const fallbackKubeVersion = '1.33.0';
 
 /** One limit covers all renders of a check. */
 export const limitRenderTime = (signal: AbortSignal): AbortSignal => {
@@ -94,7 +94,7 @@ const readTemplates = (release: Release): string =>
 		.map(({text}) => text)
 		.join('\n');
 
-/** Declares the served kinds that the templates mention. Without discovery, those in the manifest are known. */
+/** Declares the cluster's version, and the served kinds that the templates mention. Without discovery, those in the manifest are known. */
 async function listCapabilityFlags(
 	cluster: RenderSession['cluster'],
 	release: Release,
@@ -102,6 +102,8 @@ async function listCapabilityFlags(
 ): Promise<readonly string[]> {
 	const templates = readTemplates(release);
 	const discovery = templates.includes('.APIVersions') ? await cluster?.discover(signal) : undefined;
+	const version = await cluster?.version?.(signal);
+	const kubeVersion = (version?.ok === true ? version.value : null) ?? fallbackKubeVersion;
 	const mentioned =
 		discovery?.ok === true ? discovery.value.kinds.filter(({apiVersion}) => templates.includes(apiVersion)) : [];
 	const names = [...scanManifestKinds(joinManifests(release)), ...mentioned].flatMap(({apiVersion, kind}) => [
@@ -199,12 +201,12 @@ export function createExperiment(
 				: changed;
 		}
 
-		const fields = listChangedFields(baseline.value, changed.value);
+		const fields = listChangedFields(baseline.value, changed.value, release.namespace);
 		const control =
 			fields.length === 0
 				? baseline
 				: await renderOnce(ignoresCopies ? {...stored, helmTriageControl: 'x'} : stored, 'later');
-		const unstable = control.ok ? listChangedFields(baseline.value, control.value) : [];
+		const unstable = control.ok ? listChangedFields(baseline.value, control.value, release.namespace) : [];
 		return ok({
 			fields: fields.filter(field => !unstable.some(other => isSameUnstableField(other, field))),
 			error: null,

@@ -15,12 +15,12 @@ export type FieldChange = DiffChange & {readonly kind: string; readonly name: st
 export const joinManifests = (release: Release | null): string =>
 	release === null ? '' : [release, ...release.hooks].map(({manifest}) => manifest).join('\n---\n');
 
-/** Parses only the documents whose text differs. */
-export function listChangedFields(before: string, after: string): readonly FieldChange[] {
+/** Parses only the documents whose text differs. `namespace` is that of the resources that name none. */
+export function listChangedFields(before: string, after: string, namespace: string | null): readonly FieldChange[] {
 	const read = (manifest: string, other: string): readonly AddressedDocument[] => {
 		const unchanged = new Set(splitRawDocuments(other).map(({text}) => text));
 		return resolveDocumentAddresses(
-			{manifest: splitManifest(manifest, text => !unchanged.has(text)), hooks: [], namespace: ''},
+			{manifest: splitManifest(manifest, text => !unchanged.has(text)), hooks: [], namespace: namespace ?? ''},
 			[],
 		);
 	};

@@ -13,7 +13,7 @@ import {
 	type FieldChange,
 } from './fields.ts';
 import {inspectChart} from './inspect-chart.ts';
-import {findIntendedKey, isDocumented, isUnderDisabledFeature, type IntendedKey} from './intended.ts';
+import {findIntendedKey, isDocumented, isNamed, isUnderDisabledFeature, type IntendedKey} from './intended.ts';
 import {formatValuePath, listChangedPaths, listLeaves, type Assignment, type ValuePath} from './paths.ts';
 import {hasStoredChart, readStoredChart} from './subcharts.ts';
 import {getUsage} from './usage.ts';
@@ -63,7 +63,7 @@ export function listUnexplainedChanges(
 			.flatMap(path => lookupField(release.config, path) ?? [])
 			.map(({value}) => formatPathScalar(value)),
 	);
-	return listChangedFields(joinManifests(previous), joinManifests(release)).filter(
+	return listChangedFields(joinManifests(previous), joinManifests(release), release.namespace).filter(
 		field => !isChecksumField(field) && !supplied.has(formatPathScalar(field.after)),
 	);
 }
@@ -138,7 +138,10 @@ function createValueCheck({
 			return null;
 		}
 
-		const intended = findIntendedKey({defaults, usage}, computed, subchartKeys, path);
+		const guess = findIntendedKey({defaults, usage}, computed, subchartKeys, path);
+		// A setting that the previous chart named has not moved into a map that accepts any key.
+		const wasNamed = worked && hasPath(previous!.chartValues, path);
+		const intended = guess !== null && wasNamed && !isNamed({defaults, usage}, guess.path) ? null : guess;
 		if (isUncertain && intended?.mistake !== 'misspelled' && isUnderDisabledFeature(computed, path)) {
 			return null;
 		}

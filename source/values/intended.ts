@@ -41,6 +41,15 @@ function isAccepted({defaults, usage}: KnownKeys, path: ValuePath): boolean {
 	return verdict === 'read' || (verdict === 'unknown' && isDocumented(defaults, path));
 }
 
+/** Whether the defaults or a template spell out the key, as opposed to accepting any key in one of its parents. */
+export const isNamed = (known: KnownKeys, path: ValuePath): boolean =>
+	path.every((key, index) => typeof key === 'number' || listChildKeys(known, path.slice(0, index)).includes(key));
+
+/** A map that accepts any key is a poor guess if the chart has a setting of that name on the way there. */
+const bypassesSetting = (known: KnownKeys, path: ValuePath, guess: ValuePath): boolean =>
+	!isNamed(known, guess) &&
+	guess.slice(1, -1).some((_, index) => isNamed(known, [...guess.slice(0, index + 1), path.at(-1)!]));
+
 const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|(?:s|count)$/gu, '');
 
 function findSimilarKey(key: string, candidates: readonly string[]): string | undefined {
@@ -128,7 +137,7 @@ export function findIntendedKey(
 			false,
 		).length;
 	const [moved] = listMovedPaths(known, path)
-		.filter(other => isAccepted(known, other))
+		.filter(other => isAccepted(known, other) && !bypassesSetting(known, path, other))
 		.toSorted((a, b) =>
 			chainComparisons(
 				Number(isUnderDisabledFeature(computed, a)) - Number(isUnderDisabledFeature(computed, b)),

@@ -1,4 +1,3 @@
-import {describeFinding, type ErrorCause} from '../../../explain/causes.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
@@ -17,6 +16,7 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../../causes/evidence.ts';
+import {describeKnownError} from './error-cause.ts';
 import {shortenError} from '../pods/crash-output.ts';
 import type {Cause} from '../../causes/types.ts';
 
@@ -265,12 +265,6 @@ export const failedStates: readonly RuleId[] = ['no-deployed-release', 'failed-b
 /** Only a recorded error explains the failed revision, because a log may be out of date. */
 export const linkFailure = ({revision, parsed}: OperationFailure): Pick<Cause, 'symptoms' | 'logError'> =>
 	revision === null ? {logError: parsed} : {symptoms: failedStates};
-
-/** Returns the description of an error that replaces the one of its detector, if any. */
-export function describeKnownError({redactor}: Facts, error: ExplainFinding): ErrorCause | null {
-	const cause = describeFinding(error, text => redactor.text(text));
-	return cause?.hasDetector === true ? null : cause;
-}
 
 /** Reports a failed operation, with an option to retry the upgrade once the cause is fixed. */
 export function createFailureCause(facts: Facts, failure: OperationFailure, input: FailureDetails): Cause {

@@ -1,5 +1,4 @@
 import {getRule} from '../../../explain/catalog/runbook.ts';
-import {describeFinding} from '../../../explain/causes.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import type {ExplainFinding} from '../../../explain/types.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
@@ -12,6 +11,7 @@ import {
 	createRecordEvidence,
 } from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
+import {describeError} from './error-cause.ts';
 import {formatLogLocation, lowercaseFirst, mayStillApply, parseRevisionError} from './failure.ts';
 
 type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'summary' | 'meaning'>;
@@ -19,7 +19,7 @@ type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'su
 /** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
 const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSummary => {
 	const rule = getRule(logError.row);
-	const cause = describeFinding(logError, text => facts.redactor.text(text));
+	const cause = describeError(facts, logError);
 	const {title} = cause ?? rule;
 	const last = getLastRevision(facts.history);
 	const past = facts.history.revisions.find(revision => parseRevisionError(revision)?.row === logError.row) ?? null;

@@ -6,13 +6,8 @@ import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Cause} from '../../causes/types.ts';
-import {
-	createFailureCause,
-	describeKnownError,
-	formatResourceForTitle,
-	type FailureDetails,
-	type OperationFailure,
-} from './failure.ts';
+import {createFailureCause, formatResourceForTitle, type FailureDetails, type OperationFailure} from './failure.ts';
+import {describeKnownError} from './error-cause.ts';
 import {detectRejection, findRejectedResource} from './rejection.ts';
 
 /** The API server names only `spec` for some kinds, and uses indexes where our paths use names. */

@@ -3,7 +3,8 @@ import type {RuleId} from '../../../explain/types.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
-import {describeKnownError, findOperationFailure, type OperationFailure} from './failure.ts';
+import {describeKnownError} from './error-cause.ts';
+import {findOperationFailure, type OperationFailure} from './failure.ts';
 
 /** Errors often omit the namespace, which the failed revision's manifest supplies. */
 export function findRejectedResource({release}: Facts, {parsed, revision}: OperationFailure): ResourceReference {
