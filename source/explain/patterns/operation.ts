@@ -74,18 +74,23 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		needs: /(?:^|\n)Error:\s+resource\s+(?:Job|Pod)\/\S{1,320}\s+not\s+ready\.\s+status:\s+Failed/u,
 		alternatives: ['wait-timed-out', 'pending-rollback', 'uninstall-stuck'],
 	}),
-	defineExactSignature('hook-failed', errorDepths.hook, ['backofflimitexceeded', 'deadlineexceeded'], {
-		needs: /\bjobs?\s+(?:\S{1,253}\s+)?failed:\s+(?:BackoffLimitExceeded|DeadlineExceeded)/u,
-	}),
+	defineExactSignature(
+		'hook-failed',
+		errorDepths.hook,
+		['backofflimitexceeded', 'deadlineexceeded', 'podfailurepolicy', 'failedindexes'],
+		{
+			needs: /\bjobs?\s+(?:\S{1,253}\s+)?failed:\s+(?:BackoffLimitExceeded|DeadlineExceeded|PodFailurePolicy|(?:Max)?FailedIndexes)/u,
+		},
+	),
 	defineBroadSignature('hook-failed', errorDepths.hook, ['already exists'], {
 		confidence: 'likely',
 		needs: /\bjobs\.batch\s+"[^"]{1,253}"\s+already\s+exists/u,
 		unless: /Error\s+from\s+server/u,
 		alternatives: ['hook-leftover'],
 	}),
-	defineExactSignature('hook-failed', errorDepths.hook, ['error: pod', '* pod'], {
+	defineExactSignature('hook-failed', errorDepths.hook, ['error: pod', 'failed: pod', '* pod'], {
 		confidence: 'likely',
-		needs: /(?:Error:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
+		needs: /(?:Error:|FAILED:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
 	}),
 	defineExactSignature('hook-failed', errorDepths.hook, ['has reached the specified backoff limit'], {
 		confidence: 'likely',
@@ -154,6 +159,16 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		needs: /\bwaiting\s+for\s+resource\s[\s\S]{0,600}?expectedStatus=/u,
 		alternatives: ['not-ready'],
 	}),
+	defineBroadSignature(
+		'hook-failed',
+		errorDepths.act,
+		[
+			'failed to stream pod logs for pod:',
+			'failed to copy io from logs for pod:',
+			'failed to close reader for pod:',
+		],
+		{confidence: 'cannot-tell'},
+	),
 	defineCauseSignature('waited-job-failed', errorDepths.hook, ['job is failed:']),
 	defineCauseSignature('test-logs-missing', errorDepths.hook, ['unable to get pod']),
 	defineCauseSignature('operation-canceled', errorDepths.act, ['context canceled'], {

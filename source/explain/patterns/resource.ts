@@ -93,6 +93,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		needs: helmErrorPattern,
 	}),
 	defineCauseSignature('manifest-empty', errorDepths.schema, ['no objects visited']),
+	defineCauseSignature('crd-file-empty', errorDepths.schema, ['failed to install crd']),
 	defineCauseSignature('exclusive-fields', errorDepths.schema, ['metadata.generatename cannot both be set']),
 	defineBroadSignature('object-invalid', errorDepths.schema, [
 		'order in patch list',

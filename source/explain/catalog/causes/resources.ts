@@ -85,6 +85,14 @@ export const resourceCauses: CauseEntries = {
 		pattern:
 			/(?:apiVersion|kind) not set|Object "Kind" is missing|resource name may not be empty|name or generateName is required/iu,
 	}),
+	'crd-file-empty': {
+		title: 'A file in crds/ has no resources',
+		meaning: 'Helm does not render the files in crds/, and rejects one that is empty or has only comments.',
+		fix: 'Restore the file, or take it out of the chart',
+		rules: ['object-invalid'],
+		pattern:
+			/failed to install CRD (?<subject>[^\s:]+): (?:file (?:data )?is empty|resources are empty|no objects visited)/iu,
+	},
 	'manifest-empty': {
 		title: 'The chart renders no resources',
 		meaning: 'Every template is turned off or empty with these values.',
