@@ -30,6 +30,7 @@ import {toUtcTimestamp} from '../output/json.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
+import {parseReleaseFilters, releaseFilterFlags} from '../parse/release-filters.ts';
 
 const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): SafeJson => ({
 	namespace: name(helmRelease.namespace),
@@ -255,6 +256,7 @@ export const listCommand: Command = {
 		defineBooleanFlag('check', 'Verify the latest record of each release against its labels'),
 		defineBooleanFlag('all', 'Show releases of every status (the default)', 'a'),
 		...statusFilters.map(status => defineBooleanFlag(status, `Show ${status} releases`)),
+		...releaseFilterFlags,
 		defineBooleanFlag('short', 'Print release names only', 'q'),
 	],
 	outputs: ['table', 'json', 'wide'],
@@ -310,6 +312,7 @@ const printReleases = async (
 
 const runList = async (context: CommandContext): Promise<ExitCode> => {
 	const {output, open, format, flags, signal} = context;
+	const matchesFilters = parseReleaseFilters(flags);
 	const session = unwrap(await open());
 	const {location, clock, staleAfter} = session;
 	const skipsHealth = flags.isSet('no-health') || flags.isSet('short');
@@ -348,7 +351,12 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
 	learnQuotedReleases(session, allRows);
-	await printReleases(allRows, context, {
+	const matching = allRows.filter(row => matchesFilters(row));
+	if (matching.length === 0 && allRows.length > 0) {
+		output.remark(safeText`No releases match --filter and --selector.`);
+	}
+
+	await printReleases(matching, context, {
 		isWide: format === 'wide',
 		hasHealth: health !== null,
 		now: {time, isFloor: isLowerBound},
