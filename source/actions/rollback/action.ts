@@ -173,6 +173,14 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		execute: executeRollback,
 	},
 	parse({positionals: [argument], revision, flags}): Result<RollbackRequest> {
+		if (argument === '0') {
+			return fail(
+				'usage',
+				'In Helm, revision 0 means the previous revision, even if that one failed.',
+				'Omit it to roll back to the last successful revision, or give a number from `helm-triage history NAME`.',
+			);
+		}
+
 		const to = argument === undefined ? ok(revision) : parseRevision(argument);
 		if (!to.ok) {
 			return to;
