@@ -49,11 +49,18 @@ const listOmittedPaths = (before: JsonValue, after: JsonValue, parent: ValuePath
 			)
 		: [];
 
-/** Whether the newer chart removed the key, or one of its parents, from its default values. */
+/** Whether the newer chart removed the key or one of its parents from its defaults, or changed it from or to a map. */
 const isRemovedFromChart = (path: ValuePath, before: Release, after: Release): boolean =>
 	path.some((_, index) => {
 		const head = path.slice(0, index + 1);
-		return lookupField(before.chartValues, head) !== null && lookupField(after.chartValues, head) === null;
+		const [older, newer] = [lookupField(before.chartValues, head), lookupField(after.chartValues, head)];
+		const oldValue = older?.value ?? lookupField(before.config, head)?.value ?? null;
+		return newer === null
+			? older !== null
+			: oldValue !== null &&
+					newer.value !== null &&
+					isMapping(oldValue) !== isMapping(newer.value) &&
+					(older !== null || isMapping(newer.value));
 	});
 
 /**
