@@ -17,7 +17,7 @@ const maxSearchedLength = 100_000;
 const hostPattern = String.raw`(?<![\w.\-])(?<host>[a-z][\da-z.\-]{0,200}[\da-z]|\d+(?:\.\d+){3})(?![\w\-]|:\/\/|(?::[^\s\/@]{0,200})?@)`;
 const portPattern = String.raw`(?::|["']?(?: \([\d.]+\))?,? (?:port[ =]|-p ))(?<port>\d{2,5})\b`;
 const hostPrefixPattern = [
-	/:\/\/(?:[^\s/]{1,200}@)?/u,
+	/(?<!s3|gs|file|unix):\/\/(?:[^\s/]{1,200}@)?|\/dev\/tcp\//u,
 	/(?:[hH]ost(?: ?name)?|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER)["']?(?: ?[:=] ?| (?=["']))/u,
 	/(?:server (?:at|on)|upstream|address) (?=["'])/u,
 	/(?:lookup|ENOTFOUND|EAI_AGAIN|UnknownHostException:| -h|\bnc(?: -\w+(?: \d+)?){1,4}) /u,
@@ -89,5 +89,13 @@ export function listConfiguredAddresses(graph: ResourceGraph, workload: ApiObjec
 			.filter(([key]) => uses.some(({keys}) => keys?.includes(key) ?? true))
 			.map(([key, value]) => `${key}=${value}`);
 	});
-	return listAddresses([...settings, ...files].join('\n'), getNamespace(workload));
+	const text = [...settings, ...files].join('\n');
+	// A host and its port are often two variables with one prefix.
+	const ports = new Map(text.matchAll(/^(\w*)PORT=(\d+)$/gmu).map(([, prefix, port]) => [prefix, port]));
+	return listAddresses(
+		text.replaceAll(/^(\w+_)HOST(?:NAME)?=[\w.\-]+$/gmu, (setting, prefix: string) =>
+			ports.has(prefix) ? `${setting}:${ports.get(prefix)}` : setting,
+		),
+		getNamespace(workload),
+	);
 }

@@ -37,6 +37,14 @@ export const listDirectDependents = (graph: ResourceGraph, owner: ApiObject): re
 export const listDependents = (graph: ResourceGraph, owner: ApiObject): readonly ApiObject[] =>
 	listReachable(owner, item => listDirectDependents(graph, item));
 
+/** Lists what a resource needs in order to work: its backends and servers, their pods, and so on. */
+export const listDependencies = (graph: ResourceGraph, start: ApiObject): readonly ApiObject[] =>
+	listReachable(start, object =>
+		graph
+			.edgesFrom(object, 'backend', 'address', 'selector', 'governing-service', 'config', 'claim')
+			.flatMap(({targets}) => targets.filter(({kind}) => kind !== 'Pod')),
+	);
+
 /** Lists the active pods of a Service. Returns null if it has no selector or pods were not listed. */
 export function listSelectedPods(graph: ResourceGraph, service: ApiObject): readonly ApiObject[] | null {
 	const [edge] = graph.edgesFrom(service, 'selector');

@@ -16,11 +16,14 @@ import {fail, notRequested, ok, toKnown, type MaybeKnown} from '../shared/result
 import {checkFullyApplied} from './detect/live-state.ts';
 import {getLockActivity} from './detect/locks/evidence.ts';
 import {hasErrorsForRelease, suggestsWrongLocation} from './detect/operations/failure.ts';
+import {detectPodFailures} from './detect/pods/pods.ts';
 import {subjects} from './detect/registry.ts';
 import {triage} from './evaluate.ts';
 import {findExternalOwners} from './ownership/gitops.ts';
 import {readRelatedResources} from './resources/collect.ts';
-import type {Facts, LogFacts, Triage} from './types.ts';
+import type {ClientSearch} from './resources/read-servers.ts';
+import {readUpstream} from './resources/read-upstream.ts';
+import type {Facts, LogFacts, Triage, ReleaseAddress} from './types.ts';
 import {readOrphanedResources, readRelatedClusterFacts} from './collect/cluster.ts';
 import {readLiveFacts} from './collect/live.ts';
 import {findLocalHelmRun, readRunners} from './collect/lock.ts';
@@ -125,6 +128,8 @@ export type TriageQuery = ReleaseQuery & {
 	readonly sampleLogs?: boolean;
 	/** Whether `live` includes a search for the pod of a pending release's Helm client. It does by default. */
 	readonly findsClient?: boolean;
+	/** Whether `live` includes the releases that failing applications depend on. It does by default. */
+	readonly followsDependencies?: boolean;
 	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
 	/** Activity observed between two samples of a pending release. */
@@ -217,6 +222,24 @@ async function* readClusterFacts(
 	return {...(live.ok && live.value), ...context, ...subjectFacts, runners};
 }
 
+/** Runs the same diagnosis on a release that this one depends on, without following its dependencies in turn. */
+async function diagnoseUpstream(
+	session: CachedSession,
+	release: ReleaseAddress,
+	signal: AbortSignal,
+): ReturnType<ClientSearch['diagnose']> {
+	const read = await readUpstream(session, release, signal);
+	if (!read.ok) {
+		return read;
+	}
+
+	const query = {...release, live: true, findsClient: false, followsDependencies: false};
+	const collected = await drainSteps(collectFactsForHistory(read.value.session, read.value.loaded, query, signal));
+	return collected.ok
+		? ok({history: collected.value.history, findings: triage(collected.value.facts).findings})
+		: collected;
+}
+
 /** Collects everything but the release records. Unreadable resources become unknown facts. */
 export async function* collectFactsForHistory(
 	session: CachedSession,
@@ -232,10 +255,12 @@ export async function* collectFactsForHistory(
 		leftovers,
 		localRun: await findLocalHelmRun(session, loaded.history),
 	});
-	const related = await readRelatedResources(session, facts, signal);
+	const failures = query.followsDependencies === false ? [] : detectPodFailures(facts);
+	const diagnose = async (release: ReleaseAddress) => diagnoseUpstream(session, release, signal);
+	const related = await readRelatedResources(session, facts, {failures, diagnose}, signal);
 	return signal.aborted
 		? fail('interrupted', `Triage of ${query.name} was interrupted.`)
-		: ok({...loaded, facts: Object.freeze({...facts, related})});
+		: ok({...loaded, facts: Object.freeze({...facts, ...related})});
 }
 
 /**

@@ -10,10 +10,10 @@ export type FailureKind = {
 };
 
 export const nameResolutionErrorPattern =
-	/no such host|\bENOTFOUND|\bEAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|name resolution/iu;
+	/no such host|\bENOTFOUND|\bEAI_AGAIN|NXDOMAIN|Unknown ?Host|unknown (?:\w+ )?server host|(?:not|to|n't) (?:be )?(?:resolve|translate host)|service not known|host not found|bad address|(?:name|DNS) resolution/iu;
 
 export const connectionErrorPattern =
-	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|\bECONN|\bETIMEDOUT|\bEHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iu;
+	/connection ?(?:refused|reset|closed|lost|error|failed|timed out|terminated|already closed)|\bECONN|\bETIMEDOUT|\bEHOSTUNREACH|(?:not|n't|to|timeout|error|while) connect|UnableToConnect|link failure|connect\(\) failed|connection to .* failed|closed the connection|lost connection|broken pipe|gone away|no route to host|i\/o timeout|urlopen error|no live upstreams|no server available/iu;
 
 export const authenticationErrorPattern =
 	/authentication ?(?:fail|required|error)|access[ _](?:denied|refused)|wrongpass|noauth|no password|invalid (?:username|password|credentials|token|signature)|unauthorized|decrypt|pg_hba|role \S+ does not exist/iu;

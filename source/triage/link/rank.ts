@@ -87,6 +87,8 @@ export const rankDiagnoses = (facts: Facts, diagnoses: readonly Diagnosis[]): re
 		chainComparisons(
 			getPriority(facts, a) - getPriority(facts, b),
 			compareImpact(a, b),
+			// Errors in the log of a ready pod usually follow from something else.
+			Number(a.root.code === 'log-errors') - Number(b.root.code === 'log-errors'),
 			rankSpecificity(b) - rankSpecificity(a),
 		),
 	);

@@ -19,9 +19,10 @@ const isBareStatus = ({code}: Cause): boolean => code === 'resource-not-ready';
 function isCauseOf(facts: Facts, cause: Cause, effect: Cause): boolean {
 	const explained = [...(cause.explains ?? []), ...(isBareStatus(effect) ? [cause.resource] : [])];
 	return (
-		cause.impact.level !== 'info' &&
-		((isFailure(effect) && explained.some(resource => isSameResource(resource, effect.resource))) ||
-			subjects.some(({dependsOn}) => dependsOn?.(facts, effect, cause)))
+		(cause.impact.level !== 'info' &&
+			isFailure(effect) &&
+			explained.some(resource => isSameResource(resource, effect.resource))) ||
+		subjects.some(({dependsOn}) => dependsOn?.(facts, effect, cause))
 	);
 }
 

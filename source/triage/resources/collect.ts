@@ -1,4 +1,14 @@
-import {getContainerStartTime, getName, hasLoadBalancerAddress, textAt} from '../../kubernetes/fields.ts';
+import {listClaimNames} from '../../graph/claims.ts';
+import {listConfigUses} from '../../graph/config.ts';
+import {listControllers} from '../../graph/queries.ts';
+import type {Edge} from '../../graph/types.ts';
+import {
+	getContainerStartTime,
+	getName,
+	hasLoadBalancerAddress,
+	textAt,
+	getAnnotations,
+} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
@@ -11,6 +21,7 @@ import type {CachedSession} from '../../session/types.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import {getWorkloads} from '../facts/workloads.ts';
 import type {Facts} from '../types.ts';
+import {buildLiveGraph, isStoredIn} from './graphs.ts';
 import {listAwaitedServices} from './init-containers.ts';
 import {
 	getLastWriteTime,
@@ -19,20 +30,42 @@ import {
 	listReleaseResources,
 	listRevisionsLiveAt,
 } from './lookup.ts';
-import {readServers} from './read-servers.ts';
+import {readNodes} from './read-nodes.ts';
+import {readServers, type ClientSearch} from './read-servers.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
-import {isIngress, listClaimNames, listConfigUses, listReferences} from './references.ts';
 import type {RelatedResources} from './types.ts';
 
 /** Each manifest must be parsed, which is slow for large charts. */
 const maxEarlierManifests = 6;
 
+/**
+ * Reads the targets of references that lead out of the release. What a pod reads is checked by the kubelet, so it is
+ * read only if the upgrade has removed it from the manifest or a controller should produce it.
+ */
+async function readReferences(reader: ResourceReader, facts: Facts): Promise<void> {
+	const graph = buildLiveGraph(facts);
+	const previous = getPreviousRevision(facts.history)?.record.decoded?.release;
+	const isInDoubt = ({to}: Edge): boolean =>
+		(previous ? isStoredIn(previous, to) : false) || listControllers(graph, to).length > 0;
+	const pods = getWorkloads(facts).flatMap(workload => workload.pods ?? []);
+	const edges = [
+		...listReleaseResources(facts).flatMap(({live}) => [
+			...graph.edgesFrom(live, 'backend', 'tls-secret', 'gateway', 'gateway-class', 'governing-service'),
+			...graph
+				.edgesFrom(live, 'config', 'service-account')
+				.filter(edge => edge.state === 'unknown' && isInDoubt(edge)),
+		]),
+	];
+	await Promise.all([
+		reader.get([
+			...edges.filter(({state}) => state === 'unknown').map(({to}) => to),
+			...getWorkloads(facts).flatMap(workload => listAwaitedServices(workload)),
+		]),
+		readNodes(reader, pods),
+	]);
+}
+
 async function readNetworking(reader: ResourceReader, facts: Facts): Promise<void> {
-	const resources = listReleaseResources(facts);
-	const governingServices = listReleaseResources(facts, 'StatefulSet').flatMap(({live, namespace}) => {
-		const name = textAt(live, 'spec.serviceName');
-		return name === null ? [] : [{apiVersion: 'v1', kind: 'Service', namespace, name}];
-	});
 	const workloadNamespaces = listNamespaces(getWorkloads(facts).filter(({pods}) => pods !== null));
 	// Monitoring charts put Services in kube-system that select nothing on managed control planes.
 	const podNamespaces =
@@ -42,16 +75,11 @@ async function readNetworking(reader: ResourceReader, facts: Facts): Promise<voi
 				)
 			: workloadNamespaces;
 	await Promise.all([
-		reader.get([
-			...resources.flatMap(resource => listReferences(resource)),
-			...governingServices,
-			...getWorkloads(facts).flatMap(workload => listAwaitedServices(workload)),
-		]),
 		...podNamespaces.map(async namespace => reader.list('v1', 'Pod', namespace)),
 		...listNamespaces(listReleaseResources(facts, 'NetworkPolicy')).map(async namespace =>
 			reader.list('networking.k8s.io/v1', 'NetworkPolicy', namespace),
 		),
-		...(resources.some(resource => isIngress(resource) && !hasLoadBalancerAddress(resource.live))
+		...(listReleaseResources(facts, 'Ingress').some(({live}) => !hasLoadBalancerAddress(live))
 			? [reader.list('networking.k8s.io/v1', 'IngressClass')]
 			: []),
 	]);
@@ -71,6 +99,9 @@ async function readStorage(reader: ResourceReader, facts: Facts): Promise<readon
 		const volumes = pending.flatMap(claim => textAt(claim, 'spec.volumeName') ?? []);
 		await Promise.all([
 			reader.list('storage.k8s.io/v1', 'StorageClass'),
+			// A provisioner creates the volume of any other claim.
+			pending.some(claim => !Object.hasOwn(getAnnotations(claim), 'volume.kubernetes.io/storage-provisioner')) &&
+				reader.list('v1', 'PersistentVolume'),
 			reader.get(volumes.map(name => ({apiVersion: 'v1', kind: 'PersistentVolume', namespace: null, name}))),
 		]);
 	}
@@ -115,7 +146,7 @@ async function readCrds(
 	}));
 	await reader.get(targets);
 	return targets.flatMap(target => {
-		const live = reader.objects.get(formatResourceAddress(target));
+		const live = reader.objects.get(formatResourceAddress(target))?.live;
 		return live === undefined
 			? []
 			: [{name: target.name, live, stored: stored.find(crd => getName(crd) === target.name) ?? null}];
@@ -142,26 +173,28 @@ function selectEarlierRevisions(facts: Facts): readonly Revision[] {
 	return [...revisions].filter(revision => revision !== undefined).slice(0, maxEarlierManifests);
 }
 
-/** Follows references from a release's resources. Returns null if live resources were not read or are being removed. */
+/** Follows references from a release's resources. `related` is null if live resources were not read or are being removed. */
 export async function readRelatedResources(
 	session: CachedSession,
 	facts: Facts,
+	clients: ClientSearch,
 	signal: AbortSignal,
-): Promise<RelatedResources | null> {
+): Promise<Pick<Facts, 'related' | 'upstreams'>> {
 	const {cluster} = session;
 	if (cluster === null || !facts.drift.known || isUninstallStatus(getLastRevision(facts.history)?.status)) {
-		return null;
+		return {related: null};
 	}
 
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;
 	const reader = new ResourceReader(cluster, served ?? [], signal);
 	const [upstreams, claims, crds, warnings] = await Promise.all([
-		readServers(reader, facts, session, signal),
+		readServers(reader, facts, clients),
 		readStorage(reader, facts),
 		readCrds(reader, facts, session, signal),
 		Promise.all(listNamespaces(listReleaseResources(facts)).map(async namespace => reader.listWarnings(namespace))),
 		readNetworking(reader, facts),
+		readReferences(reader, facts),
 	]);
 	const manifests = new Map<number, readonly ManifestObject[]>();
 	for (const {revision, record} of selectEarlierRevisions(facts)) {
@@ -172,7 +205,7 @@ export async function readRelatedResources(
 		);
 	}
 
-	return {
+	const related = {
 		objects: reader.objects,
 		lists: reader.lists,
 		claims,
@@ -180,6 +213,6 @@ export async function readRelatedResources(
 		events: warnings.flat(),
 		manifests,
 		readErrors: [...reader.errors.keys()].toSorted().map(subject => reader.errors.get(subject)!),
-		upstreams,
 	};
+	return {related, upstreams};
 }

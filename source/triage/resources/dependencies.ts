@@ -1,8 +1,13 @@
 /** Resolves the servers that a failing application cannot use to Services, their pods and their release. */
 import {readHelmOwnership} from '../../drift/desired.ts';
-import {getName, getPodTemplate, isPodActive, mapAt, textAt} from '../../kubernetes/fields.ts';
+import {listAddresses, listConfiguredAddresses, type Address} from '../../graph/addresses.ts';
+import {hasPort} from '../../graph/ports.ts';
+import {listSelectedPods} from '../../graph/queries.ts';
+import type {ResourceGraph, NodeName} from '../../graph/types.ts';
+import {getName, textAt, getNamespace} from '../../kubernetes/fields.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {ApiObject, JsonValue} from '../../shared/json.ts';
+import {getEditDistance} from '../../shared/suggest.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
@@ -10,10 +15,7 @@ import {
 } from '../facts/failure-kinds.ts';
 import type {Cause} from '../causes/types.ts';
 import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
-import {listAddresses, listConfiguredAddresses, type Address} from './addresses.ts';
-import {buildListKey, findWorkload, listLive, listReleaseResources} from './lookup.ts';
-import {selects} from './services.ts';
-import type {RelatedResources} from './types.ts';
+import {getLiveGraph} from './graphs.ts';
 
 export type Dependency = {
 	readonly service: ResourceReference;
@@ -23,6 +25,8 @@ export type Dependency = {
 	readonly port: string | null;
 	/** Null if pods could not be listed or the Service has no selector. */
 	readonly pods: readonly ApiObject[] | null;
+	/** The error names the address, and the client is configured with it. */
+	readonly isConfirmed?: boolean;
 	/** Set if the Service belongs to another release. */
 	readonly upstream: ReleaseAddress | null;
 };
@@ -32,7 +36,7 @@ export const isUnavailableError = (text: string): boolean =>
 	[
 		connectionErrorPattern,
 		nameResolutionErrorPattern,
-		/timed out|waiting for|no response|(?:HTTP|status|")\D{1,8}50[0234]\b/iu,
+		/timed out|waiting for|no response|no healthy upstream|code = Unavailable|(?:HTTP|status|")\D{1,8}50[0234]\b/iu,
 	].some(pattern => pattern.test(text));
 
 const isClientError = (text: string): boolean =>
@@ -42,7 +46,7 @@ const isClientError = (text: string): boolean =>
 
 /** Lists the addresses in a client's error and in its configuration. Null for any other failure. */
 export function listClientAddresses(
-	facts: Facts,
+	graph: ResourceGraph,
 	{code, error, resource}: Cause,
 ): Readonly<Record<'named' | 'configured', readonly Address[]>> | null {
 	const lines = (error?.isApplication ? error.text : '').split('\n').filter(line => isClientError(line));
@@ -51,10 +55,21 @@ export function listClientAddresses(
 	}
 
 	const named = listAddresses(lines.join('\n'), resource.namespace);
-	const pod = getPodTemplate(findWorkload(facts, resource)?.live ?? null);
-	const configs = listReleaseResources(facts, 'ConfigMap', 'Secret').map(({live}) => live);
-	return {named, configured: listConfiguredAddresses(pod, configs, resource.namespace)};
+	const workload = graph.find(resource);
+	return {named, configured: workload ? listConfiguredAddresses(graph, workload) : []};
 }
+
+/** Finds the Service that a wrong address was probably meant for: one with its port and nearly its name. */
+export const findSimilarService = (
+	graph: ResourceGraph,
+	{namespace, name}: NodeName,
+	port: string | null,
+): ApiObject | undefined =>
+	graph.list('Service', namespace).find(service => {
+		const other = getName(service);
+		const isSimilar = name.startsWith(`${other}-`) || getEditDistance(name, other) <= Math.min(2, other.length / 5);
+		return port !== null && isSimilar && hasPort(service, port);
+	});
 
 function findUpstream({release}: Facts, service: ApiObject): ReleaseAddress | null {
 	const {release: name, namespace} = readHelmOwnership(service as JsonValue);
@@ -62,39 +77,26 @@ function findUpstream({release}: Facts, service: ApiObject): ReleaseAddress | nu
 	return name === null || namespace === null || isOwn ? null : {namespace, name};
 }
 
-function toDependency(facts: Facts, live: ApiObject, port: string | null): Dependency {
-	const namespace = textAt(live, 'metadata.namespace');
-	const hasSelector =
-		Object.keys(mapAt(live, 'spec.selector')).length > 0 && textAt(live, 'spec.type') !== 'ExternalName';
-	const pods = hasSelector ? listLive(facts, 'Pod', namespace) : undefined;
-	return {
-		service: {kind: 'Service', namespace, name: getName(live)},
-		live,
-		port,
-		pods: pods?.filter(pod => selects(live, pod) && isPodActive(pod)) ?? null,
-		upstream: findUpstream(facts, live),
-	};
-}
+const toDependency = (facts: Facts, graph: ResourceGraph, live: ApiObject, port: string | null): Dependency => ({
+	service: {kind: 'Service', namespace: getNamespace(live), name: getName(live)},
+	live,
+	port,
+	pods: listSelectedPods(graph, live),
+	upstream: findUpstream(facts, live),
+});
 
-function resolveAddress(
-	facts: Facts,
-	lists: RelatedResources['lists'] | undefined,
-	{host, port, service}: Address,
-): Dependency | null {
-	if (service === null) {
-		const listed = [...(lists?.values() ?? [])].flat();
-		const live = listed.find(item => textAt(item, 'spec.clusterIP') === host);
-		return live === undefined ? null : toDependency(facts, live, port);
+function resolveAddress(facts: Facts, graph: ResourceGraph, {host, port, service}: Address): Dependency | null {
+	const live =
+		service === null
+			? graph.list('Service').find(item => textAt(item, 'spec.clusterIP') === host)
+			: graph.find({apiVersion: 'v1', kind: 'Service', ...service});
+	if (live || service === null) {
+		return live ? toDependency(facts, graph, live, port) : null;
 	}
 
-	const services = lists?.get(buildListKey('Service', service.namespace));
-	const live = services?.find(item => getName(item) === service.name);
-	if (live !== undefined) {
-		return toDependency(facts, live, port);
-	}
-
+	const services = graph.list('Service', service.namespace);
 	// `db.example` is more likely a domain than a Service in a namespace that has none.
-	if (services === undefined || (services.length === 0 && /^[^.]+\.[^.]+$/u.test(host))) {
+	if (live === undefined || (services.length === 0 && /^[^.]+\.[^.]+$/u.test(host))) {
 		return null;
 	}
 
@@ -105,12 +107,14 @@ function resolveAddress(
 	return {service: {kind: 'Service', ...service}, live: null, port, pods: null, upstream: upstream ?? null};
 }
 
-export function findDependencies(facts: Facts, cause: Cause, lists = facts.related?.lists): readonly Dependency[] {
-	const addresses = listClientAddresses(facts, cause);
+export function findDependencies(facts: Facts, cause: Cause, graph = getLiveGraph(facts)): readonly Dependency[] {
+	const addresses = listClientAddresses(graph, cause);
 	const {named = [], configured = []} = addresses ?? {};
-	const resolved = (named.length > 0 ? named : configured).flatMap(
-		address => resolveAddress(facts, lists, address) ?? [],
-	);
+	const resolved = (named.length > 0 ? named : configured).flatMap(address => {
+		const isConfirmed = [named, configured].every(list => list.some(({host}) => host === address.host));
+		const dependency = resolveAddress(facts, graph, address);
+		return dependency === null ? [] : {...dependency, isConfirmed};
+	});
 	if (addresses === null || named.length > 0) {
 		return resolved;
 	}
@@ -120,9 +124,7 @@ export function findDependencies(facts: Facts, cause: Cause, lists = facts.relat
 	const isMentioned = ({service: {name}}: Dependency): boolean =>
 		name !== cause.resource.name &&
 		name.split('-').some(word => words.has(word) && !['server', 'service', facts.release.name].includes(word));
-	const nearby = (lists?.get(buildListKey('Service', cause.resource.namespace)) ?? []).map(live =>
-		toDependency(facts, live, null),
-	);
+	const nearby = graph.list('Service', cause.resource.namespace).map(live => toDependency(facts, graph, live, null));
 	const mentioned = (resolved.some(({live}) => live !== null) ? resolved : [...resolved, ...nearby]).filter(
 		dependency => isMentioned(dependency),
 	);
@@ -131,7 +133,5 @@ export function findDependencies(facts: Facts, cause: Cause, lists = facts.relat
 	}
 
 	// Among several addresses, a wrong one may simply be unused. Only a server that exists can be the one that failed.
-	return configured.length === 1
-		? resolved
-		: resolved.filter(({live}) => live !== null).map(item => ({...item, port: null}));
+	return configured.length === 1 ? resolved : resolved.filter(({live}) => live !== null);
 }

@@ -1,9 +1,9 @@
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
+import type {NodeName} from '../../graph/types.ts';
 import type {EventRecord} from '../../health/types.ts';
 import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import {formatResourceAddress} from '../../manifest/address.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
@@ -11,7 +11,9 @@ import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts'
 import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
-import type {LiveResource} from './references.ts';
+import {getLiveGraph} from './graphs.ts';
+
+export type LiveResource = ObjectName & {readonly live: ApiObject};
 
 /** A resource of the latest revision that exists in the cluster. */
 export type ReleaseResource = Omit<ObjectDrift, 'live'> & LiveResource & {readonly desired: ApiObject};
@@ -53,17 +55,18 @@ export function getHelmError({history}: Facts): string {
 export const formatReleaseAddress = ({namespace, name}: ReleaseAddress): string => `${namespace}/${name}`;
 
 /** Returns null if the resource does not exist, and undefined if that is unknown. */
-export const findLive = ({related}: Facts, target: ObjectName): ApiObject | null | undefined =>
-	related?.objects.get(formatResourceAddress(target));
-
-export const buildListKey = (kind: string, namespace: string | null): string => `${kind}/${namespace ?? ''}`;
+export const findLive = (facts: Facts, target: NodeName): ApiObject | null | undefined =>
+	getLiveGraph(facts).find(target);
 
 /** Returns undefined if the kind was not listed. */
-export const listLive = (
-	{related}: Facts,
+export function listLive(
+	facts: Facts,
 	kind: string,
 	namespace: string | null = null,
-): readonly ApiObject[] | undefined => related?.lists.get(buildListKey(kind, namespace));
+): readonly ApiObject[] | undefined {
+	const graph = getLiveGraph(facts);
+	return graph.isListed(kind, namespace) ? graph.list(kind, namespace) : undefined;
+}
 
 /** Lists a resource's warning events, newest first. */
 export const listWarnings = ({related}: Facts, {kind, namespace, name, live}: LiveResource): readonly EventRecord[] =>

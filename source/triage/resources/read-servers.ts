@@ -1,21 +1,21 @@
 /** Reads the Services that failing applications use, the pods behind them and the releases that own them. */
+import {listConfiguredAddresses, type Address} from '../../graph/addresses.ts';
+import {buildGraph} from '../../graph/graph.ts';
 import {getPodTemplate} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import {resolveManifestObjects} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
-import {loadHistory} from '../../session/load-history.ts';
 import {toReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
-import {isApiObject} from '../../shared/json.ts';
-import {drainSteps} from '../../shared/progress.ts';
-import {detectPodFailures} from '../detect/pods/pods.ts';
-import type {Facts} from '../types.ts';
-import {listConfiguredAddresses, type Address} from './addresses.ts';
+import type {Result} from '../../shared/result.ts';
+import type {Cause} from '../causes/types.ts';
+import type {Facts, ReleaseAddress} from '../types.ts';
 import {findDependencies, listClientAddresses} from './dependencies.ts';
+import {toStoredObjects, buildLiveGraph} from './graphs.ts';
 import {formatReleaseAddress} from './lookup.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
-import type {RelatedResources} from './types.ts';
 
 const maxFollowedDependencies = 5;
 
@@ -31,16 +31,16 @@ export async function prefetchServices(
 	history: History,
 	signal: AbortSignal,
 ): Promise<Partial<Facts>> {
+	const namespace = getTargetNamespace(history.release);
 	const documents = await session.documents(
 		getLastRevision(history)?.record.decoded?.release?.manifest ?? '',
 		signal,
 	);
-	const resources = documents.map(({value}): unknown => value).filter(value => isApiObject(value));
-	const pods = resources.map(resource => getPodTemplate(resource)).filter(pod => 'spec' in pod);
-	if (session.cluster !== null && pods.length > 0) {
-		const namespace = getTargetNamespace(history.release);
+	const graph = buildGraph(toStoredObjects(resolveManifestObjects(documents, namespace ?? '', null)));
+	const workloads = graph.objects.filter(object => 'spec' in getPodTemplate(object));
+	if (session.cluster !== null && workloads.length > 0) {
 		const reader = new ResourceReader(session.cluster, [], signal);
-		const addresses = pods.flatMap(pod => listConfiguredAddresses(pod, resources, namespace));
+		const addresses = workloads.flatMap(workload => listConfiguredAddresses(graph, workload));
 		await Promise.all(
 			selectNamespaces([{namespace}], addresses).map(async scope => reader.list('v1', 'Service', scope)),
 		);
@@ -49,14 +49,22 @@ export async function prefetchServices(
 	return {};
 }
 
+type Upstream = NonNullable<ReturnType<NonNullable<Facts['upstreams']>['get']>>;
+
+/** The failures whose errors may name a server, and how to diagnose the release that owns one. */
+export type ClientSearch = {
+	readonly failures: readonly Cause[];
+	readonly diagnose: (release: ReleaseAddress) => Promise<Result<Upstream>>;
+};
+
 export async function readServers(
 	reader: ResourceReader,
 	facts: Facts,
-	session: CachedSession,
-	signal: AbortSignal,
-): Promise<RelatedResources['upstreams']> {
-	const clients = detectPodFailures(facts).flatMap(cause => {
-		const addresses = listClientAddresses(facts, cause);
+	{failures, diagnose}: ClientSearch,
+): Promise<ReadonlyMap<string, Upstream>> {
+	const own = buildLiveGraph(facts);
+	const clients = failures.flatMap(cause => {
+		const addresses = listClientAddresses(own, cause);
 		return addresses === null ? [] : {cause, addresses: [...addresses.named, ...addresses.configured]};
 	});
 	const namespaces = selectNamespaces(
@@ -65,24 +73,25 @@ export async function readServers(
 	);
 	await Promise.all(namespaces.map(async namespace => reader.list('v1', 'Service', namespace)));
 
-	const dependencies = clients.flatMap(({cause}) => findDependencies(facts, cause, reader.lists));
+	const graph = clients.length === 0 ? own : buildLiveGraph(facts, reader);
+	const dependencies = clients.flatMap(({cause}) => findDependencies(facts, cause, graph));
 	const owners = Map.groupBy(
 		dependencies.flatMap(({upstream}) => upstream ?? []),
 		formatReleaseAddress,
 	);
-	const upstreams = new Map<string, History>();
+	const upstreams = new Map<string, Upstream>();
 	await Promise.all([
 		...listNamespaces(dependencies.map(({service}) => service)).map(async namespace =>
 			reader.list('v1', 'Pod', namespace),
 		),
 		...[...owners].slice(0, maxFollowedDependencies).map(async ([name, [owner]]) => {
-			const loaded = await drainSteps(loadHistory(session, owner!, signal));
-			if (loaded.ok) {
-				upstreams.set(name, loaded.value.history);
+			const diagnosed = await diagnose(owner!);
+			if (diagnosed.ok) {
+				upstreams.set(name, diagnosed.value);
 			} else {
 				reader.errors.set(
 					name,
-					toReadFailure(`the history of release ${name}`, `list ${facts.release.driver}s`, loaded.problem),
+					toReadFailure(`the history of release ${name}`, `list ${facts.release.driver}s`, diagnosed.problem),
 				);
 			}
 		}),

@@ -1,18 +1,29 @@
 import {parseWarningEvents} from '../../health/events.ts';
 import {maxEventsPerNamespace} from '../../health/related.ts';
 import type {EventRecord} from '../../health/types.ts';
-import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {objectAt} from '../../kubernetes/fields.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
-import {buildListKey} from './lookup.ts';
+import {buildListKey} from './graphs.ts';
+
+/** Only the existence and the keys of a referenced Secret matter. */
+const withoutValues = (secret: ApiObject): ApiObject => {
+	const {apiVersion, kind, namespace, name} = getLiveObjectName(secret);
+	const data = Object.fromEntries(Object.keys(objectAt(secret, 'data')).map(key => [key, '']));
+	return {apiVersion, kind, metadata: {namespace, name}, data};
+};
+
+/** Input that was saved without these kinds is not incomplete: they only add detail to a failure. */
+const supplementaryKinds = new Set(['Node', 'PersistentVolume', 'ConfigMap', 'ServiceAccount']);
 
 /** Accumulates what it reads. A failed read leaves no entry, so it is never mistaken for an absent resource. */
 export class ResourceReader {
-	readonly objects = new Map<string, ApiObject | null>();
+	readonly objects = new Map<string, ObjectName & {readonly live: ApiObject | null}>();
 	readonly lists = new Map<string, readonly ApiObject[]>();
 	readonly errors = new Map<string, ReadFailure>();
 	readonly served: readonly ServedKind[];
@@ -44,8 +55,9 @@ export class ResourceReader {
 			}
 
 			const live = result.value.found === 'here' && isApiObject(result.value.value) ? result.value.value : null;
-			// Only the existence of a referenced Secret matters.
-			this.objects.set(formatResourceAddress(target), live !== null && target.kind === 'Secret' ? {} : live);
+			const {apiVersion, kind, namespace, name} = target;
+			const kept = live !== null && kind === 'Secret' ? withoutValues(live) : live;
+			this.objects.set(formatResourceAddress(target), {apiVersion, kind, namespace, name, live: kept});
 			return live === null ? [] : [live];
 		});
 	}
@@ -74,9 +86,14 @@ export class ResourceReader {
 
 	#recordFailure(verb: string, target: Omit<ObjectName, 'name'>, error: AppError | null): void {
 		const subject = `related ${target.kind} resources`;
+		const isUnsaved = error === null || error.code === 'not-found';
+		if (isUnsaved && supplementaryKinds.has(target.kind)) {
+			return;
+		}
+
 		this.errors.set(
 			subject,
-			error === null || error.code === 'not-found'
+			isUnsaved
 				? {what: `${subject}: they are not in the input`, verb: null}
 				: toReadFailure(subject, `${verb} ${this.getResourceName(target)}`, error),
 		);

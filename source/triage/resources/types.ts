@@ -1,6 +1,6 @@
 import type {EventRecord} from '../../health/types.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {ApiObject} from '../../shared/json.ts';
 
@@ -9,8 +9,8 @@ export type CrdPair = {readonly name: string; readonly live: ApiObject | null; r
 
 /** What a release's resources depend on. Anything that could not be read has no entry. */
 export type RelatedResources = {
-	/** Referenced resources by address. Null means that the resource does not exist. */
-	readonly objects: ReadonlyMap<string, ApiObject | null>;
+	/** Referenced resources by address. `live` is null if the resource does not exist. */
+	readonly objects: ReadonlyMap<string, ObjectName & {readonly live: ApiObject | null}>;
 	readonly lists: ReadonlyMap<string, readonly ApiObject[]>;
 	/** The PVCs in the manifest and those that the release's pods mount. */
 	readonly claims: readonly ApiObject[];
@@ -19,7 +19,5 @@ export type RelatedResources = {
 	readonly events: readonly EventRecord[];
 	/** The resources of selected earlier revisions. */
 	readonly manifests: ReadonlyMap<number, readonly ManifestObject[]>;
-	/** The histories of other releases that failing applications depend on, by `NAMESPACE/NAME`. */
-	readonly upstreams: ReadonlyMap<string, History>;
 	readonly readErrors: readonly ReadFailure[];
 };

@@ -1,8 +1,8 @@
 /** Traces the failure of an application to configuration that is the same in both revisions, yet no longer works. */
+import {readConfigData, listConfigUses, type ConfigUse} from '../../../graph/config.ts';
 import {getPodTemplate, timeAt} from '../../../kubernetes/fields.ts';
 import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
-import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../blame/blame.ts';
-import {readConfigData} from '../../resources/addresses.ts';
+import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../facts/changes/search.ts';
 import {
 	findStored,
 	findWorkload,
@@ -10,7 +10,6 @@ import {
 	listReleaseResources,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import {listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, formatResource, observe} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';

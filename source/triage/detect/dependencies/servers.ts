@@ -1,17 +1,9 @@
 /** Traces the failure of a client to the server that it uses. */
+import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
-import {
-	getContainerStartTime,
-	getName,
-	getPodTemplate,
-	isPodReady,
-	listAt,
-	textAt,
-	timeAt,
-} from '../../../kubernetes/fields.ts';
-import {isApiObject} from '../../../shared/json.ts';
+import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {blameServer, listLikelyChanges, type Blame} from '../../blame/blame.ts';
+import {blameServer, listLikelyChanges} from '../../facts/changes/search.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
@@ -19,35 +11,27 @@ import {
 } from '../../facts/failure-kinds.ts';
 import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../options/options.ts';
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
-import {
-	findStored,
-	findWorkload,
-	formatReleaseAddress,
-	isInManifest,
-	listManifestResources,
-} from '../../resources/lookup.ts';
-import {selects} from '../../resources/services.ts';
-import type {Evidence, Facts, Option} from '../../types.ts';
+import {findStored, findWorkload, formatReleaseAddress, isInManifest} from '../../resources/lookup.ts';
+import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
 import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
 import {getLogEntries} from '../pods/crash-output.ts';
 import {isSameResource} from '../../facts/workloads.ts';
 import {buildRestartFix} from '../rollouts/configuration.ts';
 import type {Cause} from '../../causes/types.ts';
+import {cannotReach} from './clients.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 /** Errors that begin this long after a server's restart have another cause. */
 const maxReconnectDelayMs = 10 * 60_000;
 const maxRoutingDelayMs = 15_000;
 
-const cannotReach = ({code, error}: Cause): boolean => code === 'init-waiting' || isUnavailableError(error?.text ?? '');
-
 /** `state` completes a sentence about the Service. */
 function findServiceProblem(
 	client: Cause,
-	{live, port, pods}: Dependency,
+	{live, port, pods, isConfirmed = false}: Dependency,
 ): {readonly code: string; readonly state: string} | null {
 	if (live === null) {
-		return nameResolutionErrorPattern.test(client.error?.text ?? '')
+		return nameResolutionErrorPattern.test(client.error?.text ?? '') || (isConfirmed && cannotReach(client))
 			? {code: 'dependency-missing', state: 'does not exist'}
 			: null;
 	}
@@ -57,15 +41,14 @@ function findServiceProblem(
 	}
 
 	const ports = listAt(live, 'spec.ports').flatMap(item => textAt(item, 'port') ?? []);
-	if (port !== null && !ports.includes(port) && textAt(live, 'spec.clusterIP') !== 'None') {
+	if (!hasPort(live, port) && !isHeadless(live)) {
 		return {code: 'dependency-port-missing', state: `has no port ${port}, only ${formatNames(ports)}`};
 	}
 
 	return pods.some(pod => isPodReady(pod)) ? null : {code: 'dependency-down', state: 'has no ready endpoints'};
 }
 
-function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: string, blame: Blame | null): Option {
-	const target = blame?.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null;
+function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: string, target: number | null): Option {
 	if (upstream !== null && target !== null) {
 		return buildFix(
 			`Roll back release ${formatReleaseAddress(upstream)} to revision ${target}`,
@@ -96,16 +79,38 @@ function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: str
 	);
 }
 
-function blameUpstream(
+/** What another release did to its server. `target` is the revision to roll it back to. */
+type UpstreamFault = {readonly changes: readonly Change[]; readonly target: number | null; readonly finding?: Finding};
+
+/** Takes the diagnosis of the other release. If that finds its server healthy, a change may still break this client. */
+function findUpstreamFault(
 	facts: Facts,
-	{error, since = null}: Cause,
+	client: Cause,
 	{service, port, upstream}: Dependency,
 	isDown: boolean,
-): Blame | null {
-	const history = upstream && facts.related?.upstreams.get(formatReleaseAddress(upstream));
-	const blame = history ? blameServer({...facts, history}, service, `${port ?? ''} ${error?.text}`, since) : null;
-	// Why pods are not ready is for the triage of their own release to say.
-	return isDown && !blame?.changes.some(({path}) => /^spec\.(?:replicas|selector)/u.test(path)) ? null : blame;
+): UpstreamFault {
+	const {history, findings = []} = (upstream && facts.upstreams?.get(formatReleaseAddress(upstream))) ?? {};
+	const finding = findings.find(
+		({cause, impact}) =>
+			cause !== undefined &&
+			['outage', 'degraded'].includes(impact.level) &&
+			(isDown ? impact.level === 'outage' : cannotReach(client) && isSameResource(cause.resource, service)),
+	);
+	if (finding !== undefined) {
+		const rollback = finding.options.find(({id}) => id === 'rollback' && id === finding.recommended);
+		return {changes: finding.changes ?? [], target: rollback?.revision ?? null, finding};
+	}
+
+	const blame =
+		history &&
+		blameServer({...facts, history}, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
+	// Only these changes leave a Service without endpoints and its release without a finding.
+	return !blame || (isDown && !blame.changes.some(({path}) => /^spec\.(?:replicas|selector)/u.test(path)))
+		? {changes: [], target: null}
+		: {
+				changes: blame.changes,
+				target: blame.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null,
+			};
 }
 
 const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
@@ -121,11 +126,16 @@ const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
 function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency): Cause | null {
 	const {service} = dependency;
 	const unreachable = findServiceProblem(client, dependency);
-	const blame = blameUpstream(facts, client, dependency, unreachable?.code === 'dependency-down');
-	const changes = blame?.changes ?? [];
+	const {changes, target, finding} = findUpstreamFault(
+		facts,
+		client,
+		dependency,
+		unreachable?.code === 'dependency-down',
+	);
 	const [change] = changes;
 	const problem =
 		unreachable ??
+		(finding && {code: 'dependency-down', state: 'is unreachable'}) ??
 		(change && {
 			code: 'dependency-changed',
 			state: `changed in revision ${change.revision}: ${quoteError(client)}`,
@@ -154,9 +164,12 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 	return explainFailure(client, {
 		code,
 		rule: 'dependency-failed',
-		summary: `${formatResource(client.resource)} fails because ${server} ${state}`,
-		evidence: describeEndpoints(dependency),
-		fixes: [offerServerFix(facts, dependency, code, blame)],
+		summary: `${formatResource(client.resource)} fails because ${server} ${state}${finding ? `: ${finding.cause!.summary}` : ''}`,
+		evidence: [
+			...describeEndpoints(dependency),
+			...(finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? []),
+		],
+		fixes: [offerServerFix(facts, dependency, code, target)],
 		changes: changes.map(item => ({...item, summary: `${owner}: ${item.summary}`})),
 		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],
 		...(upstream && {upstream}),
@@ -234,35 +247,4 @@ export function traceToServer(facts: Facts, client: Cause): Cause | null {
 			dependencies.flatMap(dependency => detect(facts, client, dependency) ?? []),
 		)[0] ?? null
 	);
-}
-
-/** Whether a cause is in a Service that a client uses, or in a workload behind it. */
-function isServerOf(facts: Facts, client: Cause, server: Cause): boolean {
-	const resources = listManifestResources(facts).filter(resource =>
-		[server.resource, ...(server.explains ?? [])].some(other => isSameResource(other, resource)),
-	);
-	return (
-		!isSameResource(client.resource, server.resource) &&
-		findDependencies(facts, client).some(({service, live}) =>
-			resources.some(
-				({document, ...resource}) =>
-					isSameResource(resource, service) ||
-					(resource.namespace === service.namespace &&
-						isApiObject(document?.value) &&
-						selects(live, getPodTemplate(document.value))),
-			),
-		)
-	);
-}
-
-/** A client fails because its server is down. A server, in turn, logs the failed logins of its client. */
-export function dependsOnServer(facts: Facts, effect: Cause, cause: Cause): boolean {
-	if ([effect, cause].every(({error}) => authenticationErrorPattern.test(error?.text ?? ''))) {
-		return effect.rule === 'log-errors' && isServerOf(facts, cause, effect);
-	}
-
-	const isDown =
-		cause.impact.level === 'outage' ||
-		(cause.impact.level === 'degraded' && (cause.rule !== 'log-errors' || effect.rule === 'log-errors'));
-	return isDown && cannotReach(effect) && isServerOf(facts, effect, cause);
 }

@@ -1,19 +1,24 @@
 /** Traces the failure of an application to the data on a PersistentVolumeClaim. */
-import {getAllContainers, getLabels, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
+import {listClaimMounts, listClaimNames} from '../../../graph/claims.ts';
+import {getLabels, getName, isPodReady, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime} from '../../../shared/time.ts';
-import {getCreationTime, listLikelyChanges, listRecentRevisions, maxFailureDelayMs} from '../../blame/blame.ts';
+import {
+	getCreationTime,
+	listLikelyChanges,
+	listRecentRevisions,
+	maxFailureDelayMs,
+} from '../../facts/changes/search.ts';
 import {
 	authenticationErrorPattern,
 	dataVersionErrorPattern,
 	fileModeErrorPattern,
 	lockErrorPattern,
 } from '../../facts/failure-kinds.ts';
-import {listPaths, mentionsPath} from '../../blame/rank.ts';
+import {listPaths, mentionsPath} from '../../facts/changes/rank.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {findWorkload, listLive} from '../../resources/lookup.ts';
-import {listClaimNames} from '../../resources/references.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, buildInspection, formatResource, observe} from '../../causes/cause.ts';
 import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
@@ -28,17 +33,9 @@ const toClaim = (name: string) => ({kind: 'PersistentVolumeClaim', name});
 /** An error that names only paths outside of a claim is not about it. */
 function findClaimInError(pod: ApiObject, {container, text}: NonNullable<Cause['error']>): string | undefined {
 	const hasPath = listPaths(text.split('\n')[0]!).length > 0;
-	return getAllContainers(pod)
-		.filter(({name}) => name === container)
-		.flatMap(item => listAt(item, 'volumeMounts'))
-		.filter(mount => !hasPath || mentionsPath(text, textAt(mount, 'mountPath') ?? ''))
-		.flatMap(
-			mount =>
-				textAt(
-					listAt(pod, 'spec.volumes').find(({name}) => name === mount['name']),
-					'persistentVolumeClaim.claimName',
-				) ?? [],
-		)[0];
+	return listClaimMounts(pod).find(
+		mount => mount.container === container && (!hasPath || mentionsPath(text, mount.path)),
+	)?.claim;
 }
 
 /** ReadWriteOnce lets any number of pods on one node mount a volume, so only the application notices. */

@@ -5,8 +5,8 @@ import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
 import {
-	findLive,
 	findStored,
 	findWorkload,
 	isInManifest,
@@ -56,11 +56,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 		return null;
 	}
 
-	const target = {
-		kind: textAt(live, 'spec.scaleTargetRef.kind') ?? '',
-		name: textAt(live, 'spec.scaleTargetRef.name') ?? '',
-		namespace,
-	};
+	const target = getLiveGraph(facts).edgesFrom(live, 'controls')[0]?.to ?? {kind: '', name: '', namespace};
 	const shared = {
 		rule: 'not-ready',
 		resource: autoscaler,
@@ -211,9 +207,9 @@ function detectSuspendedCronJob(facts: Facts, cronJob: ReleaseResource): Cause |
 
 /** Many StatefulSets never use pod DNS names, so the Service must have been removed or be in use. */
 function detectMissingGoverningService(facts: Facts, statefulSet: ReleaseResource): Cause | null {
-	const {live, namespace, health} = statefulSet;
-	const service = {apiVersion: 'v1', kind: 'Service', namespace, name: textAt(live, 'spec.serviceName') ?? ''};
-	if (findLive(facts, service) !== null || isInManifest(facts, service)) {
+	const {live, health} = statefulSet;
+	const {to: service, state} = getLiveGraph(facts).edgesFrom(live, 'governing-service')[0] ?? {};
+	if (service === undefined || state !== 'broken' || isInManifest(facts, service)) {
 		return null;
 	}
 

@@ -1,11 +1,14 @@
+import {hasPort, isHeadless} from '../../../graph/ports.ts';
+import {listControllers} from '../../../graph/queries.ts';
+import type {Edge, Reference} from '../../../graph/types.ts';
 import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getConditions, hasStatus, parseConditions} from '../../../kubernetes/object-fields.ts';
+import {getApiGroup, type ObjectName} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
-import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
 import {
-	findLive,
 	findStored,
 	isInManifest,
 	isPastGracePeriod,
@@ -14,13 +17,6 @@ import {
 	listWarnings,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import {
-	getReferencedPort,
-	isGatewayApi,
-	isIngress,
-	listReferences,
-	type Reference,
-} from '../../resources/references.ts';
 import type {Facts, Option} from '../../types.ts';
 import {
 	buildChartFix,
@@ -39,46 +35,26 @@ import {
 import {isSameResource} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 
-const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks)/u;
+const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks|spec\.service)/u;
 
-/** Finds the path of an object inside another by identity. */
-function findPath(root: unknown, target: ApiObject): readonly string[] | null {
-	if (root === target) {
-		return [];
-	}
+const isIngress = ({apiVersion, kind}: ObjectName): boolean =>
+	kind === 'Ingress' && getApiGroup(apiVersion) === 'networking.k8s.io';
 
-	for (const [key, child] of Object.entries(typeof root === 'object' && root !== null ? root : {})) {
-		const path = findPath(child, target);
-		if (path !== null) {
-			return [key, ...path];
-		}
-	}
+const listBackends = (facts: Facts, {live}: ReleaseResource): readonly Edge[] =>
+	getLiveGraph(facts).edgesFrom(live, 'backend');
 
-	return null;
-}
-
-const isSameBackend = (a: Reference, b: Reference): boolean =>
-	isSameResource(a, b) && getReferencedPort(a) === getReferencedPort(b);
+const isSameBackend = (a: Reference, b: Reference): boolean => isSameResource(a, b) && a.port === b.port;
 
 const updateBackends = (
-	route: ReleaseResource,
+	edges: readonly Edge[],
 	backend: Reference,
 	key: string,
 	value: unknown,
 ): readonly FieldUpdate[] =>
-	listReferences(route)
-		.filter(other => isSameBackend(other, backend))
-		.map(({source}) => [[...findPath(route.live, source)!, key], value]);
+	edges.filter(({to}) => isSameBackend(to, backend)).map(({path}) => [[...path, key], value]);
 
-const hasPort = (service: ApiObject, port: string | null): boolean =>
-	port === null ||
-	textAt(service, 'spec.type') === 'ExternalName' ||
-	listAt(service, 'spec.ports').some(item => [textAt(item, 'name'), textAt(item, 'port')].includes(port));
-
-function describeBackendImpact(route: ReleaseResource, backend: Reference): Cause['impact'] {
-	const isOnlyBackend = listReferences(route).every(
-		other => other.kind !== 'Service' || isSameBackend(other, backend),
-	);
+function describeBackendImpact(facts: Facts, route: ReleaseResource, backend: Reference): Cause['impact'] {
+	const isOnlyBackend = listBackends(facts, route).every(({to}) => isSameBackend(to, backend));
 	return route.kind.endsWith('WebhookConfiguration')
 		? {
 				level: 'blocked',
@@ -93,16 +69,16 @@ function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Ref
 	const services = listReleaseResources(facts, 'Service').filter(
 		service =>
 			service.namespace === namespace &&
-			hasPort(service.live, getReferencedPort(reference)) &&
-			textAt(service.live, 'spec.clusterIP') !== 'None' &&
-			!listReferences(route).some(other => isSameResource(other, service)),
+			hasPort(service.live, reference.port) &&
+			!isHeadless(service.live) &&
+			!listBackends(facts, route).some(({to}) => isSameResource(to, service)),
 	);
 	if (kind === 'Service' && services.length === 1) {
 		return buildPatchFix(
 			facts,
 			`Route to ${formatResource(services[0]!)}`,
 			route,
-			...updateBackends(route, reference, 'name', services[0]!.name),
+			...updateBackends(listBackends(facts, route), reference, 'name', services[0]!.name),
 		);
 	}
 
@@ -119,12 +95,12 @@ function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Ref
 			);
 }
 
-function detectMissingReference(facts: Facts, route: ReleaseResource, reference: Reference): Cause | null {
+function reportMissingTarget(facts: Facts, route: ReleaseResource, {to: reference}: Edge): Cause | null {
 	const isDeclared = isInManifest(facts, reference);
 	const isSecret = reference.kind === 'Secret';
 	const isIssued =
 		/cert-manager\.io|tls-acme/u.test(Object.keys(getAnnotations(route.live)).join(',')) ||
-		listReleaseResources(facts, 'Certificate').length > 0;
+		listControllers(getLiveGraph(facts), reference).length > 0;
 	// An unfinished operation or a certificate issuer may not have created it yet.
 	if (
 		(isDeclared && getLastRevision(facts.history)?.status !== 'deployed') ||
@@ -140,7 +116,7 @@ function detectMissingReference(facts: Facts, route: ReleaseResource, reference:
 				{level: 'risk', summary: "HTTPS fails or uses the controller's default certificate."},
 			]
 		: reference.kind === 'Service'
-			? ['backend-service-missing', backendFields, describeBackendImpact(route, reference)]
+			? ['backend-service-missing', backendFields, describeBackendImpact(facts, route, reference)]
 			: [
 					'gateway-missing',
 					/^spec\.(?:parentRefs|gatewayClassName)/u,
@@ -171,12 +147,8 @@ function detectMissingReference(facts: Facts, route: ReleaseResource, reference:
 	});
 }
 
-function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Reference, service: ApiObject): Cause | null {
-	const port = getReferencedPort(backend);
-	if (hasPort(service, port)) {
-		return null;
-	}
-
+function reportMissingPort(facts: Facts, route: ReleaseResource, {to: backend, targets: [service]}: Edge): Cause {
+	const {port} = backend;
 	const ports = listAt(service, 'spec.ports');
 	const replacement = ports.length === 1 ? ports[0] : ports.find(item => textAt(item, 'targetPort') === port);
 	const number = Number(replacement?.['port']);
@@ -192,7 +164,7 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 						summary:
 							'It is the targetPort, which only some ingress controllers accept. With others, requests fail.',
 					}
-				: describeBackendImpact(route, backend),
+				: describeBackendImpact(facts, route, backend),
 		evidence: [
 			observe(
 				backend,
@@ -206,7 +178,12 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 					facts,
 					`Route to port ${number}`,
 					route,
-					...updateBackends(route, backend, 'port', isIngress(route) ? {number} : number),
+					...updateBackends(
+						listBackends(facts, route),
+						backend,
+						'port',
+						isIngress(route) ? {number} : number,
+					),
 				),
 			offerValueEdit(facts, route.name, {
 				key: /(?:ingress|route).*port/iu,
@@ -218,24 +195,10 @@ function detectMissingPort(facts: Facts, route: ReleaseResource, backend: Refere
 	});
 }
 
-function detectNoListener(route: ReleaseResource, parent: Reference, gateway: ApiObject): Cause | null {
-	const {sectionName, port} = parent.source;
+function reportNoListener(route: ReleaseResource, {to: parent, targets: [gateway], problem: code}: Edge): Cause {
 	const all = listAt(gateway, 'spec.listeners');
-	const listeners = all.filter(
-		item => (sectionName ?? item['name']) === item['name'] && (port ?? item['port']) === item['port'],
-	);
-	if (
-		listeners.some(
-			item =>
-				parent.namespace === route.namespace ||
-				(textAt(item, 'allowedRoutes.namespaces.from') ?? 'Same') !== 'Same',
-		)
-	) {
-		return null;
-	}
-
 	const problem =
-		listeners.length === 0 ? 'has no matching listener' : `does not allow routes from namespace ${route.namespace}`;
+		code === 'listener' ? 'has no matching listener' : `does not allow routes from namespace ${route.namespace}`;
 	return createCause({
 		code: 'route-not-accepted',
 		rule: 'traffic-blocked',
@@ -258,17 +221,12 @@ function detectNoListener(route: ReleaseResource, parent: Reference, gateway: Ap
 	});
 }
 
-function checkReference(facts: Facts, route: ReleaseResource, reference: Reference): Cause | null {
-	const target = findLive(facts, reference);
-	if (!target) {
-		return target === null ? detectMissingReference(facts, route, reference) : null;
+function reportBrokenEdge(facts: Facts, route: ReleaseResource, edge: Edge): Cause | null {
+	if (edge.problem === 'missing') {
+		return reportMissingTarget(facts, route, edge);
 	}
 
-	if (reference.kind === 'Gateway') {
-		return detectNoListener(route, reference, target);
-	}
-
-	return reference.kind === 'Service' ? detectMissingPort(facts, route, reference, target) : null;
+	return edge.problem === 'port' ? reportMissingPort(facts, route, edge) : reportNoListener(route, edge);
 }
 
 /**
@@ -381,10 +339,14 @@ function detectControllerRejection(facts: Facts, route: ReleaseResource): Cause 
 export const detectBrokenRoutes: Detector = facts =>
 	listReleaseResources(facts).flatMap(route => {
 		const causes = [
-			...listReferences(route).map(reference => checkReference(facts, route, reference)),
+			...getLiveGraph(facts)
+				.edgesFrom(route.live, 'backend', 'tls-secret', 'gateway', 'gateway-class')
+				.filter(({state}) => state === 'broken')
+				.map(edge => reportBrokenEdge(facts, route, edge)),
 			isIngress(route) ? detectIngressClass(facts, route) : null,
 		].filter(cause => cause !== null);
-		return causes.length === 0 && (isIngress(route) || isGatewayApi(route))
+		return causes.length === 0 &&
+			(isIngress(route) || getApiGroup(route.apiVersion) === 'gateway.networking.k8s.io')
 			? (detectControllerRejection(facts, route) ?? [])
 			: [...new Map(causes.map(cause => [cause.summary, cause])).values()];
 	});

@@ -1,20 +1,20 @@
+import {selects} from '../../../graph/graph.ts';
+import {
+	findContainerPort,
+	listContainerPorts,
+	getProtocol,
+	getTargetPort,
+	isNumeric,
+	isHeadless,
+} from '../../../graph/ports.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause} from '../../causes/types.ts';
 import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
-import {getReferencedPort} from '../../resources/references.ts';
-import {
-	findContainerPort,
-	getProtocol,
-	getTargetPort,
-	isHeadless,
-	isNumeric,
-	listContainerPorts,
-	selects,
-	type Service,
-} from '../../resources/services.ts';
 import type {Facts} from '../../types.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
@@ -26,6 +26,7 @@ import {
 	observe,
 	suspect,
 } from '../../causes/cause.ts';
+import type {Service} from './service.ts';
 
 /** A container can listen on a port that it does not declare, so any mention of the number clears it. */
 function isPortMentioned(facts: Facts, pod: ApiObject, port: string): boolean {
@@ -41,17 +42,34 @@ function isPortMentioned(facts: Facts, pod: ApiObject, port: string): boolean {
 	return new RegExp(String.raw`(?<![\d.])${port}(?!\d)`, 'u').test(JSON.stringify([settings, files]));
 }
 
+function isProbed(pod: ApiObject, port: ApiObject): boolean {
+	const declared = findContainerPort(pod, port);
+	return getContainers(pod)
+		.flatMap(({readinessProbe, livenessProbe}) => [readinessProbe, livenessProbe])
+		.flatMap(probe => ['httpGet', 'tcpSocket', 'grpc'].flatMap(type => textAt(probe, `${type}.port`) ?? []))
+		.some(probed => [textAt(declared, 'name'), textAt(declared, 'containerPort')].includes(probed));
+}
+
 export function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
 	const {pods, workloads, live, desired, routes} = service;
 	const ports = listAt(live, 'spec.ports');
 	const declared = pods.flatMap(pod => listContainerPorts(pod));
-	const templates = workloads.map(workload => getPodTemplate(workload.live));
-	const broken = ports.filter(
-		port =>
-			[...pods, ...templates].every(pod => findContainerPort(pod, port) === undefined) &&
-			(!isNumeric(getTargetPort(port)) ||
-				(declared.length > 0 && !isPortMentioned(facts, pods[0]!, getTargetPort(port)))),
-	);
+	const edges = getLiveGraph(facts).edgesFrom(live, 'target-port');
+	// A container may serve a protocol that it does not declare, but a probe shows that it serves TCP.
+	const isWrongProtocol = (port: ApiObject): boolean =>
+		edges.some(({source, problem}) => source === port && problem === 'protocol') &&
+		getProtocol(port) !== 'TCP' &&
+		isProbed(pods[0]!, {...port, protocol: 'TCP'}) &&
+		!ports.some(other => other !== port && getTargetPort(other) === getTargetPort(port));
+	const broken = edges
+		.filter(({state}) => state === 'broken')
+		.map(({source}) => source)
+		.filter(
+			port =>
+				!isNumeric(getTargetPort(port)) ||
+				isWrongProtocol(port) ||
+				!isPortMentioned(facts, pods[0]!, getTargetPort(port)),
+		);
 	const earlierPods = [...pods, ...workloads.map(workload => getPodTemplate(findStored(facts, workload)))];
 	const workedBefore = (port: ApiObject): boolean =>
 		[desired, findStored(facts, service)]
@@ -61,10 +79,10 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 					old['name'] === port['name'] && earlierPods.some(pod => findContainerPort(pod, old) !== undefined),
 			);
 	const isRouted = (port: ApiObject): boolean =>
-		routes.some(route => [textAt(port, 'name'), textAt(port, 'port')].includes(getReferencedPort(route) ?? '443'));
+		routes.some(({to}) => [textAt(port, 'name'), textAt(port, 'port')].includes(to.port ?? ''));
 	// Charts often list ports of optional features. A declared port that no Service uses suggests a real mismatch.
 	const usedPorts = listReleaseResources(facts, 'Service')
-		.filter(other => !isHeadless(other) && selects(other.live, pods[0]!))
+		.filter(other => !isHeadless(other.live) && selects(other.live, pods[0]!))
 		.flatMap(other => listAt(other.live, 'spec.ports'));
 	const unused = listContainerPorts(pods[0]!).filter(
 		candidate =>
@@ -74,6 +92,7 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	const port = broken.find(
 		item =>
 			workedBefore(item) ||
+			isWrongProtocol(item) ||
 			((isRouted(item) || broken.length === ports.length) &&
 				(unused.length > 0 || !isNumeric(getTargetPort(item)))),
 	);
@@ -82,7 +101,8 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	}
 
 	const target = getTargetPort(port);
-	const isProven = !isNumeric(target) || workedBefore(port);
+	const isProtocol = edges.some(({source, problem}) => source === port && problem === 'protocol');
+	const isProven = !isNumeric(target) || isProtocol || workedBefore(port);
 	const replacement = unused.length === 1 && getProtocol(unused[0]!) === getProtocol(port) ? unused[0] : undefined;
 	const stored = listAt(desired, 'spec.ports').find(
 		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other) !== undefined,
@@ -94,7 +114,7 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 		rule: 'traffic-blocked',
 		resource: service,
 		confidence: isNumeric(target) ? 'likely' : 'certain',
-		summary: `${formatResource(service)} sends port ${textAt(port, 'port')} to targetPort ${target}, which its pods do not declare`,
+		summary: `${formatResource(service)} sends port ${textAt(port, 'port')} to targetPort ${target}, which its pods do not declare${isProtocol ? ` for protocol ${getProtocol(port)}` : ''}`,
 		impact: {
 			level: isProven && (broken.length === ports.length || isRouted(port)) ? 'outage' : 'degraded',
 			summary: isNumeric(target)
@@ -115,7 +135,13 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 		],
 		suspects: [suspect(service, /^spec\.ports/u), ...workloads.map(workload => suspect(workload, /\.ports\b/u))],
 		fixes: [
+			isWrongProtocol(port) &&
+				buildPatchFix(facts, 'Set the protocol to TCP', service, [
+					['spec', 'ports', ports.indexOf(port), 'protocol'],
+					'TCP',
+				]),
 			corrected !== null &&
+				!isProtocol &&
 				buildPatchFix(facts, `Set targetPort to ${corrected}`, service, [
 					['spec', 'ports', ports.indexOf(port), 'targetPort'],
 					value,
@@ -151,16 +177,27 @@ export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause 
 		getStringList(objectAt(policy, 'spec'), 'policyTypes').includes('Ingress') &&
 		textAt(pod, 'spec.hostNetwork') !== 'true' &&
 		labelSelectorMatches(objectAt(policy, 'spec.podSelector'), getLabels(pod));
-	const isBlocked = service.pods.every(pod => {
-		const policies = (listLive(facts, 'NetworkPolicy', service.namespace) ?? []).filter(policy =>
-			isolates(policy, pod),
-		);
-		return policies.length > 0 && !policies.some(policy => ports.some(port => allowsPort(policy, pod, port)));
-	});
+	const isBlocked = (servicePorts: readonly ApiObject[]): boolean =>
+		service.pods.every(pod => {
+			const policies = (listLive(facts, 'NetworkPolicy', service.namespace) ?? []).filter(policy =>
+				isolates(policy, pod),
+			);
+			return (
+				policies.length > 0 &&
+				!policies.some(policy => servicePorts.some(port => allowsPort(policy, pod, port)))
+			);
+		});
 	const own = listReleaseResources(facts, 'NetworkPolicy').filter(
 		({live, namespace}) => namespace === service.namespace && isolates(live, service.pods[0]!),
 	);
-	if (!isBlocked || own.length === 0 || service.name.includes('metrics')) {
+	// A policy may close a secondary port on purpose, such as one for metrics, while another Service serves the pods.
+	const graph = getLiveGraph(facts);
+	const isSecondary =
+		graph.edgesTo(service, 'backend', 'address').length === 0 &&
+		graph
+			.edgesTo(getLiveObjectName(service.pods[0]), 'selector')
+			.some(({from}) => !isHeadless(from) && !isBlocked(listAt(from, 'spec.ports')));
+	if (own.length === 0 || !isBlocked(ports) || isSecondary) {
 		return null;
 	}
 

@@ -1,8 +1,12 @@
+import {selects} from '../../../graph/graph.ts';
+import {findContainerPort, isHeadless, getTargetPort, isNumeric} from '../../../graph/ports.ts';
+import {listControllers} from '../../../graph/queries.ts';
 import {isBuiltInGroup} from '../../../health/owned-pods.ts';
 import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
 import {
 	findStored,
 	isPastGracePeriod,
@@ -10,16 +14,6 @@ import {
 	listReleaseResources,
 	listStored,
 } from '../../resources/lookup.ts';
-import {
-	exposesAnyPort,
-	findContainerPort,
-	getTargetPort,
-	isHeadless,
-	isNumeric,
-	listServingWorkloads,
-	selects,
-	type Service,
-} from '../../resources/services.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {
 	buildChartFix,
@@ -33,6 +27,7 @@ import {
 	suspect,
 } from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
+import {listServingWorkloads, type Service} from './service.ts';
 
 /** Labels that an application or controller sets at run time, for example on the elected leader. */
 const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iu;
@@ -40,6 +35,9 @@ const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|
 /** Operators use their own prefix, as in `longhorn.io/admission-webhook`. Charts set the standard ones. */
 const isOperatorLabel = (key: string): boolean =>
 	key.includes('/') && !/^(?:app\.kubernetes\.io|helm\.sh)\//u.test(key);
+
+const exposesAnyPort = (pod: ApiObject, {live}: Service): boolean =>
+	listAt(live, 'spec.ports').some(port => findContainerPort(pod, port) !== undefined);
 
 /** Whether the workload matches the selector, apart from labels that its pods probably get at run time. */
 function awaitsRuntimeLabels(facts: Facts, service: Service, workload: Workload): boolean {
@@ -65,21 +63,22 @@ function awaitsRuntimeLabels(facts: Facts, service: Service, workload: Workload)
 }
 
 /**
- * Finds the workloads that a Service without pods was probably meant for: those that no other Service exposes. They
- * must be ready, because some applications label their own pods after starting.
+ * Finds the workloads that a Service without pods was probably meant for: one of its name, and those that no
+ * other Service exposes. They must be ready, because some applications label their own pods after starting.
  */
 function findUnexposedWorkloads(facts: Facts, service: Service): readonly Workload[] {
-	const others = listReleaseResources(facts, 'Service').filter(other => !isHeadless(other));
+	const others = listReleaseResources(facts, 'Service').filter(other => !isHeadless(other.live));
 	const unexposed = listServingWorkloads(facts, service).filter(
-		({live, pods}) =>
+		({live, pods, name}) =>
 			pods?.some(pod => isPodReady(pod)) &&
-			!others.some(
-				other =>
-					selects(other.live, getPodTemplate(live)) &&
-					listAt(other.live, 'spec.ports').some(port =>
-						listAt(service.live, 'spec.ports').some(own => getTargetPort(own) === getTargetPort(port)),
-					),
-			),
+			(name === service.name ||
+				!others.some(
+					other =>
+						selects(other.live, getPodTemplate(live)) &&
+						listAt(other.live, 'spec.ports').some(port =>
+							listAt(service.live, 'spec.ports').some(own => getTargetPort(own) === getTargetPort(port)),
+						),
+				)),
 	);
 	const matching = unexposed.filter(
 		({live, name}) => name === service.name || exposesAnyPort(getPodTemplate(live), service),
@@ -97,6 +96,10 @@ const suggestSelector = ({desired}: Service, {pods, live}: Workload): ApiObject 
 		? mapAt(desired, 'spec.selector')
 		: mapAt(live, 'spec.selector.matchLabels');
 
+/** A progressive delivery controller points a preview or canary Service at pods that it creates and removes. */
+const isSwitchedByController = (facts: Facts, service: Service): boolean =>
+	service.routes.length === 0 && listControllers(getLiveGraph(facts), service).length > 0;
+
 export function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 	const {live, desired, namespace, routes} = service;
 	const selector = mapAt(live, 'spec.selector');
@@ -105,7 +108,7 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 			resource.namespace === namespace &&
 			selects(live, getPodTemplate((resource.live ?? resource.document?.value ?? null) as ApiObject | null)),
 	);
-	if (isAwaitingPods) {
+	if (isAwaitingPods || isSwitchedByController(facts, service)) {
 		return null;
 	}
 
@@ -133,7 +136,7 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 	if (
 		!isOutage &&
 		removed.length === 0 &&
-		(elected.length > 0 || isHeadless(service) || !isPastGracePeriod(facts, live))
+		(elected.length > 0 || isHeadless(live) || !isPastGracePeriod(facts, live))
 	) {
 		return null;
 	}

@@ -1,9 +1,10 @@
+import {selects} from '../../../graph/graph.ts';
+import {isHeadless} from '../../../graph/ports.ts';
+import {listSelectedPods} from '../../../graph/queries.ts';
 import type {Detector} from '../../causes/types.ts';
-import {isSameResource} from '../../facts/workloads.ts';
-import {hasLoadBalancerAddress, isPodActive, isTerminating, mapAt, textAt} from '../../../kubernetes/fields.ts';
-import {isPastGracePeriod, listLive, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
-import {listReferences} from '../../resources/references.ts';
-import {isHeadless, listServingWorkloads, selects} from '../../resources/services.ts';
+import {hasLoadBalancerAddress, isTerminating, textAt} from '../../../kubernetes/fields.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
+import {isPastGracePeriod, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {
 	buildChartFix,
@@ -17,17 +18,14 @@ import {
 } from '../../causes/cause.ts';
 import {detectNetworkPolicyBlock, detectWrongTargetPort} from './service-ports.ts';
 import {detectEmptySelector, detectOverbroadSelector} from './service-selectors.ts';
+import {listServingWorkloads} from './service.ts';
 
 export const detectBrokenServices: Detector = facts => {
-	const references = listReleaseResources(facts).flatMap(resource => listReferences(resource));
+	const graph = getLiveGraph(facts);
 	return listReleaseResources(facts, 'Service').flatMap(resource => {
-		const {live, namespace} = resource;
-		const pods = listLive(facts, 'Pod', namespace)?.filter(pod => selects(live, pod) && isPodActive(pod));
-		if (
-			pods === undefined ||
-			Object.keys(mapAt(live, 'spec.selector')).length === 0 ||
-			textAt(live, 'spec.type') === 'ExternalName'
-		) {
+		const {live} = resource;
+		const pods = listSelectedPods(graph, live);
+		if (pods === null) {
 			return [];
 		}
 
@@ -37,14 +35,14 @@ export const detectBrokenServices: Detector = facts => {
 			workloads: listServingWorkloads(facts, resource).filter(workload =>
 				workload.pods?.some(pod => selects(live, pod)),
 			),
-			routes: references.filter(reference => isSameResource(reference, resource)),
+			routes: graph.edgesTo(resource, 'backend'),
 		};
 		if (pods.length === 0) {
 			return detectEmptySelector(facts, service) ?? [];
 		}
 
 		// Clients of a headless Service connect to pods directly, so its ports are often placeholders.
-		return isHeadless(service)
+		return isHeadless(live)
 			? []
 			: (detectWrongTargetPort(facts, service) ??
 					detectOverbroadSelector(service) ??

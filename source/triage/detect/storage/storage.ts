@@ -1,3 +1,4 @@
+import {listClaimNames} from '../../../graph/claims.ts';
 import {
 	getAnnotations,
 	getName,
@@ -12,8 +13,7 @@ import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
-import {findLive, isPastGracePeriod, listLive, listWarnings} from '../../resources/lookup.ts';
-import {listClaimNames, type LiveResource} from '../../resources/references.ts';
+import {findLive, isPastGracePeriod, listLive, listWarnings, type LiveResource} from '../../resources/lookup.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {
 	buildChartFix,

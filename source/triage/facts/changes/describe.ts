@@ -1,18 +1,17 @@
 /** Describes blamed changes, and traces each back to the Helm value that it was rendered from. */
-import {createValuesDiffRedactor} from '../../diff/format.ts';
-import type {DiffChange} from '../../diff/types.ts';
-import {compareValues} from '../../diff/values.ts';
-import type {Release} from '../../helm/types.ts';
-import {readChartFiles} from '../../release/record/chart-files.ts';
-import {computeReleaseValues} from '../../release/record/computed-values.ts';
-import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
-import {formatAge, parseTimestamp} from '../../shared/time.ts';
-import {formatValuePath} from '../../values/paths.ts';
-import {formatResource} from '../causes/cause.ts';
-import {findValuesForField} from '../detect/values/fields.ts';
-import type {DecodedRevision} from '../revisions.ts';
-import type {Change, Facts, ResourceReference} from '../types.ts';
+import {createValuesDiffRedactor} from '../../../diff/format.ts';
+import type {DiffChange} from '../../../diff/types.ts';
+import {compareValues} from '../../../diff/values.ts';
+import type {Release} from '../../../helm/types.ts';
+import {readChartFiles} from '../../../release/record/chart-files.ts';
+import {computeReleaseValues} from '../../../release/record/computed-values.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../../shared/field-path.ts';
+import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
+import {formatAge, parseTimestamp} from '../../../shared/time.ts';
+import {formatValuePath} from '../../../values/paths.ts';
+import {formatResource} from '../../causes/cause.ts';
+import type {DecodedRevision} from '../../revisions.ts';
+import type {Change, Facts, ResourceReference} from '../../types.ts';
 import {findStoredDocument, flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
 
@@ -200,3 +199,21 @@ export function describeRevisionChanges(
 	});
 	return {changes, values: listBlamedValues(blamed, valueChanges, values.before)};
 }
+
+const isInside = (path: string, parent: string): boolean =>
+	path.startsWith(parent) && ['', '.', '['].includes(path.charAt(parent.length));
+
+/** Lists the keys of the changed values that a render has shown to set a field. Empty until the chart is rendered. */
+export const findValuesForField = (
+	{values}: Facts,
+	{kind, name}: Pick<ResourceReference, 'kind' | 'name'>,
+	path: string,
+): readonly string[] =>
+	[...(values?.fieldsByKey ?? [])]
+		.filter(([, fields]) =>
+			fields.some(field => {
+				const other = formatFieldPath(field.path);
+				return field.kind === kind && field.name === name && (isInside(path, other) || isInside(other, path));
+			}),
+		)
+		.map(([key]) => key);

@@ -1,12 +1,12 @@
-import {getAllContainers, getContainerStatuses, getName, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
-import type {ApiObject} from '../../shared/json.ts';
-import {formatResource} from '../causes/cause.ts';
-import {findStartedHooks} from '../facts/hook-runs.ts';
-import {getWorkloads} from '../facts/workloads.ts';
-import {getCommandLine} from '../resources/addresses.ts';
-import type {DecodedRevision} from '../revisions.ts';
-import type {Facts, Workload} from '../types.ts';
-import {listStoredResources} from './scope.ts';
+import {getCommandLine} from '../../../graph/addresses.ts';
+import {getAllContainers, getContainerStatuses, getName, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatResource} from '../../causes/cause.ts';
+import {getStoredGraph} from '../../resources/graphs.ts';
+import {findStartedHooks} from '../hook-runs.ts';
+import {getWorkloads} from '../workloads.ts';
+import type {DecodedRevision} from '../../revisions.ts';
+import type {Facts, Workload} from '../../types.ts';
 
 const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :\-]upgrade|upgrade[ \-]?db|alter table/iu;
 
@@ -48,8 +48,8 @@ export function findMigration(
 	}
 
 	const oldImages = new Set(
-		listStoredResources(baseline.release)
-			.flatMap(({value}) => getAllContainers(getPodTemplate(value)))
+		getStoredGraph(baseline.release)
+			.objects.flatMap(object => getAllContainers(getPodTemplate(object)))
 			.map(({image}) => image),
 	);
 	const workload = getWorkloads(facts).find(item =>

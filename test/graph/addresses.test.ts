@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {listAddresses} from '../../../source/triage/resources/addresses.ts';
+import {listAddresses} from '../../source/graph/addresses.ts';
 
 const listServices = (text: string): readonly string[] =>
 	listAddresses(text, 'shop').flatMap(({service, port}) =>

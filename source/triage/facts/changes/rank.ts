@@ -1,11 +1,12 @@
 /** Scores changes against an error: by the tokens that they share, then by the kind of failure. */
-import type {Confidence} from '../../explain/types.ts';
-import {parseQuantity} from '../../kubernetes/quantity.ts';
-import {parseWordSet} from '../../redact/secret-names.ts';
-import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
-import {isApiObject} from '../../shared/json.ts';
-import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
-import {failureKinds, type FailureKind} from '../facts/failure-kinds.ts';
+import type {Confidence} from '../../../explain/types.ts';
+import type {Regression} from '../../../graph/regressions.ts';
+import {parseQuantity} from '../../../kubernetes/quantity.ts';
+import {parseWordSet} from '../../../redact/secret-names.ts';
+import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
+import {isApiObject} from '../../../shared/json.ts';
+import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {failureKinds, type FailureKind} from '../failure-kinds.ts';
 import {formatValue, type FieldChange} from './field-changes.ts';
 
 export type RankedChange = FieldChange & {
@@ -29,6 +30,7 @@ const maxTextLength = 4000;
 
 /** Words that are common in both errors and configuration, so that sharing one means nothing. */
 const commonWords = parseWordSet(`
+	an as at be by do id if in is it no of on or so to up ms
 	the and for not with from this that are was has use set get all any can yes off true false null none nil info debug
 	warn warning notice error errors err fatal failed fail log level msg message name value key type file line path data
 	config conf configuration default server service http https tcp app main usr bin lib etc var tmp spec env args
@@ -150,7 +152,9 @@ function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] 
 
 	const weigh = (word: string): number =>
 		error.words.includes(word) ? 2.5 : error.contextWords.includes(word) ? 1.5 : 0;
-	const shared = words.filter(word => (isDistinctive(word) || word === 'db') && weigh(word) > 0);
+	// Two letters mean something if both sides write them as a word, as in DB_HOST.
+	const isAbbreviation = (word: string): boolean => word.length === 2 && !commonWords.has(word);
+	const shared = words.filter(word => (isDistinctive(word) || isAbbreviation(word)) && weigh(word) > 0);
 	return shared.map(word => ({
 		score: (weigh(word) * shared.length) / words.length,
 		reason: `the error mentions ${word}`,
@@ -264,6 +268,15 @@ function isRelaxed({path, before, after}: FieldChange): boolean {
 	);
 }
 
+/** A broken edge comes before any match of words. A lost port or permission may have been unused. */
+const regressionScores: Readonly<Record<Regression['type'], number>> = {
+	edge: 8,
+	address: 4,
+	mount: 4,
+	permission: 2,
+	port: 2,
+};
+
 const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/u.test(line ?? '');
 
 /** How often such a change breaks an application, whatever the error. Zero is for routine changes. */
@@ -279,9 +292,9 @@ function getBaseScore(field: FieldChange): number {
 const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
 
 function scoreChange(field: FieldChange, error: ParsedError, isApplicationError: boolean): Clue {
-	const {suspect, edit, path} = field;
+	const {suspect, edit, path, regression} = field;
 	const isHarmless = isRelaxed(field) || (edit.line !== null && isComment(edit.before) && isComment(edit.after));
-	if (isApplicationError && isHarmless) {
+	if (isApplicationError && isHarmless && regression === undefined) {
 		return {score: 0, reason: ''};
 	}
 
@@ -294,6 +307,7 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
 	const clues = [
 		...mentions.map(clue => (isNeighbor ? {...clue, score: clue.score / 2} : clue)),
 		...kind,
+		...(regression ? [{score: regressionScores[regression.type], reason: regression.message}] : []),
 		...(isNewContainer && !isNeighbor ? [{score: minSpecificScore, reason: 'it adds the failing container'}] : []),
 		...(suspect.relation === undefined ? [{score: minLikelyScore, reason: 'it changes the failing setting'}] : []),
 	];

@@ -1,19 +1,21 @@
 /** Lists what changed between two revisions in the fields that can cause a failure, down to single lines. */
 import {Buffer} from 'node:buffer';
 import {diffArrays} from 'diff';
-import {getDocumentGroupKind} from '../../diff/documents.ts';
-import {createObjectDiffRedactor, type RedactedChange} from '../../diff/format.ts';
-import type {DiffChange} from '../../diff/types.ts';
-import {compareValues} from '../../diff/values.ts';
-import type {Release} from '../../helm/types.ts';
-import {splitManifest} from '../../manifest/split.ts';
-import type {ManifestDocument} from '../../manifest/types.ts';
-import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {isSameResource} from '../facts/workloads.ts';
-import type {Suspect} from '../causes/types.ts';
-import {getReleaseResources} from '../revisions.ts';
-import type {Facts, ResourceReference} from '../types.ts';
+import {getDocumentGroupKind} from '../../../diff/documents.ts';
+import {createObjectDiffRedactor, type RedactedChange} from '../../../diff/format.ts';
+import type {DiffChange} from '../../../diff/types.ts';
+import {compareValues} from '../../../diff/values.ts';
+import type {Regression} from '../../../graph/regressions.ts';
+import type {Release} from '../../../helm/types.ts';
+import {splitManifest} from '../../../manifest/split.ts';
+import type {ManifestDocument} from '../../../manifest/types.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../../shared/field-path.ts';
+import {isList, isMapping, type JsonValue} from '../../../shared/json.ts';
+import {isSameResource} from '../workloads.ts';
+import type {Suspect} from '../../causes/types.ts';
+import {getReleaseResources} from '../../revisions.ts';
+import type {Facts, ResourceReference} from '../../types.ts';
+import {isStoredIn} from '../../resources/graphs.ts';
 
 /** Larger differences take quadratic time to compute. */
 const maxChangedLines = 1000;
@@ -32,6 +34,8 @@ export type FieldChange = DiffChange & {
 	readonly documents: {readonly before: ManifestDocument | null; readonly after: ManifestDocument | null};
 	readonly redacted: RedactedChange;
 	readonly edit: TextEdit;
+	/** What undoing this change alone would repair. */
+	readonly regression?: Regression;
 };
 
 export const formatValue = (value: JsonValue): string | null =>
@@ -237,7 +241,12 @@ export function listFieldChanges(
 ): readonly FieldChange[] {
 	return [...Map.groupBy(suspects, ({resource}) => `${resource.kind}/${resource.name}`).values()].flatMap(group => {
 		const {resource} = group[0]!;
-		const [before, after] = [findStoredDocument(from, resource), findStoredDocument(to, resource)];
+		// Helm deletes a resource that leaves the manifest, even if a hook of that name has just created it.
+		const isDeleted = isStoredIn(from, resource) && !isStoredIn(to, resource);
+		const [before, after] = [
+			findStoredDocument(from, resource),
+			isDeleted ? null : findStoredDocument(to, resource),
+		];
 		return before?.text === after?.text ? [] : compareResource(redactor, group, {before, after});
 	});
 }

@@ -1,0 +1,40 @@
+import type {ObjectDrift} from '../../drift/types.ts';
+import {buildGraph} from '../../graph/graph.ts';
+import {isPodReady, textAt, getName} from '../../kubernetes/fields.ts';
+import {findCondition} from '../../kubernetes/object-fields.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
+import {compareText} from '../../shared/format.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {ResourceReader, listNamespaces} from './reader.ts';
+
+const maxReadNodes = 10;
+
+/** Reads the nodes of pods that are not ready, and all nodes if a taint or cordon keeps a pod from being scheduled. */
+export async function readNodes(reader: ResourceReader, pods: readonly ApiObject[]): Promise<void> {
+	const unready = pods.filter(
+		pod => !isPodReady(pod) && !['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? ''),
+	);
+	const graph = buildGraph([]);
+	const nodes = new Map(unready.flatMap(pod => graph.edgesFrom(pod, 'node')).map(({to}) => [to.name, to]));
+	await Promise.all([
+		reader.get([...nodes.values()].toSorted((a, b) => compareText(a.name, b.name)).slice(0, maxReadNodes)),
+		unready.some(pod => /taint|unschedulable/u.test(findCondition(pod, 'PodScheduled')?.message ?? '')) &&
+			reader.list('v1', 'Node'),
+	]);
+}
+
+/** Reads nodes into the session's cache while logs are read, which saves a round trip. Pods are already cached. */
+export async function prefetchNodes(
+	cluster: Cluster,
+	resources: readonly ObjectDrift[],
+	signal: AbortSignal,
+): Promise<void> {
+	const reader = new ResourceReader(cluster, [], signal);
+	const unready = resources.flatMap(({health}) => health?.pods ?? []).filter(({ready}) => !ready);
+	await Promise.all(listNamespaces(unready).map(async namespace => reader.list('v1', 'Pod', namespace)));
+	const names = new Set(unready.map(({name}) => name));
+	await readNodes(
+		reader,
+		[...reader.lists.values()].flat().filter(pod => names.has(getName(pod))),
+	);
+}
