@@ -187,6 +187,8 @@ export type Facts = GitOpsSubjectFacts &
 		readonly health: MaybeKnown<LiveHealth>;
 		/** Collected only together with live resources. */
 		readonly related?: RelatedResources | null;
+		/** The other releases that failing applications depend on, by `NAMESPACE/NAME`, each with its own diagnosis. */
+		readonly upstreams?: ReadonlyMap<string, {readonly history: History; readonly findings: readonly Finding[]}>;
 		/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
 		readonly ownership: MaybeKnown<readonly OwnedObject[]>;
 		/** The APIs in stored manifests that the cluster no longer serves. */

@@ -15,7 +15,7 @@ function listKnownObjects(facts: Facts): readonly ApiObject[] {
 		...listLiveResources(facts).map(({live}) => live),
 		...getWorkloads(facts).flatMap(({pods, podOwners}) => [...(pods ?? []), ...podOwners]),
 		...(facts.related?.claims ?? []),
-		...(facts.related?.objects.values() ?? []),
+		...(facts.related?.objects.values() ?? []).map(({live}) => live),
 	];
 	return [
 		...new Map(

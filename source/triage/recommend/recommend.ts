@@ -1,4 +1,4 @@
-import type {Blame} from '../blame/blame.ts';
+import type {Blame} from '../facts/changes/search.ts';
 import {getMatchScore} from '../detect/live-state.ts';
 import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';

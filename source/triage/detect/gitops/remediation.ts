@@ -4,7 +4,7 @@ import type {FluxFacts} from '../../../gitops/types.ts';
 import {textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {blameChanges} from '../../blame/blame.ts';
+import {searchChanges} from '../../facts/changes/search.ts';
 import {compareImpact} from '../../causes/cause.ts';
 import type {Facts, Option} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
@@ -68,7 +68,7 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 	const [failing] = causes.filter(({impact}) => !['info', 'risk'].includes(impact.level)).toSorted(compareImpact);
 	const current = isRunning ? failing : undefined;
 	const earlier = causes.find(({rule}) => rule === 'upgrade-rolled-back');
-	const changes = listSpecChanges(facts, flux, null, failing && blameChanges(facts, failing).changes);
+	const changes = listSpecChanges(facts, flux, null, failing && searchChanges(facts, failing).changes);
 	const attempts = formatCount(Math.max(failedAttempts, 1), `failed ${action}`);
 	const retries = Number(textAt(live, `spec.${action}.remediation.retries`) ?? -1);
 	const outlook =

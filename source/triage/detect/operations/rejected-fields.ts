@@ -1,6 +1,6 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
-import {blameRejection, type Blame} from '../../blame/blame.ts';
+import {blameRejection, type Blame} from '../../facts/changes/search.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';

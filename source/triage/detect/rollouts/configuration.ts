@@ -1,4 +1,6 @@
 import {Buffer} from 'node:buffer';
+import {listClaimNames} from '../../../graph/claims.ts';
+import {readConfigData, listConfigUses, type ConfigUse} from '../../../graph/config.ts';
 import {
 	getContainers,
 	getContainerStartTime,
@@ -13,10 +15,9 @@ import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {listLikelyChanges} from '../../blame/blame.ts';
+import {listLikelyChanges} from '../../facts/changes/search.ts';
 import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
-import {readConfigData} from '../../resources/addresses.ts';
 import {
 	findStored,
 	getLastWriteTime,
@@ -25,7 +26,6 @@ import {
 	listRevisionsLiveAt,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import {listClaimNames, listConfigUses, type ConfigUse} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {
 	buildChartFix,

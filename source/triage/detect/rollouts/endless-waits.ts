@@ -1,4 +1,6 @@
 /** Resources that wait for something that will not happen, so a longer timeout does not help. */
+import {getCommandLine} from '../../../graph/addresses.ts';
+import {listClaimNames} from '../../../graph/claims.ts';
 import type {Hook} from '../../../helm/types.ts';
 import {
 	getContainerStatuses,
@@ -10,7 +12,6 @@ import {
 	textAt,
 } from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
-import {getCommandLine} from '../../resources/addresses.ts';
 import {findRunningInitContainer, listAwaitedServices} from '../../resources/init-containers.ts';
 import {
 	findLive,
@@ -21,7 +22,6 @@ import {
 	listReleaseResources,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/blocked-hooks.ts';

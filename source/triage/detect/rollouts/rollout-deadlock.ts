@@ -1,5 +1,6 @@
 import {isDeepStrictEqual} from 'node:util';
 import {extractRejectionReason} from '../../../explain/error-text.ts';
+import {listClaimNames} from '../../../graph/claims.ts';
 import {
 	getContainers,
 	getLabels,
@@ -14,7 +15,6 @@ import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubern
 import type {ApiObject} from '../../../shared/json.ts';
 import {findValueKey, offerUpgrade, offerValueEdit} from '../../options/upgrade-options.ts';
 import {getHelmError, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
-import {listClaimNames} from '../../resources/references.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../../causes/cause.ts';
 import {getWorkloads} from '../../facts/workloads.ts';

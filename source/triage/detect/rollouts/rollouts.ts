@@ -1,4 +1,5 @@
 import {isDeepStrictEqual} from 'node:util';
+import {listClaimNames} from '../../../graph/claims.ts';
 import {
 	getAllContainers,
 	getAnnotations,
@@ -25,7 +26,6 @@ import {
 	listReleaseResources,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import {listClaimNames} from '../../resources/references.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
 import {
 	buildChartFix,
