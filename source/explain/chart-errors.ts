@@ -6,17 +6,27 @@ const meaning = 'Helm stopped before it changed the release.';
 const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'chart-dependency-missing',
-		pattern: /missing in charts\/ directory|Chart\.lock\) is out of sync|no repository definition for/u,
+		pattern:
+			/missing in charts\/ directory|Chart\.lock\) is out of sync|no repository definition for|can't get a valid version for/u,
 		title: 'The dependencies of the chart are missing or outdated',
 		meaning,
 		fix: 'Run helm dependency update in the chart directory',
 	},
 	{
 		code: 'chart-access-denied',
-		pattern: /(?:FetchReference|\.tgz|index\.yaml).*(?:credential not found|\b40[13]\b|[uU]nauthorized|denied)/u,
+		pattern:
+			/(?:FetchReference|\.tgz|index\.yaml|\/v2\/\S+\/(?:manifests|tags)\/).*(?:credential not found|\b40[13]\b|[uU]nauthorized|denied)|(?:Error|FAILED): (?:failed to authorize|pull access denied)/u,
 		title: 'The chart repository denied access',
 		meaning,
 		fix: 'Check the chart reference, and log in with helm registry login or helm repo add --username',
+	},
+	{
+		code: 'chart-repository-unreachable',
+		pattern:
+			/(?:FetchReference|\.tgz|index\.yaml|\/v2\/\S+\/(?:manifests|tags|blobs)\/).*(?:x509:|tls: |HTTP response to HTTPS|dial tcp|deadline exceeded|timeout|connection reset|\bEOF\b|\b(?:429|50[0234])\b)/u,
+		title: 'The chart repository is unreachable, overloaded or not trusted',
+		meaning: `The cluster is not at fault. ${meaning}`,
+		fix: 'Check the network and proxy; use --ca-file for a private CA, --plain-http for a registry without TLS, and log in for a higher rate limit',
 	},
 	{
 		code: 'chart-archive-missing',
@@ -28,7 +38,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'chart-unavailable',
 		pattern:
-			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart "[^"]+" .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"/u,
+			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart "[^"]+" .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"|[uU]nable to locate any tags in provided repository|could not locate a version matching|non-absolute URLs should be in form|no chart (?:name|version) found|(?:Error|FAILED): [\w-]+\.[\w.:-]+\/\S+:[\w.+-]+: not found/u,
 		title: 'Helm cannot find or download the chart',
 		meaning,
 		fix: 'Run helm repo update, then check the chart name or path, its version and access to the repository',
@@ -36,7 +46,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'not-a-chart',
 		pattern:
-			/Chart\.yaml file is missing|does not appear to be a (?:gzipped archive|valid chart)|chart\.metadata\S* is required|cannot load Chart\.yaml/u,
+			/Chart\.yaml file is missing|does not appear to be a (?:gzipped archive|valid chart)|chart\.metadata\S* (?:is required|.*is invalid)|library charts are not installable|invalid chart apiVersion|cannot load Chart\.yaml/u,
 		title: 'The chart reference points to something that is not a valid chart',
 		meaning: `A local folder takes precedence over a repository chart with the same name. ${meaning}`,
 		fix: 'Run Helm from another directory, or check the path, Chart.yaml and .helmignore',
@@ -44,10 +54,25 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'values-unreadable',
 		pattern:
-			/(?:Error|FAILED): (?:open \S+\.ya?ml: |failed to parse \S+: .*(?:YAML|unmarshal))|failed parsing --set|cannot load values\.yaml/u,
+			/(?:Error|FAILED): (?:open \S+\.ya?ml: |failed to parse \S+: .*(?:YAML|unmarshal))|failed parsing --set|cannot load values\.yaml|(?:Error|FAILED|failed): type mismatch on /u,
 		title: 'Helm cannot read the values',
 		meaning,
 		fix: 'Check the path and syntax of the file; in --set, escape commas and dots with a backslash',
+	},
+	{
+		code: 'chart-too-large',
+		pattern: /is larger than the maximum (?:file )?size/u,
+		title: 'The chart or one of its files is too large to load',
+		meaning,
+		fix: 'List large files and folders, such as .git, in .helmignore',
+	},
+	{
+		code: 'plugin-missing',
+		pattern:
+			/unknown command "(?:diff|secrets|push|cm-push|s3|gcs|unittest|mapkubeapis)" for "helm|plugin: \{Name:.*not found|[sS]cheme "\w+" not supported|could not find protocol handler for: \w/u,
+		title: 'A Helm plugin is not installed',
+		meaning: `Helm 4 also takes a plugin, not a program, for --post-renderer. ${meaning}`,
+		fix: 'Check helm plugin list for the user and Helm version that run the command',
 	},
 	{
 		code: 'command-line',

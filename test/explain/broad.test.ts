@@ -97,6 +97,23 @@ it.each(Object.entries(recorded))('explains the recorded error: %s', (_, {expect
 it.each([
 	['revision-exists', 'Error: UPGRADE FAILED: release: already exists'],
 	['server-side-unsupported', 'Error: server-side apply not available on the server: 415: Unsupported Media Type'],
+	['resource-vanished', 'Error: UPGRADE FAILED: services "web" not found'],
+	[
+		'immutable-field',
+		'Error: UPGRADE FAILED: Db.example.test "a" is invalid: spec.region: Invalid value: "string": region is immutable',
+	],
+	[
+		'resource-version-required',
+		'Error: UPGRADE FAILED: dbs.example.test "a" is invalid: metadata.resourceVersion: Invalid value: 0: must be specified for an update',
+	],
+	['kind-not-served', 'Error: the server could not find the requested resource (post dbs.example.test)'],
+	[
+		'chart-repository-unreachable',
+		'Error: Head "https://registry.example.test/v2/web/manifests/1": x509: certificate has expired',
+	],
+	['chart-unavailable', 'Error: INSTALLATION FAILED: registry.example.test/web:1.0.0: not found'],
+	['chart-too-large', 'Error: chart file "a.tgz" is larger than the maximum file size 5242880'],
+	['plugin-missing', 'Error: unknown command "diff" for "helm"'],
 	['operation-canceled', 'Error: UPGRADE FAILED: context canceled'],
 	['resource-not-in-manifest', 'Error: original object Secret with the name "db" not found'],
 	[
@@ -113,4 +130,9 @@ it.each([
 	],
 ])('reports %s for %j', (code, log) => {
 	expect(listExplanations(log)).toEqual([code]);
+});
+
+it('names the variable whose value is not a string', () => {
+	const log = `Error: cannot patch "web" with kind Deployment: v1.EnvVar.Value: ReadString: expects " or n, but found 8, error found in #10 byte of ...|,"value":80}]|..., bigger context ...|me":"PORT","value":80}]|...`;
+	expect(describeFinding(explainLog(log)[0]!, String)?.title).toMatch(/must be a string.*: PORT$/v);
 });

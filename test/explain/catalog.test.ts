@@ -1,12 +1,21 @@
 import {globSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {causeCatalog} from '../../source/explain/catalog/causes.ts';
+import {createRedactor} from '../../source/redact/redactor.ts';
 
 const codes = Object.values(causeCatalog).flatMap(entries => Object.keys(entries));
 
 describe('the catalogue of causes', () => {
 	it('has each code once', () => {
 		expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
+	});
+
+	it('has no text that the redactor takes for a secret', () => {
+		const redactor = createRedactor(new Uint8Array(32));
+		const texts = Object.values(causeCatalog)
+			.flatMap(entries => Object.values(entries))
+			.flatMap(({title, meaning = '', fix}) => [title, meaning, `${fix}.`]);
+		expect(texts.filter(text => redactor.text(text) !== text)).toEqual([]);
 	});
 
 	it('has every code that a detector spells out', () => {

@@ -190,7 +190,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 			'unable to return a response in the time allotted',
 			'request did not complete within',
 			'timed out evaluating quota',
-			'resource quota evaluation timed out',
+			'resource quota evaluat',
 		],
 		{confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['final-write-lost']},
 	),

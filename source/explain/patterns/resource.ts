@@ -41,6 +41,10 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/u,
 	}),
 	defineExactSignature('immutable-field', errorDepths.field, immutableFieldMessages),
+	// The wording of a CRD's own validation rule.
+	defineExactSignature('immutable-field', errorDepths.field, ['is immutable', 'are immutable'], {
+		needs: /is\s+invalid:[^\n]{0,400}:\s+[\w. ]{1,60}\s(?:is|are)\s+immutable/u,
+	}),
 	defineBroadSignature(
 		'immutable-field',
 		errorDepths.field,
@@ -234,6 +238,10 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 			alternatives: ['cluster-blocks'],
 		},
 	),
+	defineCauseSignature('kind-not-served', errorDepths.ledger, ['could not find the requested resource (p'], {
+		confidence: 'likely',
+		alternatives: ['removed-api'],
+	}),
 	defineBroadSignature('removed-api', errorDepths.connection, ['the server could not find the requested resource'], {
 		confidence: 'likely',
 		needs: helmOrGenericErrorPattern,
@@ -290,6 +298,7 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/u,
 		alternatives: ['objects-deleted-by-upgrade'],
 	}),
+	defineCauseSignature('resource-vanished', errorDepths.act, ['not found'], {confidence: 'likely'}),
 	defineCauseSignature('resource-not-in-manifest', errorDepths.template, ['original object'], {
 		alternatives: ['objects-deleted-by-upgrade'],
 	}),

@@ -176,7 +176,8 @@ export const admissionCauses: CauseEntries = {
 		fix: 'Apply the CRDs first (helm show crds CHART | kubectl apply --server-side -f -), or turn the resource off in the values',
 		check: ['kubectl', 'api-resources'],
 		rules: ['cluster-blocks'],
-		pattern: /(?:no matches for kind "|Make sure the ")(?<subject>\w+)|ensure CRDs are installed/iu,
+		pattern:
+			/(?:no matches for kind "|Make sure the ")(?<subject>\w+)|ensure CRDs are installed|requested resource \((?:post|patch) \w+\.\w/iu,
 	},
 	'rbac-escalation': {
 		title: 'A role grants permissions that the Helm user does not have',

@@ -145,7 +145,8 @@ export const errorCauses: CauseEntries = {
 		fix: 'Use a chart version made for this Kubernetes version, or turn the resource off in the values',
 		check: ['kubectl', 'api-versions'],
 		rules: ['removed-api'],
-		pattern: /from (?:new )?release manifest: .*no matches for kind "(?<subject>\w+)"/iu,
+		pattern:
+			/(?:from (?:new )?release manifest: .*|FAILED: unable to recognize "": )no matches for kind "(?<subject>\w+)"/iu,
 		hasDetector: true,
 	},
 	'api-service-unavailable': {
@@ -212,7 +213,7 @@ export const errorCauses: CauseEntries = {
 		check: ['kubectl', 'get', '--raw=/readyz?verbose'],
 		rules: ['cluster-blocks'],
 		pattern:
-			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|time allotted|did not complete within|quota evaluation|evaluating quota|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iu,
+			/etcdserver:|connection lost|GOAWAY|connection reset|unable to handle the request|too many requests|time allotted|did not complete within|quota evaluat|evaluating quota|apiserver is shutting down|transport is closing|\bEOF\b|50[23] (?:Bad|Service)/iu,
 	},
 	'cluster-unreachable': {
 		title: 'The cluster is unreachable',

@@ -32,7 +32,7 @@ export const resourceCauses: CauseEntries = {
 	'server-side-unsupported': {
 		title: 'The API server does not support server-side apply',
 		meaning: 'Helm 4 uses it by default, but this server or a proxy before it rejects that kind of patch.',
-		fix: 'Pass --server-side=false',
+		fix: 'Run Helm with --server-side=false',
 		rules: ['cluster-blocks'],
 		pattern: /server-side apply not available on the server/iu,
 	},
@@ -41,7 +41,8 @@ export const resourceCauses: CauseEntries = {
 		meaning: 'Two releases render the same resource. Helm refuses to take it from its owner, and changed nothing.',
 		fix: 'Rename it or turn it off in one of them; if they are meant to be one release, correct the name or namespace',
 		rules: ['ownership-refused'],
-		pattern: /release-name(?:space)?" must equal "[^"]*": ?current value is "(?<subject>[^"]+)"/iu,
+		pattern:
+			/release-name" must equal "[^"]*": ?current value is "(?<subject>[^"]+)"|release-namespace" must equal "[^"]*": ?current value/iu,
 	}),
 	'hook-resource-exists': defineRejection({
 		title: 'A hook resource is left over from an earlier run',
@@ -63,6 +64,23 @@ export const resourceCauses: CauseEntries = {
 		fix: 'Look for the name twice in the output of helm template, and check who owns the live resource',
 		rules: ['ownership-refused', 'hook-failed'],
 		pattern: /\S+ "[^"]+" already exists(?! in the cluster)/u,
+	}),
+	'resource-vanished': {
+		title: 'A resource disappeared while Helm was working on it',
+		meaning:
+			'Something removed it between two requests: another deploy, a controller, or the TTL of a finished Job.',
+		fix: 'Retry; if it happens again, find out what removes the resource',
+		rules: ['mixed-writers'],
+		pattern:
+			/(?:UPGRADE FAILED|INSTALLATION FAILED|" failed): (?!namespaces)[a-z]+s(?:\.[\w.-]+)? "(?!sh\.helm)(?<subject>[^"]+)" not found/u,
+	},
+	'resource-version-required': defineRejection({
+		title: 'A custom resource cannot be updated without its resourceVersion',
+		meaning:
+			'The update dropped the field, because of --force or because a manifest that was applied earlier contained it.',
+		fix: 'Upgrade without --force, and keep resourceVersion out of the template and of the last-applied-configuration annotation',
+		rules: ['immutable-field'],
+		pattern: /resourceVersion: Invalid value: \S+ must be specified for an update/iu,
 	}),
 	'write-conflict': defineRejection({
 		title: 'Something else changed the resource during the write',
@@ -118,7 +136,7 @@ export const resourceCauses: CauseEntries = {
 			'YAML reads an unquoted true or 8080 as another type. Env values, labels and annotations must be strings.',
 		fix: 'Quote the value, pipe it through quote in the template, or use --set-string',
 		pattern:
-			/ReadString: expects " or n, but found [\dtf-](?:.*bigger context.*"name":"(?<subject>[^"]+)","value":[\dtf-])?|unmarshal (?:bool|number) into .* of type string|expected string, got &value\.valueUnstructured\{Value:(?:true|false|-?\d)/u,
+			/ReadString: expects " or n, but found [\dtf-](?:.*bigger context.*":"(?<subject>[\w.-]+)","value":[\dtf-])?|unmarshal (?:bool|number) into .* of type string|expected string, got &value\.valueUnstructured\{Value:(?:true|false|-?\d)/u,
 	}),
 	'field-wrong-type': defineRejection({
 		title: 'A field has the wrong type',
