@@ -1,6 +1,7 @@
 /** Replays a recorded container that is ready at once and exits after 20 seconds, with a clock that never blocks. */
 import {getContainerStatuses, objectAt, textAt} from '../../source/kubernetes/fields.ts';
 import type {Cluster} from '../../source/kubernetes/types.ts';
+import type {Scenario} from '../../source/offline/scenario.ts';
 import type {Session} from '../../source/session/types.ts';
 import {isMapping, type ApiObject, type JsonValue} from '../../source/shared/json.ts';
 import {fail, ok} from '../../source/shared/result.ts';
@@ -33,10 +34,14 @@ const replacePod = (pod: ApiObject, {at, lifetimeSeconds}: Replacement, now: num
 
 const rolledOut = {replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1};
 
-export const openSlowCrash = async (changes: Partial<Session> = {}, recording = 'slow-crash') => {
+export const openSlowCrash = async (
+	changes: Partial<Session> = {},
+	recording = 'slow-crash',
+	edit?: (scenario: Scenario) => Scenario,
+) => {
 	const {session, clock, memory} = await demoSession(
 		{backend: 'cluster', watchFor: null, ...changes},
-		undefined,
+		edit,
 		`../real/${recording}`,
 	);
 	const deniedKinds = new Set<string>();

@@ -1,4 +1,5 @@
 import {expect, it} from 'vitest';
+import type {Scenario} from '../../source/offline/scenario.ts';
 import type {Session} from '../../source/session/types.ts';
 import {forwardProgress} from '../../source/shared/progress.ts';
 import {ok, type AppError} from '../../source/shared/result.ts';
@@ -10,10 +11,14 @@ import {openSlowCrash, slowCrashRelease} from '../support/slow-crash.ts';
 
 const {signal} = new AbortController();
 
-/** Follows the recorded release as if revision 2 had just been deployed. */
-const startFollowing = async (changes: Partial<Session> = {}, recording?: string) => {
-	const incident = await openSlowCrash(changes, recording);
-	const server = {error: null as AppError | null, revisions: 1};
+/** Follows the slow crash as if revision 2 had just been deployed, or another recording from its install. */
+const startFollowing = async (
+	changes: Partial<Session> = {},
+	recording?: string,
+	edit?: (scenario: Scenario) => Scenario,
+) => {
+	const incident = await openSlowCrash(changes, recording, edit);
+	const server = {error: null as AppError | null, revisions: recording === undefined ? 1 : 0};
 	const session: Session = {
 		...incident.session,
 		store: {
@@ -68,7 +73,10 @@ it('reports the cause once, and keeps it when the release is uninstalled', async
 });
 
 it('keeps the state, log and snapshot of a pod that Helm removes before it counts as failing', async () => {
-	const {advance, conclude, server, follower} = await startFollowing({}, 'report-waits-for-renamed-service');
+	const {advance, conclude, server, follower} = await startFollowing({}, 'noisy-workloads', scenario => ({
+		...scenario,
+		objects: scenario.objects.filter(({name}) => !name.startsWith('startup-crashes-')),
+	}));
 	expect(await advance()).not.toContain('Cause');
 	await follower.snapshot;
 	server.revisions = 0;
@@ -77,11 +85,11 @@ it('keeps the state, log and snapshot of a pod that Helm removes before it count
 		state: 'payments/shop is not installed.',
 		isEvidenceGone: true,
 		captured: [
-			{title: 'Last state of pod api-5f9c4c44f5-4jv4c of Deployment/api'},
-			{lines: expect.arrayContaining(['waiting for the database']) as string[]},
+			{title: 'Last state of pod slow-start-994db56c8-v57n5 of Deployment/slow-start'},
+			{lines: ['Loading the model']},
 		],
 	});
-	expect(JSON.stringify(await follower.snapshot)).toContain('waiting for the database');
+	expect(JSON.stringify(await follower.snapshot)).toContain('Loading the model');
 });
 
 it('does not blame a deploy for a failure that was there before it', async () => {
