@@ -1,10 +1,8 @@
-import type {Redactor} from '../redact/types.ts';
+import {formatShortPath, type FieldChange} from '../shared/diff/fields.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {createStyledLine, type StyledLine} from '../shared/styled-line.ts';
-
-type FieldChange = {readonly path: FieldPath; readonly before: JsonValue; readonly after: JsonValue};
 
 /** A line of the overview above a plan or diff. The label is empty if it continues the previous row. */
 export type OverviewRow = {readonly label: string; readonly text: string};
@@ -12,10 +10,10 @@ export type OverviewRow = {readonly label: string; readonly text: string};
 export const overviewLabelWidth = 10;
 
 const minRepetitions = 3;
-const maxLineLength = 200;
+const maxLinesPerField = 24;
 
 /** Turns `Deployment.apps/shop/web` into `Deployment/web`. */
-export const shortenAddress = (address: string): string => address.replace(/[.\/](?:.*\/)?/u, '/');
+export const shortenAddress = (address: string): string => address.replace(/[./](?:.*\/)?/u, '/');
 
 export const limitItems = (items: readonly string[], limit: number): readonly string[] =>
 	items.length <= limit + 1 ? items : [...items.slice(0, limit), `and ${items.length - limit} more`];
@@ -47,46 +45,20 @@ export const findRepeatedChanges = <Resource, Change>(
 export const isCrdSchemaField = (kind: string | null, path: FieldPath): boolean =>
 	kind === 'CustomResourceDefinition' && path.includes('openAPIV3Schema');
 
-/**
- * Cuts a text down to the part where it first differs from `other`. Both must be redacted already, because the redactor
- * would not recognize half a secret.
- */
-export const excerptDifference = (text: string, other: string, length: number): string => {
-	if (text.length <= length) {
-		return text;
-	}
+const checksumPattern = /^[\da-f]{40,}$/u;
 
-	let common = 0;
-	while (common < text.length && text[common] === other[common]) {
-		common++;
-	}
-
-	const start = common < length / 2 ? 0 : common - Math.floor(length / 3);
-	const excerpt = text.slice(start, start + length).toWellFormed();
-	return `${start === 0 ? '' : '…'}${excerpt}${start + length < text.length ? '…' : ''}`;
+/** The first digits of a checksum annotation are enough to show that it changed. */
+export const abbreviateChecksums = <Change extends FieldChange>(change: Change): Change => {
+	const abbreviate = (value: JsonValue | undefined): JsonValue | undefined =>
+		typeof value === 'string' && checksumPattern.test(value) ? `${value.slice(0, 12)}…` : value;
+	const [before, after] = [abbreviate(change.before), abbreviate(change.after)];
+	return change.path.includes('annotations') && before !== after ? {...change, before, after} : change;
 };
 
-/** Shortens the long lines of one field's diff, keeping the field name and the first difference from the other side. */
-export const excerptLongLines = (
-	lines: readonly StyledLine[],
-	redactor: Pick<Redactor, 'text'>,
-): readonly StyledLine[] => {
-	const prefixLength = 80;
-	const longLines = Map.groupBy(
-		lines.filter(({text}) => text.length > maxLineLength),
-		({role}) => role,
-	);
-	return lines.map(line => {
-		const index = longLines.get(line.role)?.indexOf(line) ?? -1;
-		if (index === -1) {
-			return line;
-		}
-
-		const text = redactor.text(line.text);
-		const other = redactor.text(longLines.get(line.role === 'before' ? 'after' : 'before')?.[index]?.text ?? '');
-		const rest = excerptDifference(text.slice(prefixLength), other.slice(prefixLength), 60);
-		return {...line, text: `${text.slice(0, prefixLength)}${rest}`};
-	});
+/** Short paths, and a limit on the lines of each field. */
+export const condensedFormat = {
+	formatPath: formatShortPath,
+	limit: (lines: readonly StyledLine[]): readonly StyledLine[] => limitLines(lines, maxLinesPerField),
 };
 
 export const limitLines = (lines: readonly StyledLine[], limit: number): readonly StyledLine[] =>

@@ -1,11 +1,13 @@
 import type {ChartIdentity} from '../helm/types.ts';
 import {createRedactedLookup, type Redactor} from '../redact/types.ts';
-import {formatFieldPath, lookupField} from '../shared/field-path.ts';
+import {formatFieldChanges, realignLists, type FieldChange} from '../shared/diff/fields.ts';
+import {formatFieldPath, lookupField, resolveFieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
-import {createStyledLine, formatDiffSide, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
+import {createStyledLine, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
 import {
-	excerptLongLines,
+	abbreviateChecksums,
+	condensedFormat,
 	findRepeatedChanges,
 	getMetadataChangeKey,
 	isCrdSchemaField,
@@ -15,7 +17,6 @@ import {
 	shortenAddress,
 	toOverviewRows,
 } from './condense.ts';
-import {diffLines} from './lines.ts';
 import {hasChartChanged, hasDifferences} from './summary.ts';
 import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
@@ -56,99 +57,78 @@ export const createValuesDiffRedactor = (
 type DiffFormatOptions = {
 	readonly redactor: Pick<Redactor, 'json' | 'fingerprint' | 'text'>;
 	readonly isLate: () => boolean;
-	/** Starts with an overview, collapses repeated labels and CRD schemas, and shortens long values. */
+	/** Collapses repeated labels and CRD schemas, and limits long changes. */
 	readonly condensed?: boolean;
 };
 
-const maxLinesPerChange = 16;
 const maxLinesPerResource = 40;
 const maxOverviewItems = 8;
-
-const diffMarkerStyles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
-
-const isMultilineString = (value: JsonValue): value is string => typeof value === 'string' && value.includes('\n');
-
-/** Formats a line diff, or only the line counts if the time limit has passed or too many lines differ. */
-const formatTextDiff = (name: string, before: string, after: string, isLate: () => boolean): readonly StyledLine[] => {
-	const head = createStyledLine(`    ${name}:`, 'plain', true);
-	if (before === after) {
-		return [head, createStyledLine('      only redacted values differ', 'quiet')];
-	}
-
-	const timedOut = isLate();
-	const lines = timedOut ? null : diffLines(before, after);
-	const getLineCount = (text: string): number => text.trimEnd().split('\n').length;
-	return lines === null
-		? [
-				head,
-				createStyledLine(
-					`      ${timedOut ? 'comparison timed out' : 'too many changes to show'}: ` +
-						`${formatCount(getLineCount(before), 'line')} before, ` +
-						`${formatCount(getLineCount(after), 'line')} after`,
-					'bad',
-				),
-			]
-		: [
-				head,
-				...lines.map(({mark, text}) =>
-					mark === '@'
-						? createStyledLine(`      ${text}`, 'quiet')
-						: createStyledLine(`  ${mark}   ${text}`, diffMarkerStyles[mark]),
-				),
-			];
-};
-
-const formatDiffChange = (
-	{path, change}: DiffChange,
-	{before, after}: RedactedChange,
-	{isLate}: DiffFormatOptions,
-): readonly StyledLine[] => {
-	const name = formatFieldPath(path);
-	if (
-		change === 'changed' &&
-		typeof before === 'string' &&
-		typeof after === 'string' &&
-		(isMultilineString(before) || isMultilineString(after))
-	) {
-		return formatTextDiff(name, before, after, isLate);
-	}
-
-	return [
-		...(change === 'added' ? [] : formatDiffSide({name, value: before, mark: '-', first: true})),
-		...(change === 'removed' ? [] : formatDiffSide({name, value: after, mark: '+', first: change === 'added'})),
-	];
-};
+const contextLineCount = 3;
 
 /** Unnamed resources are identified by kind, template and line. */
-const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff): string => {
+const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff, isShort = false): string => {
 	const {kind, line} = (after ?? before)!;
-	const name = address ?? `unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${line}`;
+	const name =
+		(isShort && address !== null ? shortenAddress(address) : address) ??
+		`unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${line}`;
 	return hook ? `${name} (hook)` : name;
 };
 
+type DiffDocuments = {readonly before: JsonValue; readonly after: JsonValue};
+
 function formatDiffChanges(
 	changes: readonly DiffChange[],
+	documents: DiffDocuments,
 	redact: (change: DiffChange) => RedactedChange,
-	options: DiffFormatOptions,
+	{redactor, isLate, condensed = false}: DiffFormatOptions,
 ): readonly StyledLine[] {
-	const lines: StyledLine[] = [];
-	for (const change of changes) {
-		const formatted = formatDiffChange(change, redact(change), options);
-		lines.push(
-			...(options.condensed === true
-				? limitLines(excerptLongLines(formatted, options.redactor), maxLinesPerChange)
-				: formatted),
-		);
-	}
+	const toSides = (change: DiffChange): Pick<FieldChange, 'before' | 'after'> => {
+		const {before, after} = redact(change);
+		return {
+			before: change.change === 'added' ? undefined : before,
+			after: change.change === 'removed' ? undefined : after,
+		};
+	};
 
-	return lines;
+	const fields = realignLists(
+		changes.map(change => ({path: change.path, ...toSides(change)})),
+		path =>
+			toSides({
+				path,
+				change: 'changed',
+				before: lookupField(documents.before, path)?.value ?? null,
+				after: lookupField(documents.after, path)?.value ?? null,
+				locations: {
+					before: resolveFieldPath(documents.before, path),
+					after: resolveFieldPath(documents.after, path),
+				},
+			}),
+	);
+	return formatFieldChanges(condensed ? fields.map(field => abbreviateChecksums(field)) : fields, {
+		redactor,
+		isLate,
+		context: contextLineCount,
+		...(condensed && condensedFormat),
+	});
 }
 
+const formatObjectChanges = (object: ObjectDiff, options: DiffFormatOptions): readonly StyledLine[] =>
+	formatDiffChanges(
+		object.changes,
+		{before: object.before?.value ?? null, after: object.after?.value ?? null},
+		createObjectDiffRedactor(options.redactor, object),
+		options,
+	);
+
 function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): readonly StyledLine[] {
-	const redact = createObjectDiffRedactor(options.redactor, object);
-	const changedLines = formatDiffChanges(object.changes, change => redact(change), options);
+	const title = formatResourceTitle(object, options.condensed);
+	const changedLines = formatObjectChanges(object, options);
 	return [
-		createStyledLine(`${formatResourceTitle(object)}  ${object.state}`, 'strong', object.changes.length === 0),
+		createStyledLine(
+			`${title}  ${object.state === 'differs' ? 'changed' : object.state}`,
+			'strong',
+			object.changes.length === 0,
+		),
 		...(object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')]),
 		...object.faults.map(({side, line, column, message}) =>
 			createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad'),
@@ -160,27 +140,13 @@ function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): reado
 const formatChartIdentity = ({name, version, appVersion}: ChartIdentity): string =>
 	`${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
 
-const formatHighlights = (title: string, highlights: readonly DiffHighlight[]): ReadonlyArray<readonly StyledLine[]> =>
-	highlights.length === 0
-		? []
-		: [
-				[
-					createStyledLine(title, 'strong'),
-					...highlights.flatMap(({address, path, before, after}) => [
-						createStyledLine(`    ${address ?? 'unnamed resource'} ${formatFieldPath(path)}`),
-						...(before === null ? [] : [createStyledLine(`  - ${before}`, 'before')]),
-						...(after === null ? [] : [createStyledLine(`  + ${after}`, 'after')]),
-					]),
-				],
-			];
-
 function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): ReadonlyArray<readonly StyledLine[]> {
 	if (values.changes.length === 0 && values.why === null) {
 		return [];
 	}
 
 	const redact = createValuesDiffRedactor(options.redactor, values);
-	const changedLines = formatDiffChanges(values.changes, change => redact(change), options);
+	const changedLines = formatDiffChanges(values.changes, values, redact, options);
 	return [
 		[
 			createStyledLine(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
@@ -190,33 +156,20 @@ function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): R
 	];
 }
 
-const formatChartDiff = (diff: RevisionDiff): ReadonlyArray<readonly StyledLine[]> =>
-	hasChartChanged(diff)
-		? [
-				[
-					createStyledLine('Chart', 'strong'),
-					createStyledLine(`  - ${formatChartIdentity(diff.chart.before)}`, 'before'),
-					createStyledLine(`  + ${formatChartIdentity(diff.chart.after)}`, 'after'),
-				],
-			]
-		: [];
-
 export const formatDiffSummary = ({
 	objects,
 	equal,
 	differs,
 	added,
 	removed,
-	changes,
 	values,
 	complete,
 }: RevisionDiff['summary']): string => {
-	const states = Object.entries({differs, added, removed, equal})
+	const states = Object.entries({changed: differs, added, removed, unchanged: equal})
 		.filter(([, count]) => count > 0)
-		.map(([state, count]) => `${count} ${state === 'differs' && count > 1 ? 'differ' : state}`);
+		.map(([state, count]) => `${count} ${state}`);
 	return [
 		`${formatCount(objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
-		...(changes === 0 ? [] : [formatCount(changes, 'difference')]),
 		...(values === 0 ? [] : [`${formatCount(values, 'value')} changed`]),
 		...(complete ? [] : ['time limit reached, so some resources were compared as text only']),
 	].join('; ');
@@ -235,10 +188,10 @@ const startsRollout = (object: ObjectDiff): boolean => {
 	);
 };
 
-const formatOverview = (diff: RevisionDiff): readonly StyledLine[] => {
+const formatOverview = (diff: RevisionDiff, limit: number): readonly StyledLine[] => {
 	const {objects, chart, images, replicas} = diff;
 	const rows = (label: string, items: readonly string[]) =>
-		toOverviewRows(label, limitItems([...new Set(items)], maxOverviewItems));
+		toOverviewRows(label, limitItems([...new Set(items)], limit));
 	const getName = (object: ObjectDiff): string =>
 		object.address === null ? formatResourceTitle(object) : shortenAddress(object.address);
 	const list = (matches: (object: ObjectDiff) => boolean): readonly string[] =>
@@ -277,7 +230,10 @@ const formatOverview = (diff: RevisionDiff): readonly StyledLine[] => {
 	].map(({label, text}) => createStyledLine(`${label.padEnd(overviewLabelWidth)}${text}`));
 };
 
-const formatCondensedDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] => {
+const formatCondensedResources = (
+	diff: RevisionDiff,
+	options: DiffFormatOptions,
+): ReadonlyArray<readonly StyledLine[]> => {
 	const repeated = findRepeatedChanges(diff.objects, ({changes}) => changes, getMetadataChangeKey);
 	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
 	const resources = diff.objects.map(object => {
@@ -296,28 +252,19 @@ const formatCondensedDiff = (diff: RevisionDiff, options: DiffFormatOptions): re
 	});
 	const shared = repeated.map(({resource, changes, count}) => [
 		createStyledLine(`Same change in ${count} resources`, 'strong'),
-		...formatDiffChanges(changes.slice(0, 1), createObjectDiffRedactor(options.redactor, resource), options),
+		...formatObjectChanges({...resource, changes: changes.slice(0, 1)}, options),
 	]);
-	return joinLineBlocks(
-		[formatOverview(diff), ...formatValuesDiff(diff, options), ...resources, ...shared].filter(
-			block => block.length > 0,
-		),
-	);
+	return [...resources, ...shared];
 };
 
-/**
- * Formats a revision diff: the chart, images, replicas and values, followed by each changed resource with its old (`-`)
- * and new (`+`) fields.
- */
+/** Formats a revision diff: an overview and the values, followed by each changed resource. */
 export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] =>
-	options.condensed === true
-		? formatCondensedDiff(diff, options)
-		: joinLineBlocks([
-				...formatChartDiff(diff),
-				...formatHighlights('Images', diff.images),
-				...formatHighlights('Replicas', diff.replicas),
-				...formatValuesDiff(diff, options),
-				...diff.objects
+	joinLineBlocks([
+		formatOverview(diff, options.condensed === true ? maxOverviewItems : Infinity),
+		...formatValuesDiff(diff, options),
+		...(options.condensed === true
+			? formatCondensedResources(diff, options)
+			: diff.objects
 					.filter(({state, faults}) => state !== 'equal' || faults.length > 0)
-					.map(object => formatObjectDiff(object, options)),
-			]);
+					.map(object => formatObjectDiff(object, options))),
+	]);

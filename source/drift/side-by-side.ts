@@ -1,4 +1,5 @@
 import type {JsonLookupPath, Redactor} from '../redact/types.ts';
+import {alignByIndex, alignItems, alignTexts} from '../shared/diff/align.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
 import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
@@ -73,41 +74,18 @@ const alignListItems = (
 		}
 	}
 
-	return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => ({
-		stored: index < stored.length ? index : null,
-		live: index < live.length ? index : null,
-	}));
+	return alignItems(stored, live).map(({before, after}) => ({stored: before, live: after}));
 };
 
-/** Aligns two multiline values, marking their common leading and trailing lines as unchanged. */
-function* alignLines(
+const alignLines = (
 	stored: readonly string[],
 	live: readonly string[],
 	mark: SideBySideRow['mark'],
-): Generator<SideBySideRow> {
-	let start = 0;
-	while (start < Math.min(stored.length, live.length) && stored[start] === live[start]) {
-		start++;
-	}
-
-	let end = 0;
-	while (end < Math.min(stored.length, live.length) - start && stored.at(-1 - end) === live.at(-1 - end)) {
-		end++;
-	}
-
-	for (let index = 0; index < start; index++) {
-		yield {stored: stored[index]!, live: live[index]!, mark: 'same'};
-	}
-
-	const [left, right] = [stored.slice(start, stored.length - end), live.slice(start, live.length - end)];
-	for (let index = 0; index < Math.max(left.length, right.length); index++) {
-		yield {stored: left[index] ?? null, live: right[index] ?? null, mark};
-	}
-
-	for (let index = end; index > 0; index--) {
-		yield {stored: stored.at(-index)!, live: live.at(-index)!, mark: 'same'};
-	}
-}
+): readonly SideBySideRow[] =>
+	(alignTexts(stored, live) ?? alignByIndex(stored, live)).map(({before, after}) => {
+		const sides = {stored: stored[before ?? -1] ?? null, live: live[after ?? -1] ?? null};
+		return {...sides, mark: sides.stored === sides.live ? 'same' : mark};
+	});
 
 /** Adds the YAML list dash to the first line on each side. */
 function* addListDash(rows: Iterable<SideBySideRow>, indent: number): Generator<SideBySideRow> {

@@ -1,14 +1,42 @@
-import type {JsonValue} from './json.ts';
-import {printYaml} from './print-yaml.ts';
-
 /** The semantic style that determines a line's color. `before` and `after` are the two sides of a diff. */
 export type LineStyle = 'good' | 'attention' | 'bad' | 'quiet' | 'strong' | 'before' | 'after' | 'plain';
 
+/** A short value that changed. A side that lacks the field is null. Names are padded to `nameWidth`. */
+export type FieldLineDiff<Text = string> = {
+	readonly kind: 'field';
+	readonly name: Text;
+	readonly nameWidth: number;
+	readonly before: Text | null;
+	readonly after: Text | null;
+	readonly note: Text | null;
+};
+
+/** A line of a text on both sides. A side that lacks the line is null. */
+export type TextLineDiff<Text = string> = {
+	readonly kind: 'line';
+	readonly before: Text | null;
+	readonly after: Text | null;
+	readonly isChanged: boolean;
+	/** The difference is harmless, so it gets no color. */
+	readonly isIgnored: boolean;
+	readonly beforeNumber: number | null;
+	readonly afterNumber: number | null;
+	/** Zero hides the line numbers. */
+	readonly numberWidth: number;
+};
+
+export type LineDiff<Text = string> = FieldLineDiff<Text> | TextLineDiff<Text>;
+
 /**
  * An unwrapped line of output. Field values are already redacted, but the rest of the text is not sanitized. `change`
- * marks the first line of a difference.
+ * marks the first line of a difference. A line with a `diff` is drawn from that, and its `text` is for searching.
  */
-export type StyledLine = {readonly text: string; readonly role: LineStyle; readonly change: boolean};
+export type StyledLine = {
+	readonly text: string;
+	readonly role: LineStyle;
+	readonly change: boolean;
+	readonly diff?: LineDiff | undefined;
+};
 
 export const createStyledLine = (text: string, role: LineStyle = 'plain', change = false): StyledLine => ({
 	text,
@@ -16,36 +44,8 @@ export const createStyledLine = (text: string, role: LineStyle = 'plain', change
 	change,
 });
 
-/** A redacted value on the old (`-`) or new (`+`) side of a diff. */
-type DiffSideValue = {
-	readonly name: string;
-	readonly value: JsonValue;
-	readonly mark: '-' | '+';
-	readonly first: boolean;
-};
-
-const diffSideStyles = {'-': 'before', '+': 'after'} as const;
-
-/** Formats a value inline, or as a YAML block below its name. An empty name means a whole resource. */
-export const formatDiffSide = ({name, value, mark, first}: DiffSideValue): readonly StyledLine[] => {
-	const [head = '', ...rest] = printYaml(value).trimEnd().split('\n');
-	const role = diffSideStyles[mark];
-	const isLeaf = typeof value !== 'object' || value === null || Object.keys(value).length === 0;
-	if (rest.length === 0 && isLeaf) {
-		return [createStyledLine(`  ${mark} ${name}: ${head}`, role, first)];
-	}
-
-	return name === ''
-		? [
-				createStyledLine(`  ${mark} ${head}`, role, first),
-				...rest.map(text => createStyledLine(`  ${mark} ${text}`, role)),
-			]
-		: [
-				createStyledLine(`  ${mark} ${name}:`, role, first),
-				...[head, ...rest].map(text => createStyledLine(`  ${mark}   ${text}`, role)),
-			];
-};
-
-/** Joins blocks of lines, with a blank line between them. */
+/** Joins the blocks that have lines, with a blank line between them. */
 export const joinLineBlocks = (blocks: ReadonlyArray<readonly StyledLine[]>): readonly StyledLine[] =>
-	blocks.flatMap((block, index) => (index === 0 ? block : [createStyledLine(''), ...block]));
+	blocks
+		.filter(block => block.length > 0)
+		.flatMap((block, index) => (index === 0 ? block : [createStyledLine(''), ...block]));

@@ -178,7 +178,7 @@ const cases: Readonly<Record<string, (release: Release, trial: Trial) => Promise
 		const harmless = await release.plan(rollback);
 		expect(harmless.reasons).toEqual([]);
 		expect(condensePlanChanges(harmless, release.session.redactor).resources).toMatchObject([
-			{fields: ['1 schema change']},
+			{lines: [{text: '    … 1 schema change'}]},
 		]);
 
 		const input = JSON.stringify({apiVersion: `${group}/v1`, kind: 'Sync', metadata: {name: 'shop'}, paused: true});

@@ -82,8 +82,8 @@ describe('comparing revisions', () => {
 						({text: line}) => line,
 					)
 				: [];
-		expect(lines(false)).toEqual(expect.arrayContaining(['  -   two', '  +   three']));
-		expect(lines(true)).toContain('      comparison timed out: 2 lines before, 2 lines after');
+		expect(lines(false)).toContain('- two\n+ three');
+		expect(lines(true)).toContain('    comparison timed out: 2 lines before, 2 lines after');
 	});
 
 	it('returns forbidden when a record cannot be read', async () => {

@@ -1,10 +1,7 @@
 import {expect, it} from 'vitest';
 import {compareRevisions} from '../../source/diff/collect.ts';
-import {excerptLongLines} from '../../source/diff/condense.ts';
 import {formatRevisionDiff} from '../../source/diff/format.ts';
-import {createRedactor} from '../../source/redact/redactor.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {createStyledLine} from '../../source/shared/styled-line.ts';
 import {createActionFixture} from '../actions/rollback/setup.ts';
 
 const render = (version: string): string => {
@@ -44,15 +41,6 @@ it('leads with images and restarts, and collapses labels, schemas and long value
 	expect(lines.slice(1, 3)).toEqual(['Images    web:v1 → web:v2', 'Restarts  Deployment/web']);
 	expect(lines).toContain('Same change in 43 resources');
 	expect(lines).toContain('    … 40 schema changes');
-	expect(lines).toContainEqual(expect.stringMatching(/^ {2}\+ data\.panels: .{1,100}panel,v2$/v));
+	expect(lines.join('\n')).toContain('data.panels:\n    changed parts of a long line:\n  panel,\n- v1\n+ v2');
 	expect(lines.length).toBeLessThan(25);
-});
-
-it('redacts a secret before cutting the line that contains it', () => {
-	const redactor = createRedactor(new Uint8Array(16));
-	redactor.learn('horse-battery-staple');
-	const lines = Array.from({length: 150}, (_, offset) =>
-		createStyledLine(`${' '.repeat(offset)}horse-battery-staple${' x'.repeat(150)}`),
-	);
-	expect(JSON.stringify(excerptLongLines(lines, redactor))).not.toMatch(/horse|staple/v);
 });

@@ -1,14 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {
-	buildDriftSection,
-	buildHealthSection,
-	formatDriftCounts,
-	formatDriftReport,
-	formatDriftSummary,
-	formatReadyCount,
-	getHealthRank,
-	sortSectionsByAttention,
-} from '../../source/drift/format.ts';
+import {formatDrift} from '../../source/drift/format.ts';
 import {summarizeDrift} from '../../source/drift/object-state.ts';
 import type {DriftReport, ObjectDrift} from '../../source/drift/types.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
@@ -91,182 +82,74 @@ const buildReport = (objects: readonly ObjectDrift[], unknown: DriftReport['unkn
 
 const texts = (lines: ReadonlyArray<{readonly text: string}>): string[] => lines.map(({text}) => text);
 
-describe('formatDriftReport', () => {
-	it('shows the field, its manager and the effect of an upgrade or rollback', () => {
-		expect(texts(formatDriftReport(buildReport([object, edited]), redactor, false))).toEqual([
-			'Deployment.apps/shop/web  differs',
-			'  - spec.replicas: 3',
-			'  + spec.replicas: 6',
-			'      kubectl scale, field manager kubectl, Update, subresource scale',
-			'      next upgrade: reverted. Because.',
-			'      rollback: unknown. There is none.',
+const format = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown'] = []) =>
+	formatDrift(buildReport(objects, unknown), redactor, {withHarmless: true, allRules: false});
+
+describe('formatDrift', () => {
+	it('shows who changed a field and the effect of an upgrade or rollback', () => {
+		const [section] = format([edited]).sections;
+		expect(texts(section!.body)).toEqual([
+			'  Changed by kubectl scale',
+			'    spec.replicas: 3 → 6',
+			'    Next upgrade: reverts it. Because.',
+			'    Rollback: unknown. There is none.',
 		]);
+		expect(texts(section!.body.filter(({change}) => change))).toEqual(['    spec.replicas: 3 → 6']);
 	});
 
-	it('shows ignored differences and fields added by others on request', () => {
-		expect(texts(formatDriftReport(buildReport([edited]), redactor, true)).slice(-4)).toEqual([
+	it('lists ignored differences and fields added by others separately', () => {
+		expect(texts(format([edited]).sections[0]!.hidden)).toEqual([
+			'  Ignored: the API fills it in',
 			'  + spec.revisionHistoryLimit: 10',
-			'      ignored: the API fills it in',
+			'  Added by painter',
 			'  + metadata.labels.team: blue',
-			'      added by painter, Update',
 		]);
 	});
 
-	it('shows missing resources and what could not be checked', () => {
-		expect(
-			texts(
-				formatDriftReport(
-					buildReport([missing], [{what: 'Secrets: permission denied', verb: 'list Secret'}]),
-					redactor,
-					false,
-				),
-			),
-		).toEqual([
-			'Service/shop/web  missing',
-			'  The resource is not in the cluster.',
-			'      next upgrade: reverted. Because.',
-			'      rollback: unknown. There is none.',
-			'',
-			'Not checked',
-			'  Secrets: permission denied (list Secret)',
-		]);
-	});
-
-	it('marks the first line of each difference', () => {
-		expect(
-			formatDriftReport(buildReport([edited, missing]), redactor, false).flatMap(({change, text}) =>
-				change ? [text] : [],
-			),
-		).toEqual(['  - spec.replicas: 3', 'Service/shop/web  missing']);
-	});
-
-	it('omits resources without drift', () => {
-		expect(formatDriftReport(buildReport([object]), redactor, false)).toEqual([]);
-	});
-
-	it('summarizes resource and difference counts', () => {
-		const {summary} = buildReport([object, edited, missing]);
-		expect(formatDriftSummary(summary)).toBe(
-			'3 resources: 1 equal, 1 differs, 1 missing; 2 differences; 1 ignored; 1 added by others',
-		);
-		expect(formatDriftCounts(summary)).toBe('2 differences, 1 ignored, 1 added by others');
-		expect(formatDriftCounts(buildReport([object]).summary)).toBe('no drift');
-	});
-});
-
-describe('buildDriftSection', () => {
-	it('counts differences and collapses ignored and added fields', () => {
-		const section = buildDriftSection(edited, redactor, true);
-		expect(section).toMatchObject({
-			address: 'Deployment.apps/shop/web',
-			label: 'differs',
-			counts: '1 field, 1 ignored, 1 added by others',
-			change: false,
-		});
-		expect(texts(section.hidden)).toEqual([
-			'  + spec.revisionHistoryLimit: 10',
-			'      ignored: the API fills it in',
-			'  + metadata.labels.team: blue',
-			'      added by painter, Update',
-		]);
-	});
-
-	it('sorts drifted resources first', () => {
-		const sections = [object, missing, {...object, address: 'ConfigMap/shop/b'}, edited].map(one =>
-			buildDriftSection(one, redactor, false),
-		);
-		expect(sortSectionsByAttention(sections).map(({address}) => address)).toEqual([
-			'Service/shop/web',
-			'Deployment.apps/shop/web',
-			'Deployment.apps/shop/web',
-			'ConfigMap/shop/b',
-		]);
-		expect(sortSectionsByAttention(sections).map(({counts}) => counts)).toEqual([
-			'',
-			'1 field, 1 ignored, 1 added by others',
-			'',
-			'',
-		]);
-	});
-});
-
-describe('buildHealthSection', () => {
-	const health = {
-		status: 'failed',
-		reason: 'its pods crash',
-		podCount: 1,
-		events: [{object: 'Pod/web-1', reason: 'BackOff', message: 'restarting', count: 2, time: null}],
-		log: ['bye'],
-		logOf: null,
-		pods: [],
-	} as const;
-
-	it('sorts the least healthy resources first', () => {
-		const objects = [
-			{
-				...object,
-				address: 'ConfigMap/shop/a',
-				health: {...health, status: 'ready', reason: null, events: [], log: []},
-			} as const,
-			{...object, health},
-			missing,
-		].toSorted((one, other) => getHealthRank(one) - getHealthRank(other));
-		expect(
-			objects
-				.map(one => buildHealthSection(one))
-				.map(({address, label, body}) => [`${address} ${label}`, ...texts(body)]),
-		).toEqual([
-			['Service/shop/web missing', '  The resource is not in the cluster.'],
-			[
-				'Deployment.apps/shop/web failed',
-				'  its pods crash',
-				'    event BackOff on Pod/web-1, 2 times: restarting',
-				'    | bye',
+	it('counts resources and puts the drifted ones first', () => {
+		const text = format([object, edited, missing]);
+		expect(text).toMatchObject({
+			headline: 'Drift in 2 resources',
+			counts: '3 resources: 1 unchanged, 1 changed, 1 missing',
+			harmless: 2,
+			sections: [
+				{label: 'changed', isNotable: true},
+				{label: 'missing', isNotable: true},
+				{label: 'unchanged', isNotable: false},
 			],
-			['ConfigMap/shop/a ready'],
+		});
+		expect(texts(text.outlook)).toEqual([
+			'The next upgrade will revert the changes. A rollback cannot be fully predicted.',
 		]);
 	});
 
-	it('hides and counts ready pods', () => {
-		const pod = {
-			name: 'web-1',
-			namespace: 'shop',
-			phase: 'Running',
-			status: 'ready',
-			ready: true,
-			restarts: 0,
-			reason: null,
-			container: null,
-			started: true,
-			previous: false,
-		} as const;
-		const {counts, body, hidden} = buildHealthSection({
-			...object,
-			health: {
-				...health,
-				podCount: 4,
-				events: [],
-				log: [],
-				pods: [
-					{
-						...pod,
-						name: 'web-0',
-						status: 'failed',
-						restarts: 2,
-						reason: 'container web crashes (2 restarts)',
-					},
-					{...pod, restarts: 1},
-				],
-			},
-		});
-		expect(counts).toBe('1 pod not ready, 3 other pods hidden');
-		expect(texts(body)).toEqual(['  its pods crash', '    pod web-0: container web crashes (2 restarts)']);
-		expect(texts(hidden)).toEqual(['    pod web-1: ready, 1 restart', '    and 2 more pods (not checked)']);
+	it('does not claim that there is no drift if something could not be read', () => {
+		const {headline, footer} = format([object], [{what: 'Secrets: permission denied', verb: 'list Secret'}]);
+		expect(headline).toBe('No drift in what could be checked');
+		expect(texts(footer)).toEqual(['Not checked', '  Secrets: permission denied (list Secret)']);
 	});
 
-	it('counts ready and missing resources', () => {
-		expect(formatReadyCount(buildReport([{...object, health: {...health, status: 'ready'}}, missing]))).toBe(
-			'1 of 2 resources ready, 1 missing',
-		);
+	it('predicts a failure that is caused by an ignored difference', () => {
+		const conflicting = {...object, warnings: [{code: 'upgrade-fails', message: 'Conflict.'}]};
+		expect(texts(format([conflicting]).outlook)).toEqual(['The next upgrade will fail.']);
+		expect(format([edited, conflicting]).outlook[0]!.text).toMatch(/^The next upgrade will fail\./v);
+	});
+
+	it('mentions an unhealthy resource without drift in one line', () => {
+		const health = {
+			status: 'failed',
+			reason: 'its pods crash',
+			podCount: 1,
+			events: [],
+			log: ['bye'],
+			logOf: null,
+			pods: [],
+		} as const;
+		const {headline, sections, footer} = format([{...object, health}]);
+		expect([headline, sections[0]!.isNotable, ...texts(footer)]).toEqual([
+			'No drift',
+			false,
+			'Deployment/web is not ready: its pods crash',
+		]);
 	});
 });

@@ -81,12 +81,15 @@ describe('renderSideBySide', () => {
 
 	it('aligns the lines of a multiline string', () => {
 		expect(
-			renderRows({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file']),
+			renderRows({data: {file: 'one\nline two\nend\n'}}, {data: {file: 'one\nline other\nmore\nend\n'}}, [
+				'data',
+				'file',
+			]),
 		).toEqual([
 			'same data: | data:',
 			'same   file: | |   file: |',
 			'same     one |     one',
-			'differs     two |     other',
+			'differs     line two |     line other',
 			'differs · |     more',
 			'same     end |     end',
 		]);

@@ -1,14 +1,17 @@
-import {diffLines} from '../../diff/lines.ts';
+import {abbreviateChecksums, condensedFormat} from '../../diff/condense.ts';
+import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {createDriftRedactors, type DriftRedactors} from '../../drift/redact.ts';
-import type {FieldOwner} from '../../drift/types.ts';
 import type {PlannedChange} from '../../kubernetes/object-patch.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
-import {formatFieldPath} from '../../shared/field-path.ts';
+import {formatFieldChanges, realignLists} from '../../shared/diff/fields.ts';
+import {lookupField} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {createStyledLine, formatDiffSide, type StyledLine} from '../../shared/styled-line.ts';
+import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import type {Plan, PlannedField, PlannedObject} from './types.ts';
+
+const contextLineCount = 3;
 
 /** True for record fields that contain YAML: the release manifest and hook manifests. */
 const isManifestField = (path: string): boolean => path === 'manifest' || /^hooks\.\d+\.manifest$/u.test(path);
@@ -16,52 +19,20 @@ const isManifestField = (path: string): boolean => path === 'manifest' || /^hook
 const getManifestTexts = ({path, from, to}: PlannedChange): {readonly from: string; readonly to: string} | null =>
 	isManifestField(path) && typeof from === 'string' && typeof to === 'string' ? {from, to} : null;
 
-const diffLineStyles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
-
-const maxManifestDiffLines = 400;
-
 /** Returns a redacted line diff of a manifest change. Returns null for other fields, which fit on one line. */
 export function formatManifestChange(
 	change: PlannedChange,
-	redactor: Pick<Redactor, 'yaml'>,
+	redactor: Pick<Redactor, 'yaml' | 'text'>,
 ): readonly StyledLine[] | null {
 	const texts = getManifestTexts(change);
-	if (texts === null) {
-		return null;
-	}
-
-	const before = redactor.yaml(texts.from);
-	const lines = diffLines(before, redactor.yaml(texts.to));
-	const formatLineCount = (text: string): string => formatCount(text.trimEnd().split('\n').length, 'line');
-	if (lines === null) {
-		return [
-			createStyledLine(
-				`${change.path}: ${formatLineCount(texts.from)} before, ${formatLineCount(texts.to)} after, ` +
-					'too different to show line by line',
-				'attention',
-				true,
-			),
-		];
-	}
-
-	return [
-		createStyledLine(`${change.path}:`, 'plain', true),
-		...lines
-			.slice(0, maxManifestDiffLines)
-			.map(({mark, text}) =>
-				mark === '@'
-					? createStyledLine(text, 'quiet')
-					: createStyledLine(`${mark} ${text}`, diffLineStyles[mark]),
-			),
-		...(lines.length > maxManifestDiffLines
-			? [
-					createStyledLine(
-						`${formatCount(lines.length - maxManifestDiffLines, 'more line')} in the diff`,
-						'quiet',
-					),
-				]
-			: []),
-	];
+	return (
+		texts &&
+		formatFieldChanges([{path: [], before: redactor.yaml(texts.from), after: redactor.yaml(texts.to)}], {
+			redactor,
+			context: contextLineCount,
+			formatPath: () => change.path,
+		})
+	);
 }
 
 /** Redacts both sides of a manifest change. Other changes are returned as they are. */
@@ -90,53 +61,52 @@ export const redactPlannedResource = (
 	{apiVersion, kind, live, wanted: desired}: PlannedObject,
 ): DriftRedactors => createDriftRedactors(redactor, {apiVersion, kind, document: {value: desired}, live});
 
-const formatFieldOwner = ({label, manager, time}: FieldOwner): string =>
-	`${label ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
-
-const fieldOutcomeLabels = {survives: 'not restored', fails: 'rejected', unknown: 'unknown'} as const;
-
-const getFieldOutcomeLabel = ({outcome, live, wanted: desired}: PlannedField): string => {
+/** Returns null if Helm simply updates a field of its own. */
+export const describeException = ({outcome, taken, owner}: PlannedField): string | null => {
+	const manager = owner?.label ?? owner?.manager ?? 'an unknown manager';
+	const ownership = (owner?.manager ?? helmManager) === helmManager ? null : `set by ${manager}`;
 	if (outcome !== 'restored') {
-		return fieldOutcomeLabels[outcome];
+		const label = {survives: 'not restored', fails: 'rejected', unknown: 'outcome unknown'}[outcome];
+		return ownership === null ? label : `${label}; ${ownership}`;
 	}
 
-	return desired === null ? 'removed' : live === null ? 'added' : 'changed';
+	return taken ? `taken by force from ${manager}` : ownership;
 };
 
-function formatPlannedField(field: PlannedField, redacted: DriftRedactors): readonly StyledLine[] {
-	const {path, live, wanted: desired, outcome, reason, owner, taken: isForced} = field;
-	const name = formatFieldPath(path);
-	const liveLines =
-		live === null ? [] : formatDiffSide({name, value: redacted.live(path, live), mark: '-', first: true});
-	return [
-		...liveLines,
-		...(desired === null
-			? []
-			: formatDiffSide({name, value: redacted.stored(path, desired), mark: '+', first: live === null})),
-		...(live === null && desired === null ? [createStyledLine(`    ${name}`, 'plain', true)] : []),
-		createStyledLine(
-			`      ${getFieldOutcomeLabel(field)}${isForced ? ' by force' : ''}` +
-				(owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`),
-			outcome === 'restored' && !isForced ? 'quiet' : 'attention',
-		),
-		...(outcome === 'restored' ? [] : [createStyledLine(`      ${reason}`, 'quiet')]),
-	];
-}
-
 /**
- * Formats each field as its live value (`-`), desired value (`+`), outcome and field manager. The live resource's
- * secrets must already be registered with the redactor.
+ * Formats fields from their live to their desired values. The full form also says why a field is not updated. The live
+ * resource's secrets must already be registered with the redactor.
  */
-function formatPlannedFields(object: PlannedObject, redactor: FieldRedactor): readonly StyledLine[] {
-	const {fields} = object;
-	const lines: StyledLine[] = [];
+export function formatPlannedFields(
+	object: PlannedObject,
+	fields: readonly PlannedField[],
+	redactor: Redactor,
+	isFull: boolean,
+): readonly StyledLine[] {
 	const redacted = redactPlannedResource(redactor, object);
-	for (const field of fields) {
-		const formatted = formatPlannedField(field, redacted);
-		lines.push(...formatted);
-	}
-
-	return lines;
+	const toSides = ({path, live, wanted}: Pick<PlannedField, 'path' | 'live' | 'wanted'>) => ({
+		before: redacted.live(path, live) ?? undefined,
+		after: redacted.stored(path, wanted) ?? undefined,
+	});
+	const changes = realignLists(
+		fields.map(field => ({path: field.path, ...toSides(field), note: describeException(field) ?? undefined})),
+		path =>
+			toSides({
+				path,
+				live: lookupField(object.live, path)?.value ?? null,
+				wanted: lookupField(object.wanted, path)?.value ?? null,
+			}),
+	);
+	const reasons = new Set(fields.filter(({outcome}) => outcome !== 'restored').map(({reason}) => reason));
+	return isFull
+		? [
+				...formatFieldChanges(changes, {redactor, context: contextLineCount}),
+				...[...reasons].map(reason => createStyledLine(`    ${reason}`, 'quiet')),
+			]
+		: formatFieldChanges(
+				changes.map(change => abbreviateChecksums(change)),
+				{redactor, context: 0, ...condensedFormat},
+			);
 }
 
 /** Returns the key of a manifest diff in `PlanDiffs`. */
@@ -148,10 +118,10 @@ export const getManifestDiffKey = (
 /** Redacted diffs, keyed by resource address or `getManifestDiffKey`. */
 export type PlanDiffs = Readonly<Record<string, readonly StyledLine[]>>;
 
-export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redactor, 'yaml'>): PlanDiffs {
+export function formatPlanDiffs(plan: Plan, redactor: Redactor): PlanDiffs {
 	const lines: Array<readonly [string, readonly StyledLine[]]> = [];
 	for (const object of plan.objects) {
-		lines.push([object.address, formatPlannedFields(object, redactor)]);
+		lines.push([object.address, formatPlannedFields(object, object.fields, redactor, true)]);
 	}
 
 	for (const {patch} of plan.steps) {

@@ -1,5 +1,4 @@
 import {
-	excerptDifference,
 	findRepeatedChanges,
 	getMetadataChangeKey,
 	isCrdSchemaField,
@@ -8,20 +7,18 @@ import {
 	toOverviewRows,
 	type OverviewRow,
 } from '../../diff/condense.ts';
-import {helmManager} from '../../drift/managed-fields/managers.ts';
-import type {DriftRedactors} from '../../drift/redact.ts';
 import type {Redactor} from '../../redact/types.ts';
+import {formatFieldChanges} from '../../shared/diff/fields.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import {isPodDeletion} from '../pods/steps.ts';
 import {listWorkloadImages} from '../rollback/facts.ts';
-import {formatPlanDiffs, redactPlannedResource, type PlanDiffs} from './format.ts';
+import {describeException, formatPlanDiffs, formatPlannedFields, type PlanDiffs} from './format.ts';
 import {sortJobsFirst} from './hooks.ts';
 import type {Plan, PlannedField, PlannedObject, PlannedValue} from './types.ts';
 
 const maxOverviewItems = 4;
-const maxValueLength = 48;
 
 const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): readonly string[] => {
 	if ((change !== 'patch' && change !== 'create') || kind === 'Secret' || kind === 'ConfigMap') {
@@ -42,14 +39,6 @@ const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): 
 	];
 };
 
-const formatValueChange = ({path, change, from, to}: PlannedValue, isFull: boolean): string => {
-	const before = change === 'added' ? '(unset)' : JSON.stringify(from);
-	const after = change === 'removed' ? '(unset)' : JSON.stringify(to);
-	return isFull
-		? `${path}: ${before} → ${after}`
-		: `${path}: ${excerptDifference(before, after, maxValueLength)} → ${excerptDifference(after, before, maxValueLength)}`;
-};
-
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
 	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = [], consequences = []} = plan;
@@ -60,8 +49,6 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	];
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
 		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
-	const formatValues = (changes: readonly PlannedValue[] = []): readonly string[] =>
-		limit(changes.map(change => formatValueChange(change, isFull)));
 	const warningRows = limit(warnings).map(text => ({label: 'Warning', text}));
 	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
 		return warningRows;
@@ -91,55 +78,18 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 			'Chart',
 			chart === undefined || chart.from === chart.to ? [] : [`${chart.from} → ${chart.to}`],
 		),
-		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : formatValues(plan.values)),
+		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : []),
 		...toOverviewRows('Images', limit([...new Set(objects.flatMap(object => listImageChanges(object)))])),
 		...toOverviewRows('Restarts', join(restarts)),
-		...toOverviewRows('Hooks', [
-			...join(isFull ? hooks : sortJobsFirst(hooks), 'none'),
-			...formatValues(plan.hookChanges),
-		]),
+		...toOverviewRows('Hooks', join(isFull ? hooks : sortJobsFirst(hooks), 'none')),
 	];
 };
 
-/** One redacted line per changed field, most important first. */
+/** The redacted changes of each resource, most important first. */
 type CondensedChanges = {
-	readonly resources: ReadonlyArray<{readonly address: string; readonly fields: readonly string[]}>;
+	readonly resources: ReadonlyArray<{readonly address: string; readonly lines: readonly StyledLine[]}>;
 	/** Labels and annotations that change in the same way on `count` resources. */
-	readonly repeated: ReadonlyArray<{readonly count: number; readonly field: string}>;
-};
-
-/** Returns null if Helm simply updates a field of its own. */
-const describeException = ({outcome, taken, owner}: PlannedField): string | null => {
-	const manager = owner?.label ?? owner?.manager ?? 'an unknown manager';
-	if (outcome !== 'restored') {
-		return {survives: 'not restored', fails: 'rejected', unknown: 'outcome unknown'}[outcome];
-	}
-
-	if (taken) {
-		return `taken by force from ${manager}`;
-	}
-
-	return (owner?.manager ?? helmManager) === helmManager ? null : `owned by ${manager}`;
-};
-
-const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redactor): string => {
-	const {path, live, wanted} = field;
-	const isTypeChanged = live !== null && wanted !== null && typeof live !== typeof wanted;
-	const toText = (value: JsonValue): string => {
-		const text = typeof value === 'string' && value !== '' && !isTypeChanged ? value : JSON.stringify(value);
-		return value === null ? '(none)' : redactor.text(text).replaceAll('\n', String.raw`\n`);
-	};
-
-	const [from, to] = [toText(sides.live(path, live)), toText(sides.stored(path, wanted))];
-	const name = formatFieldPath(path)
-		.replace(/^spec\.template\.spec\./u, '')
-		.replace(/^spec\.template\.metadata\./u, 'pod ');
-	const length = /^[\da-f]{40,}$/u.test(from) ? 12 : maxValueLength;
-	const exception = describeException(field);
-	return (
-		`${name} ${excerptDifference(from, to, length)} → ${excerptDifference(to, from, length)}` +
-		(exception === null ? '' : ` (${exception})`)
-	);
+	readonly repeated: ReadonlyArray<{readonly count: number; readonly lines: readonly StyledLine[]}>;
 };
 
 /** A checksum annotation only shows that something else changed. */
@@ -166,7 +116,7 @@ const rankResource = ({refusal, change, fields, kind, wanted}: PlannedObject): n
 		true,
 	].indexOf(true);
 
-/** Collapses repeated labels and CRD schemas, and excerpts long values. */
+/** Collapses repeated labels and CRD schemas. */
 export const condensePlanChanges = ({objects}: Pick<Plan, 'objects'>, redactor: Redactor): CondensedChanges => {
 	const repeated = findRepeatedChanges(
 		objects,
@@ -185,30 +135,51 @@ export const condensePlanChanges = ({objects}: Pick<Plan, 'objects'>, redactor: 
 				return [];
 			}
 
-			const sides = redactPlannedResource(redactor, object);
 			const listed = own.filter(({path}) => !isCrdSchemaField(object.kind, path));
-			const fields = [
-				...listed
-					.toSorted((a, b) => rankField(a) - rankField(b))
-					.map(field => formatField(field, sides, redactor)),
-				...(listed.length === own.length ? [] : [formatCount(own.length - listed.length, 'schema change')]),
-			];
-			return [{address: object.address, fields}];
+			const sorted = listed.toSorted((a, b) => rankField(a) - rankField(b));
+			const schemaChanges = createStyledLine(
+				`    … ${formatCount(own.length - listed.length, 'schema change')}`,
+				'quiet',
+			);
+			const lines = formatPlannedFields(object, sorted, redactor, false);
+			return [{address: object.address, lines: listed.length === own.length ? lines : [...lines, schemaChanges]}];
 		});
 	return {
 		resources,
 		repeated: repeated.map(({resource, changes, count}) => ({
 			count,
-			field: formatField(changes[0]!, redactPlannedResource(redactor, resource), redactor),
+			lines: formatPlannedFields(resource, changes.slice(0, 1), redactor, false),
 		})),
 	};
 };
 
+const formatValueChanges = (redactor: Redactor, values: readonly PlannedValue[] = []): readonly StyledLine[] =>
+	formatFieldChanges(
+		values.map(({path, change, from, to}) => ({
+			path: [path],
+			before: change === 'added' ? undefined : from,
+			after: change === 'removed' ? undefined : to,
+		})),
+		// The first segment is a path that is already formatted.
+		{
+			redactor,
+			context: 0,
+			formatPath: ([name, ...rest]) => (name as string) + formatFieldPath(['_', ...rest]).slice(1),
+		},
+	);
+
 /** A plan whose changes are redacted in advance, because screens lack the context to do so. */
-export type FormattedPlan = Plan & {readonly formatted: PlanDiffs; readonly condensed: CondensedChanges};
+export type FormattedPlan = Plan & {
+	readonly formatted: PlanDiffs;
+	readonly condensed: CondensedChanges;
+	readonly valueLines: readonly StyledLine[];
+	readonly hookLines: readonly StyledLine[];
+};
 
 export const formatPlan = (plan: Plan, redactor: Redactor): FormattedPlan => ({
 	...plan,
 	formatted: formatPlanDiffs(plan, redactor),
 	condensed: condensePlanChanges(plan, redactor),
+	valueLines: formatValueChanges(redactor, plan.values),
+	hookLines: formatValueChanges(redactor, plan.hookChanges),
 });

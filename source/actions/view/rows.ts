@@ -1,7 +1,7 @@
 /** The content of a plan, in display order. The CLI prints these rows, and the UI makes them selectable. */
-import {limitItems, limitLines} from '../../diff/condense.ts';
+import {limitItems, limitLines, shortenAddress} from '../../diff/condense.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {createStyledLine, type LineStyle, type StyledLine} from '../../shared/styled-line.ts';
 import {describeMemberPlan} from '../group/outcome.ts';
 import type {GroupMember, GroupPlan} from '../group/types.ts';
@@ -13,7 +13,17 @@ import {getPlanVerdict, type Plan, type PlanBlocker, type PlannedObject} from '.
 import {isGroupPlan, type ListedBlocker} from './summary.ts';
 
 export type PlanRow = {
-	readonly section: 'releases' | 'blockers' | 'overview' | 'resources' | 'prunes' | 'steps' | 'settings' | 'notes';
+	readonly section:
+		| 'releases'
+		| 'blockers'
+		| 'overview'
+		| 'values'
+		| 'hooks'
+		| 'resources'
+		| 'prunes'
+		| 'steps'
+		| 'settings'
+		| 'notes';
 	/** Short columns before the text, such as a step's number. */
 	readonly cells?: readonly string[];
 	readonly text: string;
@@ -22,13 +32,20 @@ export type PlanRow = {
 	readonly isNested?: boolean;
 	readonly command?: string | undefined;
 	readonly details?: readonly string[];
-	/** The changed fields of a resource, unless they follow as rows. */
-	readonly fields?: readonly string[] | undefined;
+	/** Set for a line of a diff. */
+	readonly line?: StyledLine;
+	readonly address?: string;
 	readonly blocker?: ListedBlocker;
 	readonly member?: GroupMember;
 };
 
 const maxManifestLines = 20;
+const maxValueLines = 10;
+const maxListedResources = 8;
+const maxRepeatedChanges = 3;
+
+/** The listed resources share these lines, but each gets the minimum. */
+const resourceLines = {total: 30, min: 3};
 const maxListedPrunes = 5;
 
 const changeStyles: Readonly<Record<PlannedObject['change'], LineStyle>> = {
@@ -41,7 +58,7 @@ const changeStyles: Readonly<Record<PlannedObject['change'], LineStyle>> = {
 };
 
 const toNestedRows = (section: PlanRow['section'], lines: readonly StyledLine[] = []): readonly PlanRow[] =>
-	lines.map(({text, role}) => ({section, text, style: role, isNested: true, details: [text.trim()]}));
+	lines.map(line => ({section, text: line.text, isNested: true, line}));
 
 const toTextRows = (section: PlanRow['section'], texts: readonly string[]): readonly PlanRow[] =>
 	texts.map(text => ({section, text}));
@@ -53,34 +70,41 @@ export const toBlockerRow = (blocker: PlanBlocker, release: string | null = null
 	blocker: {...blocker, release},
 });
 
-const toResourceRow = ({address, change, why, refusal, owner}: PlannedObject, fields?: readonly string[]): PlanRow => ({
+const toResourceRow = ({address, change, why, refusal, owner}: PlannedObject, isFull: boolean): PlanRow => ({
 	section: 'resources',
-	cells: [refusal === null ? change : 'rejected', address],
+	cells: [refusal === null ? change : 'rejected', isFull ? address : shortenAddress(address)],
 	text: why,
 	style: refusal === null ? changeStyles[change] : 'bad',
-	fields,
-	details: [
-		`${address}: ${why}`,
-		refusal?.message ?? [],
-		fields ?? [],
-		owner === null ? [] : `owned by ${owner}`,
-	].flat(),
+	address,
+	details: [`${address}: ${why}`, refusal?.message ?? [], owner === null ? [] : `owned by ${owner}`].flat(),
 });
 
 function listResourceRows({objects, formatted, condensed}: FormattedPlan, isFull: boolean): readonly PlanRow[] {
 	if (isFull) {
 		return objects
 			.filter(({change, fields}) => change !== 'same' || fields.length > 0)
-			.flatMap(object => [toResourceRow(object), ...toNestedRows('resources', formatted[object.address])]);
+			.flatMap(object => [toResourceRow(object, true), ...toNestedRows('resources', formatted[object.address])]);
 	}
 
+	const {resources, repeated} = condensed;
 	const byAddress = new Map(objects.map(object => [object.address, object]));
+	const listed = resources.slice(0, maxListedResources);
+	const share = Math.floor(resourceLines.total / listed.filter(({lines}) => lines.length > 0).length);
+	const countRest = (count: number, noun: string): readonly PlanRow[] =>
+		toTextRows('resources', count > 0 ? [`and ${formatCount(count, noun)}`] : []);
 	return [
-		...condensed.resources.map(({address, fields}) => toResourceRow(byAddress.get(address)!, fields)),
-		...toTextRows(
-			'resources',
-			condensed.repeated.map(({count, field}) => `${count} resources: ${field}`),
-		),
+		...listed.flatMap(({address, lines}) => [
+			toResourceRow(byAddress.get(address)!, false),
+			...toNestedRows('resources', limitLines(lines, Math.max(share, resourceLines.min))),
+		]),
+		...countRest(resources.length - listed.length, 'more resource'),
+		...repeated
+			.slice(0, maxRepeatedChanges)
+			.flatMap(({count, lines}) => [
+				...toTextRows('resources', [`same change in ${count} resources`]),
+				...toNestedRows('resources', lines),
+			]),
+		...countRest(repeated.length - maxRepeatedChanges, 'more repeated change'),
 	];
 }
 
@@ -88,14 +112,11 @@ function listResourceRows({objects, formatted, condensed}: FormattedPlan, isFull
 function listPatchLines(patch: PlannedPatch, {formatted}: FormattedPlan, isFull: boolean): readonly StyledLine[] {
 	const lines = patch.changes.flatMap(({path, from, to}) => {
 		const diff = formatted[getManifestDiffKey(patch, {path})] ?? [
-			createStyledLine(`${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`),
+			createStyledLine(`    ${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`),
 		];
 		return isFull ? diff : limitLines(diff, maxManifestLines);
 	});
-	return [
-		createStyledLine(`${patch.operation} ${patch.object}`, 'quiet'),
-		...lines.map(line => ({...line, text: `  ${line.text}`})),
-	];
+	return [createStyledLine(`  ${patch.operation} ${patch.object}`, 'quiet'), ...lines];
 }
 
 const listStepRows = (plan: FormattedPlan, isFull: boolean): readonly PlanRow[] =>
@@ -174,7 +195,9 @@ export function listPlanRows(plan: FormattedPlan | GroupPlan, isFull: boolean): 
 	return [
 		...plan.reasons.map(reason => toBlockerRow(reason)),
 		...listOverviewRows(plan, isFull),
+		...toNestedRows('values', limitLines(plan.valueLines, isFull ? Infinity : maxValueLines)),
 		...listResourceRows(plan, isFull),
+		...toNestedRows('hooks', limitLines(plan.hookLines, isFull ? Infinity : maxValueLines)),
 		...listStepRows(plan, isFull),
 		...toTextRows('settings', listSettings(plan)),
 		...notes,

@@ -13,19 +13,13 @@ import {
 	type ListedBlocker,
 	type PlanSummary,
 } from '../../actions/view/summary.ts';
-import {limitItems, overviewLabelWidth} from '../../diff/condense.ts';
-import {formatCount} from '../../shared/format.ts';
+import {overviewLabelWidth} from '../../diff/condense.ts';
 import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {createStyledLine} from '../../shared/styled-line.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {colorize, renderStyledLines, type Tone} from '../output/color.ts';
 import type {Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell} from '../output/table.ts';
 import type {RenderContext} from './json.ts';
-
-const maxListedResources = 8;
-const maxListedFields = 10;
-const maxRepeatedChanges = 3;
 
 /** The width is capped because longer lines are hard to read. */
 const getPlanWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
@@ -45,8 +39,8 @@ export const joinBlocks = (...blocks: ReadonlyArray<readonly SafeText[]>): SafeT
 const withTitle = (title: SafeText, lines: readonly SafeText[]): readonly SafeText[] =>
 	lines.length === 0 ? [] : [title, ...lines];
 
-const formatNested = ({text, style}: PlanRow, output: Output, indent: number): readonly SafeText[] =>
-	indentBy(renderStyledLines([createStyledLine(text, style)], output), indent);
+const formatNested = ({line}: PlanRow, output: Output, indent: number): readonly SafeText[] =>
+	indentBy(renderStyledLines(line === undefined ? [] : [line], output, indent), indent);
 
 function formatHeading({where, title, verdict, digest, isEmpty}: PlanSummary, output: Output): readonly SafeText[] {
 	const heading = safeText`${output.line(title)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
@@ -75,34 +69,13 @@ const formatOverviewRow = ({cells: [label = ''] = [], text}: PlanRow, output: Ou
 		(part, index) => safeText`${output.text((index === 0 ? label : '').padEnd(overviewLabelWidth))}${part}`,
 	);
 
-function formatResources(rows: readonly PlanRow[], output: Output, isFull: boolean): readonly SafeText[] {
-	const {resources = [], repeated = []} = Object.groupBy(rows, ({cells}) =>
-		isFull || cells ? 'resources' : 'repeated',
-	);
-	const listed = resources.slice(0, isFull ? Infinity : maxListedResources);
-	const limit = Math.floor(maxListedFields / listed.filter(({fields = []}) => fields.length > 0).length);
-	const hidden = resources.length - listed.length;
-	const summaries = [
-		...(hidden === 0 ? [] : [`and ${formatCount(hidden, 'more resource')}`]),
-		...limitItems(
-			repeated.map(({text}) => text),
-			maxRepeatedChanges,
-		),
-	];
-	const lines = listed.flatMap(row => {
-		const {cells, text, fields = []} = row;
-		const more = fields.length > limit ? `, and ${fields.length - limit} more` : '';
-		return cells === undefined
-			? formatNested(row, output, 2)
-			: [
-					...wrapPlanText(`${cells.join(' ')} (${text})`, output, 2),
-					...fields
-						.slice(0, limit)
-						.map((field, index) => output.text(`    ${field}${index === limit - 1 ? more : ''}`)),
-				];
+const formatChanges = (rows: readonly PlanRow[], output: Output): readonly SafeText[] =>
+	rows.flatMap(row => {
+		const {line, cells, text, address} = row;
+		return line === undefined
+			? wrapPlanText(cells === undefined ? text : `${cells[0]} ${address} (${text})`, output, 2)
+			: formatNested(row, output, 0);
 	});
-	return [...lines, ...summaries.map(text => output.text(`  ${text}`))];
-}
 
 /** Only the steps that change something get their effect and undo text by default. Commands are never wrapped. */
 function formatSteps([step, ...rest]: readonly PlanRow[], output: Output, isFull: boolean): readonly SafeText[] {
@@ -114,7 +87,7 @@ function formatSteps([step, ...rest]: readonly PlanRow[], output: Output, isFull
 	const end = [...rest, step].findIndex(({isNested}) => isNested !== true);
 	const changes = [
 		...(command === undefined ? [] : [output.command(`     ${command}`)]),
-		...rest.slice(0, end).flatMap(row => formatNested(row, output, 5)),
+		...rest.slice(0, end).flatMap(row => formatNested(row, output, 3)),
 	];
 	return [
 		...wrapPlanText(`${cells[0]}. ${text}`, output, 2),
@@ -150,6 +123,8 @@ export async function formatPlanText(
 	const {
 		releases = [],
 		overview = [],
+		values = [],
+		hooks = [],
 		resources = [],
 		prunes,
 		settings,
@@ -195,9 +170,11 @@ export async function formatPlanText(
 		formatHeading(summary, output),
 		blockers,
 		overview.flatMap(row => formatOverviewRow(row, output)),
+		withTitle(safeLiteral('Values'), formatChanges(values, output)),
 		plan.policy === null && plan.objects.length === 0
 			? []
-			: [output.line(`Resources: ${counts}`), ...formatResources(resources, output, isFull)],
+			: [output.line(`Resources: ${counts}`), ...formatChanges(resources, output)],
+		withTitle(safeLiteral('Hook changes'), formatChanges(hooks, output)),
 		withTitle(safeLiteral('Release records to delete'), list(prunes)),
 		withTitle(safeLiteral('Helm settings'), list(settings)),
 		withTitle(safeLiteral('Steps'), formatSteps(steps, output, isFull)),

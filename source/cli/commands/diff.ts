@@ -93,12 +93,12 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 	};
 };
 
-/** Formats a diff of two revisions with a heading and summary. `-` marks the old side and `+` the new one. */
+/** Formats a diff of two revisions with a heading and summary. */
 const formatDiffOutput = (diff: RevisionDiff, styledLines: readonly StyledLine[], output: Output): SafeText => {
 	const lines = renderStyledLines(styledLines, output);
 	return joinSafeText(
 		[
-			safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} (-) vs. revision ${diff.after ?? 0} (+)`,
+			safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} → ${diff.after ?? 0}`,
 			output.line(formatDiffSummary(diff.summary)),
 			...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
 		],

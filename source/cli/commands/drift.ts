@@ -1,5 +1,5 @@
 import {inspectDrift} from '../../drift/collect.ts';
-import {formatDriftReport, formatDriftSummary} from '../../drift/format.ts';
+import {formatDrift} from '../../drift/format.ts';
 import {hasDrifted} from '../../drift/object-state.ts';
 import {createDriftRedactors, type FieldRedactor} from '../../drift/redact.ts';
 import type {
@@ -16,9 +16,11 @@ import type {Health} from '../../health/types.ts';
 import type {Redactor} from '../../redact/types.ts';
 import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
+import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
@@ -166,28 +168,28 @@ const serializeHealth = ({status, reason, pods, events, log}: Health, context: R
 /** `all` includes ignored differences and fields added by other field managers. */
 type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
 
-/**
- * Formats drift as a diff of stored (`-`) and live (`+`) values. Each field lists its manager and the effect of the
- * next upgrade or rollback.
- */
 const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTextOptions): SafeText => {
-	const {release, method, summary} = report;
-	const hasHiddenDifferences = !all && summary.folded + summary.extras > 0;
-	const lines = renderStyledLines(formatDriftReport(report, redactor, all), output);
-	return joinSafeText(
-		[
-			safeText`${formatReleaseReference(release, output)}, live state vs. revision ${release.revision ?? 0} (${safeLiteral(method)} method)`,
-			joinSafeText(
-				[
-					output.line(formatDriftSummary(summary)),
-					...(hasHiddenDifferences ? [safeLiteral('--all shows them')] : []),
-				],
-				safeLiteral('; '),
-			),
-			...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
-		],
-		safeLiteral('\n'),
-	);
+	const {release, method, headline, counts, harmless, outlook, sections, footer} = formatDrift(report, redactor, {
+		withHarmless: all,
+		allRules: all,
+	});
+	const ignored =
+		harmless === 0 ? '' : `; ${formatCount(harmless, 'difference')} ignored${all ? '' : ' (--all shows them)'}`;
+	const lines = joinLineBlocks([
+		[createStyledLine(`${headline}.`, 'strong'), ...outlook, createStyledLine(`${counts}${ignored}`, 'quiet')],
+		...sections
+			.filter(({isNotable, hidden}) => isNotable || hidden.length > 0)
+			.map(({object, label, role, body, hidden}) => [
+				createStyledLine(`${object.address}  ${label}`, role),
+				...[...body, ...hidden].map(({time = null, ...line}) =>
+					time === null ? line : {...line, text: `${line.text}, ${time}`},
+				),
+			]),
+		footer,
+	]);
+	const suffix = safeLiteral(method === 'server' ? ' (server-side dry run)' : '');
+	const title = safeText`${formatReleaseReference(release, output)}, revision ${release.revision ?? 0} → live${suffix}`;
+	return joinSafeText([title, ...renderStyledLines(lines, output)], safeLiteral('\n'));
 };
 
 export const driftCommand: Command = {

@@ -1,9 +1,10 @@
-import type {SafeText} from '../../shared/safe-text.ts';
-import type {LineStyle, StyledLine} from '../../shared/styled-line.ts';
+import {layOutDiff, type DiffSpan} from '../../shared/diff/layout.ts';
+import {joinSafeText, type SafeText} from '../../shared/safe-text.ts';
+import type {LineDiff, LineStyle, StyledLine} from '../../shared/styled-line.ts';
 import type {Output} from './output.ts';
 
 /** A semantic color, mapped to ANSI codes only in this module. */
-export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet' | 'strong';
+export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet' | 'strong' | 'highlight';
 
 const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
 	good: ['32', '39'],
@@ -12,6 +13,7 @@ const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string,
 	progress: ['36', '39'],
 	quiet: ['2', '22'],
 	strong: ['1', '22'],
+	highlight: ['7', '27'],
 };
 
 /** Colors sanitized text. Color must never be the only carrier of meaning. */
@@ -56,13 +58,26 @@ export const sanitizeReleaseStatus = (status: string | null, {line}: Output): Sa
 	return Object.hasOwn(tonesByStatus, status) ? (status as SafeText) : line(status);
 };
 
-// `before` and `after` avoid red and green, because neither side of a diff is good or bad.
-const getLineTone = (role: LineStyle): Tone => (role === 'before' ? 'progress' : role === 'after' ? 'attention' : role);
+const getLineTone = (role: LineStyle): Tone => (role === 'before' ? 'bad' : role === 'after' ? 'good' : role);
 
-export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] =>
-	lines.map(({text, role}) => {
-		const line = output.text(text);
-		return output.color ? colorize(line, getLineTone(role)) : line;
-	});
+const colorizeSpan = ({text, style, isHighlighted}: DiffSpan): SafeText =>
+	colorize(isHighlighted ? colorize(text, 'highlight') : text, getLineTone(style));
+
+const sanitizeDiff = (diff: LineDiff, {text}: Output): LineDiff<SafeText> => {
+	const sides = {before: text(diff.before), after: text(diff.after)};
+	return diff.kind === 'field'
+		? {...diff, ...sides, name: text(diff.name), note: text(diff.note)}
+		: {...diff, ...sides};
+};
+
+/** `indent` is the number of columns that the caller puts before each line. */
+export const renderStyledLines = (lines: readonly StyledLine[], output: Output, indent = 0): readonly SafeText[] =>
+	lines
+		.flatMap(({text, role, diff}) =>
+			diff === undefined
+				? [[{text: output.text(text), style: role, isHighlighted: false}]]
+				: layOutDiff(sanitizeDiff(diff, output), (output.columns ?? Infinity) - indent),
+		)
+		.map(spans => joinSafeText(spans.map(span => (output.color ? colorizeSpan(span) : span.text))));
 
 export const severityTones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;

@@ -81,6 +81,8 @@ export type ApplyPredictions = {readonly upgrade: ApplyOutcome; readonly rollbac
 
 type OutcomePredictor = (change: FieldDifference) => ApplyOutcome;
 
+export const noRollbackTargetReason = 'There is no revision to roll back to.';
+
 const createOutcome = (status: ApplyOutcome['outcome'], reason: string): ApplyOutcome => ({outcome: status, reason});
 
 /** Maps a Secret's `stringData` path to the `data` path under which the API server returns it. */
@@ -200,7 +202,7 @@ export const createApplyPredictor = (context: ApplyContext): ((change: FieldDiff
 			upgrade: createOutcomePredictor({...context.upgrade, revision: null}, context),
 			rollback:
 				context.rollback === null
-					? () => createOutcome('unknown', 'There is no revision to roll back to.')
+					? () => createOutcome('unknown', noRollbackTargetReason)
 					: createOutcomePredictor(context.rollback, context),
 		};
 		return {upgrade: predictors.upgrade(change), rollback: predictors.rollback(change)};

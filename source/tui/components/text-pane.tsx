@@ -4,13 +4,13 @@ import {getDisplayWidth, splitGraphemes, wrapText} from '../../shared/text-layou
 import type {Tone} from '../state/model.ts';
 import type {NoticeModel, PaneModel, TextModel} from '../state/text-pane.ts';
 import {useGlyphs, type Glyphs} from '../theme.ts';
+import {renderDiffRow} from './diff.ts';
 import {Lines, renderParagraph} from './lines.tsx';
 import {
 	blankLine,
 	gap,
 	justifyLine,
 	line,
-	measurePieces,
 	piece,
 	truncatePieces,
 	type LineSpec,
@@ -91,33 +91,20 @@ const wrapOrScrollLine = (
 const renderPaneLine = (
 	pane: PaneView,
 	index: number,
-	{room: availableColumns, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: SafeText},
+	columns: number,
+	tone: Tone,
 ): ReadonlyArray<readonly TextPiece[]> => {
-	const renderRows = (text: SafeText, columns: number): TextPiece[][] => {
-		const rows = wrapOrScrollLine(text, pane, columns);
-		const styled =
-			pane.isYaml === true && tone === 'plain'
-				? highlightYaml(text, rows, !pane.wrap)
-				: rows.map(row => [piece(row, tone)]);
-		return styled.map(pieces => truncatePieces(pieces, columns));
-	};
-
-	if (pane.beside === null) {
-		return renderRows(pane.lines[index]!, availableColumns);
+	const [text, diff] = [pane.lines[index]!, pane.diffs[index]];
+	if (diff !== undefined) {
+		return renderDiffRow({text, tone, diff}, columns);
 	}
 
-	const {columns, lines} = pane.beside;
-	const [leftRows, rightRows] = [
-		renderRows(pane.lines[index]!, columns),
-		renderRows(lines[index] ?? safeLiteral(''), columns),
-	];
-	return Array.from({length: Math.max(leftRows.length, rightRows.length)}, (_, row) => [
-		...(leftRows[row] ?? []),
-		gap(columns + 1 - measurePieces(leftRows[row] ?? [])),
-		piece(wall, 'quiet'),
-		gap(1),
-		...(rightRows[row] ?? []),
-	]);
+	const rows = wrapOrScrollLine(text, pane, columns);
+	const styled =
+		pane.isYaml === true && tone === 'plain'
+			? highlightYaml(text, rows, !pane.wrap)
+			: rows.map(row => [piece(row, tone)]);
+	return styled.map(pieces => truncatePieces(pieces, columns));
 };
 
 export const renderTextPane = (pane: PaneView, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
@@ -131,12 +118,11 @@ export const renderTextPane = (pane: PaneView, columns: number, height: number, 
 		const isMarked = pane.matchAt === index || pane.cursorAt === index;
 		const marker = isMarked ? piece(glyphs.cursor, 'accent') : gap(1);
 		const tone = pane.matchAt === index ? 'strong' : (pane.tones?.[index] ?? 'plain');
-		for (const [part, pieces] of renderPaneLine(pane, index, {
-			room: availableColumns,
-			tone,
-			wall: glyphs.wall,
-		}).entries()) {
-			lines.push({pieces: [part === 0 ? marker : gap(1), gap(1), ...pieces], selected: pane.cursorAt === index});
+		for (const [part, pieces] of renderPaneLine(pane, index, availableColumns, tone).entries()) {
+			lines.push({
+				pieces: [part === 0 ? marker : gap(1), gap(1), ...pieces],
+				selected: pane.cursorAt === index || (part === 0 && pane.cursorAt !== null ? false : undefined),
+			});
 		}
 	}
 

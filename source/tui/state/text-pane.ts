@@ -1,5 +1,5 @@
 import {formatCount} from '../../shared/format.ts';
-import type {LineStyle} from '../../shared/styled-line.ts';
+import type {LineStyle, StyledLine} from '../../shared/styled-line.ts';
 import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {ScreenContext} from './environment.ts';
 import type {Intent} from './intent.ts';
@@ -11,7 +11,6 @@ import {
 	countFittingLines,
 	countFittingLinesBefore,
 	getMaxScrollTop,
-	getSplitPaneWidth,
 	getTextViewport,
 	type TextPane,
 	type Viewport,
@@ -19,7 +18,7 @@ import {
 
 export const emptyPane: TextPane = {
 	lines: [],
-	beside: null,
+	diffs: [],
 	cursor: null,
 	top: 0,
 	left: 0,
@@ -31,28 +30,36 @@ export const emptyPane: TextPane = {
 
 const horizontalScrollColumns = 8;
 
-const findMatchingLines = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string): number[] => {
+const findMatchingLines = ({lines}: Pick<TextPane, 'lines'>, query: string): number[] => {
 	const lowercaseQuery = query.toLowerCase();
-	const containsQuery = (line: string | undefined): boolean => line?.toLowerCase().includes(lowercaseQuery) ?? false;
-	return lowercaseQuery === ''
+	return query === ''
 		? []
-		: lines.flatMap((line, index) => (containsQuery(line) || containsQuery(beside?.[index]) ? [index] : []));
+		: lines.flatMap((line, index) => (line.toLowerCase().includes(lowercaseQuery) ? [index] : []));
 };
 
-type PaneContentOptions = {readonly keep?: boolean; readonly beside?: readonly string[] | null};
+/** The part of a line that a model needs in order to draw it with `renderDiffRows`. */
+export type DiffRow = {readonly text: string; readonly tone: Tone; readonly diff: StyledLine['diff']};
+
+export const toDiffRow = ({text, role, diff}: StyledLine): DiffRow => ({
+	text: diff === undefined ? text : '',
+	tone: diffLineTones[role],
+	diff,
+});
+
+type PaneContentOptions = {readonly keep?: boolean; readonly diffs?: TextPane['diffs']};
 
 /** Replaces the content and preserves the wrap setting and search query. `keep` also preserves the scroll position. */
 export const setPaneLines = (
 	pane: TextPane,
 	lines: readonly string[],
-	{keep = false, beside = null}: PaneContentOptions = {},
+	{keep = false, diffs = []}: PaneContentOptions = {},
 ): TextPane => {
-	const matches = findMatchingLines({lines, beside}, pane.query);
+	const matches = findMatchingLines({lines}, pane.query);
 	const last = Math.max(lines.length - 1, 0);
 	return {
 		...pane,
 		lines,
-		beside,
+		diffs,
 		matches,
 		match: keep && pane.match !== null && pane.match < matches.length ? pane.match : null,
 		top: keep ? Math.min(pane.top, last) : 0,
@@ -60,6 +67,18 @@ export const setPaneLines = (
 		cursor: pane.cursor === null ? null : keep ? Math.min(pane.cursor, last) : 0,
 	};
 };
+
+/** Like `setPaneLines`, for lines that may hold changes. */
+export const setPaneDiff = (
+	pane: TextPane,
+	lines: ReadonlyArray<Pick<StyledLine, 'text' | 'diff'>>,
+	keep: boolean,
+): TextPane =>
+	setPaneLines(
+		pane,
+		lines.map(({text}) => text),
+		{keep, diffs: lines.map(({diff}) => diff)},
+	);
 
 export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane =>
 	setPaneLines(pane, text.trimEnd().split('\n'), {keep});
@@ -81,7 +100,7 @@ const movePaneCursor = (pane: TextPane, lines: number, viewport: Viewport): Text
 	const target = Math.max(0, Math.min((pane.cursor ?? 0) + lines, pane.lines.length - 1));
 	const step = Math.sign(lines);
 	let cursor = target;
-	while (pane.lines[cursor] === '' && pane.beside === null) {
+	while (pane.lines[cursor] === '') {
 		cursor += step;
 	}
 
@@ -183,8 +202,7 @@ export type PaneModel = {
 	/** Whether to highlight the lines that have no tone of their own. */
 	readonly isYaml?: boolean;
 	readonly lines: readonly string[];
-	/** The right-hand lines and the width of each side in a split view; otherwise null. */
-	readonly beside: {readonly lines: readonly string[]; readonly columns: number} | null;
+	readonly diffs: TextPane['diffs'];
 	/** The index of the cursor among the visible lines, or null if the pane has no cursor. */
 	readonly cursorAt: number | null;
 	/** The index of the first visible line in the full text. */
@@ -216,10 +234,7 @@ export const selectPane = (pane: TextPane, viewport: Viewport): PaneModel => {
 	const line = pane.match === null ? null : (pane.matches[pane.match] ?? null);
 	return {
 		lines: pane.lines.slice(top, top + viewport.height),
-		beside:
-			pane.beside === null
-				? null
-				: {lines: pane.beside.slice(top, top + viewport.height), columns: getSplitPaneWidth(viewport.columns)},
+		diffs: pane.diffs.slice(top, top + viewport.height),
 		cursorAt: pane.cursor === null ? null : pane.cursor - top,
 		top,
 		left: pane.left,
@@ -316,14 +331,13 @@ export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 	}
 };
 
-/** The two sides of a diff avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 export const diffLineTones: Readonly<Record<LineStyle, Tone>> = {
 	good: 'fine',
 	attention: 'attention',
 	bad: 'bad',
 	quiet: 'quiet',
 	strong: 'strong',
-	before: 'progress',
-	after: 'attention',
+	before: 'removed',
+	after: 'added',
 	plain: 'plain',
 };

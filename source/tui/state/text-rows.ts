@@ -1,11 +1,13 @@
+import {countDiffRows} from '../../shared/diff/layout.ts';
+import type {LineDiff} from '../../shared/styled-line.ts';
 import {getDisplayWidth} from '../../shared/text-layout.ts';
 import type {ScreenContext} from './environment.ts';
 
 /** The content, scroll position and search state of a scrollable text pane. */
 export type TextPane = {
 	readonly lines: readonly string[];
-	/** The right-hand lines of a split view, one for each entry of `lines`; otherwise null. */
-	readonly beside: readonly string[] | null;
+	/** The changes that some of the lines stand for, by index. Such lines always wrap. */
+	readonly diffs: ReadonlyArray<LineDiff | undefined>;
 	/** The selected line. If null, the pane has no cursor and navigation keys scroll the text. */
 	readonly cursor: number | null;
 	readonly top: number;
@@ -29,26 +31,17 @@ export const getTextViewport = ({height, size}: Pick<ScreenContext, 'height' | '
 /** The number of columns that word wrapping may leave unused at the end of a row. */
 const wrapSlackColumns = 8;
 
-const splitDividerColumns = 3;
-
-export const getSplitPaneWidth = (columns: number): number => Math.floor((columns - splitDividerColumns) / 2);
-
 const estimateWrappedRows = (text: string, columns: number): number =>
 	Math.max(Math.ceil(getDisplayWidth(text) / Math.max(columns - wrapSlackColumns, 1)), 1);
 
 /** Errs on the high side, because the view wraps text after redaction and the exact height is unknown here. */
-const estimateLineHeight = ({wrap, lines, beside}: TextPane, index: number, columns: number): number => {
-	if (!wrap) {
-		return 1;
+const estimateLineHeight = ({wrap, lines, diffs}: TextPane, index: number, columns: number): number => {
+	const diff = diffs[index];
+	if (diff !== undefined) {
+		return countDiffRows(diff, columns);
 	}
 
-	const text = lines[index] ?? '';
-	return beside === null
-		? estimateWrappedRows(text, columns)
-		: Math.max(
-				estimateWrappedRows(text, getSplitPaneWidth(columns)),
-				estimateWrappedRows(beside[index] ?? '', getSplitPaneWidth(columns)),
-			);
+	return wrap ? estimateWrappedRows(lines[index] ?? '', columns) : 1;
 };
 
 /** Counts the lines that fit in the viewport starting at `from`. Returns at least 1. */

@@ -1,13 +1,14 @@
 /** The behavior shared by screens that load one text and show it in a pane. */
+import type {StyledLine} from '../../shared/styled-line.ts';
 import type {EffectRequest} from './effect.ts';
 import type {ScreenContext} from './environment.ts';
 import {applyEffectReport, type LoadState} from './loading.ts';
 import type {TonedText} from './model.ts';
 import {isReloadEvent, nextState, type ScreenEvent, type ScreenUpdate} from './screen.ts';
-import {handleTextScreenCommand, searchPane, selectPane, setPaneLines, type TextModel} from './text-pane.ts';
+import {handleTextScreenCommand, searchPane, selectPane, setPaneDiff, type TextModel} from './text-pane.ts';
 import {getTextViewport, type TextPane} from './text-rows.ts';
 
-type TextScreenLine = TonedText & {readonly change?: boolean};
+type TextScreenLine = TonedText & Partial<Pick<StyledLine, 'change' | 'diff'>>;
 
 export type TextScreenState<Value, Line = TextScreenLine> = {
 	readonly text: LoadState<Value>;
@@ -18,11 +19,7 @@ export type TextScreenState<Value, Line = TextScreenLine> = {
 export const withLines = <State extends TextScreenState<unknown>>(state: State, lines: State['lines']): State => ({
 	...state,
 	lines,
-	pane: setPaneLines(
-		state.pane,
-		lines.map(({text}) => text),
-		{keep: true},
-	),
+	pane: setPaneDiff(state.pane, lines, true),
 });
 
 /** `request` is the screen's only effect, and `layout` turns each value that it loads into lines. */

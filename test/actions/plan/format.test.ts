@@ -16,12 +16,7 @@ const change = {path: 'manifest', from: secret('v1beta1'), to: secret('v1')};
 describe('formatting a manifest change', () => {
 	it('shows a line diff with Secret data redacted', () => {
 		const lines = formatManifestChange(change, redactor)!.map(({text}) => text);
-		expect(lines.slice(0, 4)).toEqual([
-			'manifest:',
-			'old line 1, new line 1',
-			'- apiVersion: v1beta1',
-			'+ apiVersion: v1',
-		]);
+		expect(lines.slice(0, 2)).toEqual(['    manifest:', '- apiVersion: v1beta1\n+ apiVersion: v1']);
 		expect(lines.join('\n')).not.toContain('aHVudGVyMg');
 		expect(formatManifestChange({...change, path: 'hooks.3.manifest'}, redactor)).not.toBeNull();
 		expect(JSON.stringify(redactPlannedChange(change, redactor))).not.toContain('aHVudGVyMg');
@@ -43,7 +38,7 @@ describe('formatting a manifest change', () => {
 			formatManifestChange({path: 'manifest', from: text('a'), to: text('b')}, redactor)!.map(
 				({text: line}) => line,
 			),
-		).toEqual(['manifest: 1500 lines before, 1500 lines after, too different to show line by line']);
+		).toEqual(['    manifest:', '    too many changes to show: 1500 lines before, 1500 lines after']);
 	});
 
 	it('returns no diff for other fields or a new manifest', () => {

@@ -30,7 +30,7 @@ describe('adopt', () => {
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Adopt resources: GO']);
 		expect(stdout).toContain(
-			'  patch ConfigMap/shop/free (it has no owner)\n    + metadata.labels["app.kubernetes.io/managed-by"]: Helm\n',
+			'  patch ConfigMap/shop/free (it has no owner)\n  + metadata.labels["app.kubernetes.io/managed-by"]: Helm\n',
 		);
 		expect(stdout).toContain(
 			'     patch ConfigMap/shop/free\n       metadata.labels["app.kubernetes.io/managed-by"]: null to "Helm"\n',

@@ -303,14 +303,12 @@ describe('text output', () => {
 			'--from',
 			path.join(scenarios, 'image-changed-helm4'),
 		]);
-		expect(stdout.split('\n').slice(0, 12)).toEqual([
-			'payments/api, revision 1 (-) vs. revision 2 (+)',
-			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
+		expect(stdout.split('\n').slice(0, 10)).toEqual([
+			'payments/api, revision 1 → 2',
+			'4 resources: 1 changed, 3 unchanged; 2 values changed',
 			'',
-			'Images',
-			`    Deployment.apps/payments/api ${imagePath}`,
-			'  - registry.example.test/web:1.8.0',
-			'  + registry.example.test/web:gone',
+			'Images    registry.example.test/web:1.8.0 → registry.example.test/web:gone',
+			'Restarts  Deployment/api',
 			'',
 			'User-supplied values',
 			'  + fate: pull',
@@ -330,11 +328,10 @@ describe('text output', () => {
 		expect(stdout).toContain(
 			[
 				'    data["app.conf"]:',
-				'      old line 12, new line 12',
-				...[12, 13, 14].map(number => `      line ${number}`),
-				'  -   line 15',
-				'  +     line  fifteen',
-				...[16, 17, 18].map(number => `      line ${number}`),
+				...[12, 13, 14].map(number => `    ${number} │ line ${number}`),
+				'  - 15 │ line 15',
+				'  + 15 │   line  fifteen',
+				...[16, 17, 18].map(number => `    ${number} │ line ${number}`),
 				'',
 			].join('\n'),
 		);
@@ -356,14 +353,14 @@ describe('text output', () => {
 		const dump = writeDump('faulty.yaml', {manifest: '---\nkind: [a\n'}, {manifest: '---\nkind: [b\n'});
 		const {stdout, code} = await runCli(['diff', 'api', '--from', dump]);
 		expect(stdout).toContain(
-			'unnamed document, line 2  differs\n  The document text differs, but it cannot be parsed to compare fields.\n  parse error (before) at line 3, column 1: This document is not valid YAML',
+			'unnamed document, line 2  changed\n  The document text differs, but it cannot be parsed to compare fields.\n  parse error (before) at line 3, column 1: This document is not valid YAML',
 		);
 		expect(code).toBe(3);
 	});
 
 	it('exits 0 for identical revisions', async () => {
 		const {stdout, code} = await runCli(['diff', 'api', '--from', writeDump('same.yaml', {}, {})]);
-		expect(stdout).toBe('payments/api, revision 1 (-) vs. revision 2 (+)\n1 resource: 1 equal\n');
+		expect(stdout).toBe('payments/api, revision 1 → 2\n1 resource: 1 unchanged\n');
 		expect(code).toBe(0);
 	});
 });
@@ -429,7 +426,7 @@ describe('redaction', () => {
 		});
 		const both = writeDump('short.yaml', {config: env('hunter2')}, {config: env('hunter3')});
 		const {stdout} = await runCli(['diff', 'api', '--from', both]);
-		expect(stdout).toMatch(/- extra\[0\]\.value: ⟨#[\da-f]{4}⟩\n {2}\+ extra\[0\]\.value: ⟨#[\da-f]{4}⟩/v);
+		expect(stdout).toMatch(/extra\[0\]\.value: ⟨#[\da-f]{4}⟩ → ⟨#[\da-f]{4}⟩/v);
 		expect(stdout).not.toContain('hunter');
 	});
 });

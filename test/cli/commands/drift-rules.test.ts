@@ -100,7 +100,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 	it('show the ignored stored and live values with --all', async () => {
 		const {stdout} = await drift(scenario, deploymentRule, '--all');
 		expect(stdout).toMatch(
-			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n(?: {2}[+\-] .*\n)* {6}ignored: matches rule 1 in \S+:3: The platform team scales this\.\n/v,
+			/ {2}Ignored: matches rule 1 in \S+:3: The platform team scales this\.\n {4}spec\.replicas: 2 → 5\n/v,
 		);
 	});
 });
@@ -171,9 +171,10 @@ describe('ignoring a whole resource', () => {
 			return stdout;
 		};
 
-		expect(await text('/spec')).toContain(`${address}  ${state}\n`);
-		expect(await text('""')).not.toContain(`${address}  ${state}\n`);
-		expect(await text('""', '--all')).toContain(`${address}  ${state}\n`);
+		const heading = `${address}  ${state === 'unlisted' ? 'not in the manifest' : state}`;
+		expect(await text('/spec')).toContain(`${heading}\n`);
+		expect(await text('""')).not.toContain(heading);
+		expect(await text('""', '--all')).toContain(`${heading} (ignored)\n`);
 	});
 
 	it('exits 0 if nothing else has drifted', async () => {

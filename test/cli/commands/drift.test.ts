@@ -57,10 +57,10 @@ describe('a healthy release', () => {
 	it('counts ignored differences and lists their reasons with --all', async () => {
 		const folded = await drift('healthy-web-helm4');
 		expect(folded.stdout).toMatch(
-			/^payments\/api, live state vs\. revision 2 \(local method\)\n4 resources: 4 equal; \d+ ignored; --all shows them\n$/v,
+			/^payments\/api, revision 2 → live\nNo drift\.\n4 resources: 4 unchanged; \d+ differences ignored \(--all shows them\)\n$/v,
 		);
 		const unfolded = await drift('healthy-web-helm4', '--all');
-		expect(unfolded.stdout).toMatch(/ {6}ignored: \S/v);
+		expect(unfolded.stdout).toMatch(/ {2}Ignored: \S/v);
 		expect(unfolded.code).toBe(0);
 	});
 });
@@ -108,10 +108,9 @@ describe('a manually edited release', () => {
 	it('prints a text diff', async () => {
 		const {stdout, code} = await drift('hand-edited-helm3');
 		expect(stdout).toContain(
-			'  - spec.replicas: 2\n  + spec.replicas: 5\n      kubectl scale, field manager kubectl, Update, subresource scale\n',
+			'  Changed by kubectl scale\n    spec.replicas: 2 → 5\n    Next upgrade: reverts it. ',
 		);
-		expect(stdout).toContain('For every difference:\n  next upgrade: reverted. ');
-		expect(stdout.match(/next upgrade:/gv)).toHaveLength(1);
+		expect(stdout).toContain('Drift in 2 resources.\nThe next upgrade will revert the changes.\n');
 		expect(code).toBe(3);
 	});
 });

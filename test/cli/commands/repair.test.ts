@@ -373,7 +373,9 @@ describe('repair --fix apis', () => {
 
 	it('previews the manifest change as a line diff', async () => {
 		const {stdout} = await cli(['repair', 'web', '--fix', 'apis', '--dry-run'], createBackendWithKinds());
-		expect(stdout).toContain('\n       - apiVersion: autoscaling/v2beta2\n       + apiVersion: autoscaling/v2\n');
+		expect(stdout).toContain(
+			'\n     -  9 │ apiVersion: autoscaling/v2beta2\n     +  9 │ apiVersion: autoscaling/v2\n',
+		);
 		expect(stdout).not.toContain(String.raw`\n`);
 	});
 });

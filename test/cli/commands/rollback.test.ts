@@ -196,8 +196,7 @@ describe('--dry-run', () => {
 		});
 		expect(field!['live']).not.toBe(field!['wanted']);
 		const {stdout} = await cli(['web', '1', '--dry-run', '--full'], {backend});
-		expect(stdout).toContain('    - data.password: ');
-		expect(stdout).toContain('changed; owned by kubectl edit, 2026-11-02T03:05:00Z');
+		expect(stdout).toMatch(/ {4}data\.password: ⟨.+⟩ → ⟨.+⟩ \(set by kubectl edit\)/v);
 		expect(JSON.stringify(plan) + stdout).not.toMatch(
 			/bmV3LXBhc3N3b3Jk|b2xkLXBhc3N3b3Jk|new-password|old-password/v,
 		);

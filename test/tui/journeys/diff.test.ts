@@ -35,18 +35,18 @@ describe.each([
 		release.press('mark');
 		await release.see(
 			'revision 1 vs. 2',
-			'Revision 1 (-) vs. revision 2 (+)',
-			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
+			'Revision 1 → 2',
+			'4 resources: 1 changed, 3 unchanged; 2 values changed',
 			'▸ Images',
 			'registry.example.test/web:1.8.0 → registry.example.test/web:gone',
 			'User-supplied values',
-			'Deployment.apps/payments/api  differs',
+			'Deployment/api  changed',
 		);
 		release.press('next');
-		await release.see('▸   + fate: pull');
+		await release.see('▸   + fate:  pull');
 		release.press('filter');
 		release.type('checksum\r');
-		await release.see('match 1 of 2 for checksum');
+		await release.see('match 1 of 1 for checksum');
 		release.press('all');
 		await release.see('Computed values', 'u user values');
 		release.press('back');
@@ -66,9 +66,9 @@ describe('History tab', () => {
 
 	it('diffs against the previous revision, or reports that there is none', async () => {
 		const release = await openHistory('image-changed-helm4');
-		await release.see('d diff rev 1');
+		await release.see('⏎ diff');
 		release.press('diff');
-		await release.see('Revision 1 (-) vs. revision 2 (+)');
+		await release.see('Revision 1 → 2');
 		release.press('back');
 		await release.see('2 History');
 		release.press('down', 'diff');

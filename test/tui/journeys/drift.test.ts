@@ -23,44 +23,45 @@ describe('Drift tab', () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see(
-			'Live vs. revision 1: 3 differences, ',
-			'▲ ConfigMap/payments/api-config  differs: 1 field',
-			'✔ Service/payments/api  equal: 8 ignored',
-			'- data.mode: blue',
-			'+ data.mode: by-hand',
-			'kubectl scale, field manager kubectl',
-			'next upgrade: reverted.',
+			'Drift in 2 resources',
+			'The next upgrade will revert the changes.',
+			'▲ ConfigMap/api-config  changed',
+			'data.mode: blue → by-hand',
+			'Changed by kubectl scale',
+			'Next upgrade: reverts it.',
 		);
+		expect(await release.frame()).toMatch(/Changed by kubectl patch, \d+[mh] ago/v);
+		expect(await release.frame()).not.toContain('Service/api');
 		release.press('all');
-		await release.see('u collapse all');
+		await release.see('u hide ignored');
 		release.press('last');
-		await release.see('ignored: the API server sets this default');
+		await release.see('✔ Service/api  unchanged', 'Ignored: the API server sets this default');
 		release.press('all');
-		await release.see('u expand all');
-		await release.gone('ignored: ');
+		await release.see('u show 23 ignored');
+		await release.gone('Ignored: ');
 	});
 
 	it('jumps between differences and searches them', async () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
-		await release.see('▸ ▲ ConfigMap/payments/api-config');
+		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('next');
-		await release.see('▸   - data.mode: blue');
+		await release.see('▸     data.mode: blue');
 		release.press('next', 'next');
-		await release.see('▸   - spec.template.spec.containers[name=web].image');
+		await release.see('▸     spec.template.spec.containers[name=web].image');
 		release.press('next');
 		await release.see('No other difference below.');
 		release.press('previous');
-		await release.see('▸   - spec.replicas: 2');
+		await release.see('▸     spec.replicas: 2 → 5');
 		release.press('filter');
 		release.type('hotfix\r');
-		await release.see('match 1 of 1 for hotfix', '▸   + spec.template.spec.containers[name=web].image');
+		await release.see('match 1 of 1 for hotfix', '▸     spec.template.spec.containers[name=web].image');
 	});
 
 	it('reports no drift for a healthy release', async () => {
 		const release = await openScenarioRelease('healthy-web-helm4');
 		release.press('tab-drift');
-		await release.see('Live vs. revision 2: no drift, ', 'No drift: the live resources match the stored manifest.');
+		await release.see('No drift', 'Revision 2 → live. 4 resources: 4 unchanged.');
 	});
 
 	it('explains that drift cannot be checked without live resources', async () => {
@@ -79,26 +80,22 @@ describe.each([
 	it('expands and collapses the ignored differences of a resource', async () => {
 		const release = await openScenarioRelease('hand-edited-helm4', {size});
 		release.press('tab-drift');
-		await release.see('▸ ▲ ConfigMap/payments/api-config');
+		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('fold');
-		await release.see('Unavailable: this resource has nothing to expand.');
-		release.press('last');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z expand');
+		await release.see('Unavailable: this resource has no ignored differences.');
+		release.press('next', 'next', 'next', 'fold', 'down', 'down');
+		await release.see('Ignored: ');
 		release.press('fold');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z collapse');
-		release.press('page-down');
-		await release.see('ignored: ');
-		release.press('fold');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z expand');
-		await release.gone('        ignored: ');
+		await release.gone('Ignored: ');
+		await release.see('▸ ▲ Deployment/api');
 	});
 
 	it('opens the YAML diff of a resource and restores the cursor on return', async () => {
 		const release = await openScenarioRelease('hand-edited-helm4', {size});
 		release.press('tab-drift');
-		await release.see('▸ ▲ ConfigMap/payments/api-config');
+		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('next', 'next');
-		await release.see('▸   - spec.replicas: 2');
+		await release.see('▸     spec.replicas: 2 → 5');
 		release.press('yaml');
 		await release.see(
 			'Deployment.apps/payments/api: 2 fields differ',
@@ -106,7 +103,7 @@ describe.each([
 			'>     app.kubernetes.io/managed-by: Helm',
 		);
 		release.press('next');
-		await release.see('▸ -   replicas: 2', '+   replicas: 5');
+		await release.see('▸   -   replicas: 2', '+   replicas: 5');
 		release.press('next');
 		await release.see('image: registry.example.test/web:1.8.0', 'image: registry.example.test/web:hotfix');
 		release.press('next');
@@ -116,7 +113,7 @@ describe.each([
 		await release.see('match 1 of 1 for strategy');
 		expect(await release.frame()).not.toContain('manager: ');
 		release.press('back');
-		await release.see('4 Drift', '▸   - spec.replicas: 2');
+		await release.see('4 Drift', '▸     spec.replicas: 2 → 5');
 		release.press('open');
 		await release.see('Deployment.apps/payments/api: 2 fields differ');
 	});
@@ -124,23 +121,22 @@ describe.each([
 
 describe('resource YAML diff', () => {
 	it('switches from side-by-side to unified on resize and keeps the cursor', async () => {
-		const release = await openScenarioRelease('hand-edited-helm4', {size: {columns: 120, rows: 30}});
+		const release = await openScenarioRelease('hand-edited-helm4', {size: {columns: 130, rows: 30}});
 		release.press('tab-drift');
-		await release.see('▸ ▲ ConfigMap/payments/api-config');
+		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('yaml');
-		await release.see('revision 1: - differs, < ignored', 'live, without managedFields');
+		await release.see('Drift: - revision 1, + live');
 		release.press('next');
-		await release.see('▸ -   mode: blue', '│ +   mode: by-hand');
+		await release.see('▸   -   mode: blue');
+		expect(await release.frame()).toMatch(/mode: blue +\+ {3}mode: by-hand/v);
 		release.resize({columns: 80, rows: 24});
-		await release.see('▸ -   mode: blue');
-		expect(await release.frame()).not.toContain('│');
-		await release.see('  +   mode: by-hand', 'Drift: - revision 1, + live');
+		await release.see('▸   -   mode: blue', '\n    +   mode: by-hand');
 	});
 
 	it('shows a legend and markers that work without color', async () => {
 		const release = await openScenarioRelease('hand-edited-helm4');
 		release.press('tab-drift');
-		await release.see('▸ ▲ ConfigMap/payments/api-config');
+		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('yaml');
 		await release.see(
 			'Drift: - revision 1, + live',

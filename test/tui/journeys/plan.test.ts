@@ -167,9 +167,8 @@ describe('blocked rollback plan', () => {
 			'deleted  ConfigMap/shop/new',
 			'created  ConfigMap/shop/gone',
 			'changed  Deployment.apps/shop/web',
-			'- spec.replicas: 6',
-			'+ spec.replicas: 2',
-			'owned by a HorizontalPodAutoscaler',
+			'spec.replicas: 6 → 2',
+			'set by a HorizontalPodAutoscaler',
 		);
 		ui.press('last');
 		await ui.see('Helm uses client-side apply');
@@ -202,7 +201,7 @@ describe('blocked rollback plan', () => {
 		ui.press('force');
 		await ui.see('GO', 'roll back to revision 1 (forced)', '--force-conflicts', '1 field conflict forced');
 		ui.press('fold');
-		await ui.see('changed by force; owned by kubectl set');
+		await ui.see('taken by force from kubectl set');
 		ui.press('last');
 		await ui.see('--force-conflicts takes ownership of 1 field');
 		// The toggle is reversible, because nothing has run yet.

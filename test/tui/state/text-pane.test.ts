@@ -1,10 +1,12 @@
 import {describe, expect, it} from 'vitest';
+import {createTextDiffLine} from '../../../source/shared/diff/text.ts';
 import {
 	emptyPane,
 	handlePaneCommand,
 	revealNextLine,
 	searchPane,
 	selectPane,
+	setPaneDiff,
 	setPaneLines,
 	setPaneText,
 } from '../../../source/tui/state/text-pane.ts';
@@ -129,12 +131,19 @@ describe('text pane with a cursor', () => {
 		});
 	});
 
-	it('searches and measures both columns of a side-by-side view', () => {
-		const beside = lines.map((_, index) => (index === 7 ? 'other words '.repeat(8) : ''));
-		const two = setPaneLines({...emptyPane, cursor: 0, wrap: true}, lines, {beside});
-		expect(searchPane(two, 'OTHER', {height: 30, columns: 83}).cursor).toBe(7);
-		// Seven lines precede the long line, which wraps to three rows.
-		expect(selectPane(two, {height: 9, columns: 83})).toMatchObject({where: '1 to 7 of 30', beside: {columns: 40}});
-		expect(selectPane(two, {height: 10, columns: 83}).where).toBe('1 to 8 of 30');
+	it('counts both sides of a changed line, unless they are side by side', () => {
+		const change = createTextDiffLine({
+			before: 'old',
+			after: 'other',
+			isChanged: true,
+			isIgnored: false,
+			beforeNumber: 1,
+			afterNumber: 1,
+			numberWidth: 1,
+		});
+		const changed = setPaneDiff({...emptyPane, cursor: 0}, lines.map(text => ({text})).with(7, change), false);
+		expect(searchPane(changed, 'OTHER', {height: 30, columns: 80}).cursor).toBe(7);
+		expect(selectPane(changed, {height: 8, columns: 80}).where).toBe('1 to 7 of 30');
+		expect(selectPane(changed, {height: 8, columns: 160}).where).toBe('1 to 8 of 30');
 	});
 });

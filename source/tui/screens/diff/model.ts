@@ -34,7 +34,7 @@ type DiffState = TextScreenState<DiffText> & {
 };
 
 const layoutDiff = (state: DiffState): DiffState => {
-	const lines = state.text.value!.lines.map(({text, role, change}) => ({text, change, tone: diffLineTones[role]}));
+	const lines = state.text.value!.lines.map(line => ({...line, tone: diffLineTones[line.role]}));
 	const text = `No differences in chart, ${state.computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`;
 	return withLines(state, lines.length > 0 ? lines : [{text, tone: 'fine', change: false}]);
 };
@@ -85,12 +85,7 @@ const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
 		return {kind: 'diff', body: notice};
 	}
 
-	const body = selectTextScreen(
-		state,
-		context,
-		`Revision ${before} (-) vs. revision ${after} (+)`,
-		text.value.summary,
-	);
+	const body = selectTextScreen(state, context, `Revision ${before} → ${after}`, text.value.summary);
 	return {kind: 'diff', body: text.busy ? {...body, where: notice.title} : body};
 };
 

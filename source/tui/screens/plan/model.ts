@@ -7,14 +7,12 @@ import {getAction} from '../../../actions/registry.ts';
 import {isWatching} from '../../../actions/view/progress.ts';
 import type {PlanRow} from '../../../actions/view/rows.ts';
 import {isGroupPlan, listForcedFields, type PlanSummary} from '../../../actions/view/summary.ts';
-import {shortenAddress} from '../../../diff/condense.ts';
 import {formatCount, formatSafeCount} from '../../../shared/format.ts';
-import type {LineStyle} from '../../../shared/styled-line.ts';
 import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {withTone, type Glyph, type Tone} from '../../state/model.ts';
+import {withTone, type Glyph} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import {createNotice, diffLineTones, type NoticeModel} from '../../state/text-pane.ts';
+import {createNotice, diffLineTones, toDiffRow, type DiffRow, type NoticeModel} from '../../state/text-pane.ts';
 import {selectRun, type RunModel} from './progress.ts';
 import {
 	findBlockerToAcknowledge,
@@ -112,11 +110,9 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 	];
 }
 
-export type RowModel = {
+export type RowModel = DiffRow & {
 	readonly kind: PlanRow['section'];
-	readonly tone: Tone;
 	readonly cells: readonly string[];
-	readonly text: string;
 	readonly isNested: boolean;
 	readonly command: string | null;
 };
@@ -145,8 +141,6 @@ const changeLabels: Readonly<Record<string, string>> = {
 	keep: 'kept',
 };
 
-const fieldTones: Readonly<Record<LineStyle, Tone>> = {...diffLineTones, after: 'accent'};
-
 function toRowModel({
 	section,
 	cells = [],
@@ -154,19 +148,24 @@ function toRowModel({
 	style = 'plain',
 	isNested = false,
 	command,
-	fields,
+	line,
 	blocker,
 }: PlanRow): RowModel {
-	const row = {kind: section, tone: fieldTones[style], cells, text, isNested, command: command ?? null};
-	const [change = '', address] = cells;
-	if (section === 'resources' && address !== undefined) {
-		const [first = text, ...others] = fields ?? [];
-		return {
-			...row,
-			cells: [changeLabels[change] ?? change, fields === undefined ? address : shortenAddress(address)],
-			// The details pane has the container's name.
-			text: `${first.replace(/^containers\[.*?\]\./u, '')}${others.length === 0 ? '' : `, ${others.length} more`}`,
-		};
+	const row = {
+		kind: section,
+		tone: diffLineTones[style],
+		cells,
+		text,
+		diff: undefined,
+		isNested,
+		command: command ?? null,
+	};
+	if (line !== undefined) {
+		return {...row, ...toDiffRow(line)};
+	}
+
+	if (section === 'resources' && cells.length > 0) {
+		return {...row, cells: cells.with(0, changeLabels[cells[0]!] ?? cells[0]!)};
 	}
 
 	if (section === 'settings') {

@@ -111,8 +111,8 @@ function askToStop(state: FlowState): FlowUpdate {
 function toggleExpanded(state: FlowState): FlowUpdate {
 	const toggled = {...state, expanded: !state.expanded};
 	const above = getPlanRows(state).slice(0, state.cursor + 1);
-	const address = above.findLast(({section, cells}) => section === 'resources' && cells !== undefined)?.cells?.[1];
-	const cursor = getPlanRows(toggled).findIndex(({cells}) => cells?.[1] === address);
+	const address = above.findLast(row => row.address !== undefined)?.address;
+	const cursor = getPlanRows(toggled).findIndex(row => row.address === address);
 	return nextState({...toggled, cursor: Math.max(cursor, 0)});
 }
 

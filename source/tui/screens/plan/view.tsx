@@ -2,6 +2,7 @@ import type {ReactElement} from 'react';
 import {overviewLabelWidth} from '../../../diff/condense.ts';
 import {safeLiteral, safeText, type SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
+import {renderDiffRow} from '../../components/diff.ts';
 import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
 import {
 	blankLine,
@@ -26,7 +27,9 @@ type Row = SafeModel<RowModel>;
 type Layout = {readonly columns: number; readonly height: number; readonly glyphs: Glyphs};
 
 const headings: Readonly<Partial<Record<Row['kind'], SafeText>>> = {
+	values: safeLiteral('Values'),
 	resources: safeLiteral('Changes'),
+	hooks: safeLiteral('Hook changes'),
 	steps: safeLiteral('Steps'),
 	notes: safeLiteral('Notes'),
 	prunes: safeLiteral('Release records to delete'),
@@ -47,9 +50,15 @@ function measureCells(rows: readonly Row[], columns: number): readonly number[] 
 	return widths;
 }
 
-/** Changed fields are truncated, because the details pane repeats them. Other text is wrapped. */
 function renderRow(row: Row, widths: readonly number[], selected: boolean, {columns, glyphs}: Layout): LineSpec[] {
 	const {kind, tone, cells, text, isNested, command} = row;
+	if (isNested && kind !== 'blockers' && kind !== 'overview') {
+		return renderDiffRow(row, columns - 4).map((pieces, index) => ({
+			pieces: [...renderCursor(selected && index === 0, glyphs), ...pieces],
+			selected: index === 0 ? selected : undefined,
+		}));
+	}
+
 	const tonedCell = kind === 'releases' ? cells.length - 1 : 0;
 	const lead = [
 		gap(isNested ? 2 : 0),
@@ -59,15 +68,14 @@ function renderRow(row: Row, widths: readonly number[], selected: boolean, {colu
 			gap(1),
 		]),
 	];
-	const isDiff = isNested && (kind === 'resources' || kind === 'steps');
 	const isAside = cells.length > 1;
-	const parts = isDiff || isAside ? [text] : wrapText(text, Math.max(columns - measurePieces(lead) - 3, 16));
+	const parts = isAside ? [text] : wrapText(text, Math.max(columns - measurePieces(lead) - 3, 16));
 	return [
 		...parts.map((part, index) => ({
 			pieces: [
 				...renderCursor(selected && index === 0, glyphs),
 				...(index === 0 ? lead : [gap(measurePieces(lead))]),
-				piece(part, isDiff ? tone : isAside ? 'quiet' : 'plain'),
+				piece(part, isAside ? 'quiet' : 'plain'),
 			],
 			selected,
 		})),

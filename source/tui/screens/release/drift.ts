@@ -1,141 +1,79 @@
-import {formatDriftCounts} from '../../../drift/format.ts';
-import type {LineStyle, StyledLine} from '../../../shared/styled-line.ts';
-import type {KeyCommand} from '../../keys/table.ts';
-import type {DriftText, EffectEvent, IndexedResourceBlock} from '../../state/effect.ts';
-import type {ScreenContext} from '../../state/environment.ts';
+import {shortenAddress} from '../../../diff/condense.ts';
+import type {DriftSection, DriftText} from '../../../drift/format.ts';
+import {createStyledLine, joinLineBlocks, type LineStyle} from '../../../shared/styled-line.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import {bind, type Binding, type KeyCommand} from '../../keys/table.ts';
+import type {EffectEvent} from '../../state/effect.ts';
+import {getServerAgeSeconds, type ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
 import {
+	bindPaneKeys,
 	createNotice,
 	diffLineTones,
 	handlePaneCommand,
 	jumpToChange,
 	revealLine,
 	selectPane,
-	setPaneLines,
+	setPaneDiff,
 	type NoticeModel,
 	type TextModel,
 } from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
-import {
-	getSelectedRevision,
-	type DriftTabName,
-	type ReleaseState,
-	type ResourceBlockLine,
-	type ResourceListState,
-} from './state.ts';
-
-const resourceStatusMarkers: Readonly<Partial<Record<LineStyle, string>>> = {good: '✔', attention: '▲', bad: '✖'};
-
-const emptyDriftMessages: Readonly<Record<DriftTabName, string>> = {
-	drift: 'No drift: the live resources match the stored manifest.',
-	live: 'The stored manifest has no resources.',
-};
-
-export const isBlockExpanded = (
-	{all, toggled: turned}: Pick<ResourceListState, 'all' | 'toggled'>,
-	{address}: IndexedResourceBlock,
-): boolean => all !== turned.includes(address);
-
-const formatBlockHeading = ({address, label, counts, role, change}: IndexedResourceBlock): StyledLine => ({
-	text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${label}${counts === '' ? '' : `: ${counts}`}`,
-	role,
-	change,
-});
-
-const flattenResourceBlocks = (
-	blocks: readonly IndexedResourceBlock[],
-	view: ResourceListState,
-): readonly ResourceBlockLine[] => {
-	let wasMultiline = false;
-	return blocks.flatMap((block, index) => {
-		// Jumping to the next difference skips ignored differences.
-		const hidden = isBlockExpanded(view, block) ? block.hidden.map(line => ({...line, change: false})) : [];
-		const bodyLines = [...block.body, ...hidden];
-		// Only multi-line resources are separated by blank lines.
-		const needsSeparator = index > 0 && (wasMultiline || bodyLines.length > 0);
-		wasMultiline = bodyLines.length > 0;
-		return [
-			...(needsSeparator ? [{text: '', role: 'plain', change: false, block: null} as const] : []),
-			...[formatBlockHeading(block), ...bodyLines].map(line => ({...line, block: index})),
-		];
-	});
-};
-
-export const getResourceBlocks = ({comparison}: ReleaseState, tab: DriftTabName): readonly IndexedResourceBlock[] =>
-	comparison.text.value?.[tab] ?? [];
-
-/**
- * Builds the lines of the Drift or Live tab: resources, unused ignore rules and read errors, plus a message if there is
- * nothing to report.
- */
-const buildDriftTabLines = (
-	value: DriftText,
-	tab: DriftTabName,
-	view: ResourceListState,
-): readonly ResourceBlockLine[] => {
-	const toStandaloneLine = (line: StyledLine): ResourceBlockLine => ({...line, block: null});
-	const {
-		summary: {differs, missing, foreign, unlisted, unknown},
-	} = value;
-	const isInSync =
-		tab === 'drift' && value.readErrors.length === 0 && differs + missing + foreign + unlisted + unknown === 0;
-	const noticeLines =
-		isInSync || value[tab].length === 0
-			? [{text: emptyDriftMessages[tab], role: 'good', change: false} as const]
-			: [];
-	const parts = [
-		noticeLines.map(line => toStandaloneLine(line)),
-		(tab === 'drift' ? value.outcomes : []).map(line => toStandaloneLine(line)),
-		flattenResourceBlocks(value[tab], view),
-		(tab === 'drift' ? value.rules : []).map(line => toStandaloneLine(line)),
-		value.readErrors.map(line => toStandaloneLine(line)),
-	].filter(lines => lines.length > 0);
-	return parts.flatMap((lines, index) =>
-		index === 0 ? lines : [toStandaloneLine({text: '', role: 'plain', change: false}), ...lines],
-	);
-};
-
-export const getSelectedBlock = (state: ReleaseState, tab: DriftTabName): IndexedResourceBlock | null => {
-	const {
-		pane: {cursor},
-		lines,
-	} = state.comparison[tab];
-	const blockIndex = lines[cursor ?? 0]?.block ?? null;
-	return blockIndex === null ? null : (getResourceBlocks(state, tab)[blockIndex] ?? null);
-};
+import type {DriftState, DriftTabLine} from './drift-state.ts';
+import {getSelectedRevision, type ReleaseState} from './state.ts';
 
 type DriftUpdate = ScreenUpdate<ReleaseState>;
 
-const setDriftView = (state: ReleaseState, tab: DriftTabName, view: ResourceListState): ReleaseState => ({
-	...state,
-	comparison: {...state.comparison, [tab]: view},
-});
+const statusMarkers: Readonly<Partial<Record<LineStyle, string>>> = {good: '✔', attention: '▲', bad: '✖'};
 
-/** Rebuilds the lines of a tab. `keep` preserves the scroll position. */
-const rebuildDriftLines = (
-	state: ReleaseState,
-	tab: DriftTabName,
-	view: ResourceListState,
-	keep: boolean,
-): ReleaseState => {
-	const {value} = state.comparison.text;
-	if (value === null) {
-		return state;
-	}
+const isExpanded = ({all, toggled}: DriftState, {object}: DriftSection): boolean =>
+	all !== toggled.includes(object.address);
 
-	const lines = buildDriftTabLines(value, tab, view);
-	const pane = setPaneLines(
-		view.pane,
-		lines.map(({text}) => text),
-		{keep},
+function listSectionLines(section: DriftSection, state: DriftState): readonly DriftTabLine[] {
+	const {object, label, role, body, hidden} = section;
+	const heading = createStyledLine(
+		`${statusMarkers[role] ?? '◆'} ${shortenAddress(object.address)}  ${label}`,
+		role,
+		section.isNotable && !body.some(({change}) => change),
 	);
-	const firstResource = Math.max(
-		lines.findIndex(({block}) => block !== null),
-		0,
+	// Jumping to the next difference skips the ignored ones.
+	const ignored = isExpanded(state, section) ? hidden.map(line => ({...line, change: false})) : [];
+	return [heading, ...body, ...ignored].map(line => ({...line, address: object.address}));
+}
+
+const listLines = ({outlook, sections, footer}: DriftText, state: DriftState): readonly DriftTabLine[] =>
+	joinLineBlocks([
+		outlook,
+		...sections.filter(({isNotable}) => isNotable || state.all).map(section => listSectionLines(section, state)),
+		footer,
+	]);
+
+export function getSelectedSection({comparison: {text, lines, pane}}: ReleaseState): DriftSection | undefined {
+	const address = lines[pane.cursor ?? 0]?.address;
+	return text.value?.sections.find(({object}) => object.address === address);
+}
+
+/** Lists the lines again. The cursor stays on its line, or else on its resource, or else moves to the first one. */
+function rebuild(state: ReleaseState, changes: Partial<DriftState>, context: ScreenContext): ReleaseState {
+	const comparison = {...state.comparison, ...changes};
+	const lines = comparison.text.value === null ? [] : listLines(comparison.text.value, comparison);
+	const cursor = comparison.pane.cursor ?? 0;
+	const selected = comparison.lines[cursor];
+	const isSame = (line: DriftTabLine | undefined): boolean =>
+		line?.address === selected?.address && line?.text === selected?.text;
+	const candidates = [
+		isSame(lines[cursor]) ? cursor : lines.findIndex(line => isSame(line)),
+		lines.findIndex(({address}) => address !== undefined && address === selected?.address),
+		lines.findIndex(({address}) => address !== undefined),
+	];
+	const pane = revealLine(
+		setPaneDiff(comparison.pane, lines, true),
+		candidates.find(index => index !== -1) ?? 0,
+		getTextViewport(context),
 	);
-	return setDriftView(state, tab, {...view, lines, pane: keep ? pane : {...pane, cursor: firstResource}});
-};
+	return {...state, comparison: {...comparison, lines, pane}};
+}
 
 /**
  * Starts a drift check if the release, revision or method changed, or if `force` is set. When the latest revision is selected,
@@ -160,88 +98,63 @@ export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdat
 	]);
 };
 
-/** Keeps the cursor on the same line of the same resource, or moves it to the heading if that line is gone. */
-const restoreCursor = (
-	before: ReleaseState,
-	after: ReleaseState,
-	tab: DriftTabName,
-	context: ScreenContext,
-): ReleaseState => {
-	const {pane, lines} = before.comparison[tab];
-	const cursor = pane.cursor ?? 0;
-	const view = after.comparison[tab];
-	const address = getSelectedBlock(before, tab)?.address;
-	const block = getResourceBlocks(after, tab).findIndex(candidate => candidate.address === address);
-	const indexes = view.lines.flatMap((line, index) => (line.block === block ? [index] : []));
-	const sameText = indexes.filter(index => view.lines[index]!.text === lines[cursor]?.text);
-	const isUnmoved = sameText.includes(cursor) || (indexes.includes(cursor) && view.lines.length === lines.length);
-	const line = isUnmoved ? cursor : (sameText[0] ?? indexes[0] ?? cursor);
-	return setDriftView(after, tab, {...view, pane: revealLine(view.pane, line, getTextViewport(context))});
-};
+export function getDriftBindings(state: ReleaseState): readonly Binding[] {
+	const {server, all, pane, text} = state.comparison;
+	const section = getSelectedSection(state);
+	const noSelection = section === undefined ? 'no resource is selected' : null;
+	const harmless = text.value?.harmless ?? 0;
+	return [
+		bind('next', {hint: (text.value?.outlook.length ?? 0) > 0 && 'next', label: 'next difference'}),
+		bind('previous', {label: 'previous difference'}),
+		bind('yaml', {hint: true, unavailable: noSelection}),
+		bind('all', {
+			hint: all ? 'hide ignored' : `show ${harmless} ignored`,
+			label: `${all ? 'hide' : 'show'} ignored differences, such as API defaults`,
+			unavailable: harmless === 0 ? 'no differences were ignored' : null,
+		}),
+		bind('fold', {
+			label: 'show or hide the ignored differences of this resource',
+			unavailable:
+				noSelection ?? (section?.hidden.length === 0 ? 'this resource has no ignored differences' : null),
+		}),
+		bind('open', {label: 'open the resource YAML', unavailable: noSelection}),
+		...bindPaneKeys(pane).map(binding => (binding.verb === 'wrap' ? {...binding, hint: null} : binding)),
+		bind('server', {
+			hint: server && 'compare locally',
+			label: server ? 'compare locally' : 'compare using a server-side dry run',
+		}),
+	];
+}
 
-const applyExpansion = (
-	state: ReleaseState,
-	tab: DriftTabName,
-	view: ResourceListState,
-	context: ScreenContext,
-): ReleaseState => restoreCursor(state, rebuildDriftLines(state, tab, view, true), tab, context);
-
-const toggleSelectedBlock = (state: ReleaseState, tab: DriftTabName, context: ScreenContext): ReleaseState => {
-	const view = state.comparison[tab];
-	const address = getSelectedBlock(state, tab)?.address ?? null;
-	const toggled = view.toggled.filter(other => other !== address);
-	return address === null
-		? state
-		: applyExpansion(
-				state,
-				tab,
-				{...view, toggled: toggled.length < view.toggled.length ? toggled : [...toggled, address]},
-				context,
-			);
-};
-
-const openSelectedResource = (state: ReleaseState, tab: DriftTabName): DriftUpdate => {
-	const {value} = state.comparison.text;
-	const object = value?.objects[getSelectedBlock(state, tab)?.object ?? -1];
-	return value === null || object === undefined
-		? nextState(state)
-		: withIntents(state, {kind: 'open-object', release: state.release, revision: value.release.revision, object});
-};
-
-/** Returns null if the Drift and Live tabs do not handle the command. */
-export const handleDriftCommand = (
-	state: ReleaseState,
-	tab: DriftTabName,
-	verb: KeyCommand,
-	context: ScreenContext,
-): DriftUpdate | null => {
+/** Returns null if the Drift tab does not handle the command. */
+export function handleDriftCommand(state: ReleaseState, verb: KeyCommand, context: ScreenContext): DriftUpdate | null {
 	const {comparison} = state;
-	const view = comparison[tab];
-	const viewport = getTextViewport(context);
+	const {toggled, all, lines, text} = comparison;
+	const object = getSelectedSection(state)?.object;
+	const room = getTextViewport(context);
 	switch (verb) {
 		case 'next':
 		case 'previous': {
-			const {pane, intents} = jumpToChange(view.pane, view.lines, {
-				verb,
-				what: tab === 'drift' ? 'difference' : 'unhealthy resource',
-				room: viewport,
-			});
-			return pane === null
-				? withIntents(state, ...intents)
-				: nextState(setDriftView(state, tab, {...view, pane}));
+			const {pane, intents} = jumpToChange(comparison.pane, lines, {verb, what: 'difference', room});
+			return withIntents(pane === null ? state : {...state, comparison: {...comparison, pane}}, ...intents);
 		}
 
 		case 'fold': {
-			return nextState(toggleSelectedBlock(state, tab, context));
+			const others = toggled.filter(address => address !== object?.address);
+			const next = object === undefined || others.length < toggled.length ? others : [...others, object.address];
+			return nextState(rebuild(state, {toggled: next}, context));
 		}
 
 		case 'all': {
-			return nextState(applyExpansion(state, tab, {...view, all: !view.all, toggled: []}, context));
+			return nextState(rebuild(state, {all: !all, toggled: []}, context));
 		}
 
 		case 'open':
 		case 'yaml': {
-			return openSelectedResource(state, tab);
+			const revision = text.value?.release.revision ?? null;
+			return object === undefined
+				? null
+				: withIntents(state, {kind: 'open-object', release: state.release, revision, object});
 		}
 
 		case 'server': {
@@ -253,57 +166,48 @@ export const handleDriftCommand = (
 		}
 
 		default: {
-			const pane = handlePaneCommand(view.pane, verb, viewport);
-			return pane === null ? null : nextState(setDriftView(state, tab, {...view, pane}));
+			const pane = handlePaneCommand(comparison.pane, verb, room);
+			return pane === null ? null : nextState({...state, comparison: {...comparison, pane}});
 		}
 	}
-};
+}
 
-export const handleDriftEffect = (
+export function handleDriftEffect(
 	state: ReleaseState,
 	event: Extract<EffectEvent, {use: 'read-drift'}>,
 	context: ScreenContext,
-): ReleaseState => {
+): ReleaseState {
 	const {comparison} = state;
 	const text = applyEffectReport(comparison.text, event.report, context.now);
-	const loaded = {...state, comparison: {...comparison, text}};
-	if (text.value === comparison.text.value) {
-		return loaded;
-	}
+	return text.value === comparison.text.value
+		? {...state, comparison: {...comparison, text}}
+		: rebuild(state, {text}, context);
+}
 
-	const refresh = (current: ReleaseState, tab: DriftTabName): ReleaseState =>
-		comparison.text.value === null
-			? rebuildDriftLines(current, tab, comparison[tab], false)
-			: restoreCursor(state, rebuildDriftLines(current, tab, comparison[tab], true), tab, context);
-	return refresh(refresh(loaded, 'drift'), 'live');
-};
+function appendAge(text: string, time: string | null, {opened: {value, at}}: ReleaseState, now: number): string {
+	const clock = {time: value?.serverTime ?? null, floor: value?.serverTimeIsFloor ?? false, at: at ?? now};
+	const age = clock.floor ? null : getServerAgeSeconds(time, clock, now);
+	return time === null ? text : `${text}, ${age === null ? time : `${formatShortDuration(age)} ago`}`;
+}
 
-const formatDriftTitle = ({release, server, summary, ready}: DriftText, tab: DriftTabName): string =>
-	tab === 'live'
-		? ready
-		: `Live vs. revision ${release.revision ?? '·'}${server ? ' (server-side)' : ''}: ${formatDriftCounts(summary)}`;
-
-export const selectDrift = (
-	state: ReleaseState,
-	tab: DriftTabName,
-	context: ScreenContext,
-): TextModel | NoticeModel => {
-	const {value, problem, progress} = state.comparison.text;
+export function selectDrift(state: ReleaseState, context: ScreenContext): TextModel | NoticeModel {
+	const {text, lines, pane} = state.comparison;
+	const {value, problem, progress} = text;
 	if (value === null) {
 		return problem === null
 			? createNotice(`Checking live resources: ${progress?.what ?? 'starting'} …`)
 			: createNotice(problem.message, 'bad', problem.hint);
 	}
 
-	const viewport = getTextViewport(context);
-	const {pane, lines} = state.comparison[tab];
-	const model = selectPane(pane, viewport);
+	const model = selectPane(pane, getTextViewport(context));
+	const visible = lines.slice(model.top, model.top + model.lines.length);
+	const method = value.method === 'server' ? ' (server-side dry run)' : '';
 	return {
 		kind: 'text',
-		title: formatDriftTitle(value, tab),
-		where: problem === null ? model.where : 'refresh failed',
-		aside: tab === 'drift' && value.summary.changes > 0 ? '- stored  + live' : null,
-		pane: model,
-		tones: lines.slice(model.top, model.top + viewport.height).map(({role}) => diffLineTones[role]),
+		title: value.headline,
+		where: problem === null ? (lines.length === 0 ? '' : model.where) : 'refresh failed',
+		aside: `Revision ${value.release.revision ?? '·'} → live${method}. ${value.counts}.`,
+		pane: {...model, lines: visible.map(line => appendAge(line.text, line.time ?? null, state, context.now))},
+		tones: visible.map(({role}) => diffLineTones[role]),
 	};
-};
+}

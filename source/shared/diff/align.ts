@@ -1,0 +1,118 @@
+import {diffArrays} from 'diff';
+import {isMapping, type JsonValue} from '../json.ts';
+
+/** The indexes of an item on both sides. An index is null if the item was added or removed. */
+export type AlignedPair = {readonly before: number | null; readonly after: number | null};
+
+/** Larger diffs are unreadable and take quadratic time to compute. */
+const maxEdits = 1000;
+const maxComparedPairs = 2500;
+const minSimilarity = 0.5;
+
+const range = (from: number, to: number): readonly number[] =>
+	Array.from({length: to - from}, (_, index) => from + index);
+
+const pairByIndex = (before: readonly number[], after: readonly number[]): readonly AlignedPair[] =>
+	Array.from({length: Math.max(before.length, after.length)}, (_, index) => ({
+		before: before[index] ?? null,
+		after: after[index] ?? null,
+	}));
+
+/** As many removals as additions read as replacements. Otherwise nothing says which item replaced which. */
+const pairUnrelated = (before: readonly number[], after: readonly number[]): readonly AlignedPair[] =>
+	before.length === after.length
+		? pairByIndex(before, after)
+		: [...pairByIndex(before, []), ...pairByIndex([], after)];
+
+const listWords = (text: string): ReadonlySet<string> => new Set(text.match(/[\p{L}\p{N}]+/gu));
+
+/** The share of words that two texts have in common, from 0 to 1. */
+const measureSimilarity = (left: ReadonlySet<string>, right: ReadonlySet<string>): number =>
+	(2 * [...left].filter(word => right.has(word)).length) / Math.max(left.size + right.size, 1);
+
+/** Pairs a run of removed items with the added items that resemble them most, keeping their order. */
+function pairSimilar(
+	removed: readonly number[],
+	added: readonly number[],
+	before: readonly string[],
+	after: readonly string[],
+): readonly AlignedPair[] {
+	const size = removed.length * added.length;
+	if (size <= 1 || size > maxComparedPairs) {
+		return pairUnrelated(removed, added);
+	}
+
+	const addedWords = added.map(index => listWords(after[index]!));
+	const best = Array.from({length: removed.length + 1}, () => new Float64Array(added.length + 1));
+	for (let row = removed.length - 1; row >= 0; row--) {
+		const words = listWords(before[removed[row]!]!);
+		for (let column = added.length - 1; column >= 0; column--) {
+			const similarity = measureSimilarity(words, addedWords[column]!);
+			const paired = similarity < minSimilarity ? 0 : similarity + best[row + 1]![column + 1]!;
+			best[row]![column] = Math.max(paired, best[row + 1]![column]!, best[row]![column + 1]!);
+		}
+	}
+
+	const pairs: AlignedPair[] = [];
+	let [row, column, firstRow, firstColumn] = [0, 0, 0, 0];
+	while (row < removed.length && column < added.length) {
+		if (best[row]![column] === best[row + 1]![column]) {
+			row++;
+		} else if (best[row]![column] === best[row]![column + 1]) {
+			column++;
+		} else {
+			pairs.push(...pairUnrelated(removed.slice(firstRow, row), added.slice(firstColumn, column)), {
+				before: removed[row]!,
+				after: added[column]!,
+			});
+			[firstRow, firstColumn] = [++row, ++column];
+		}
+	}
+
+	return [...pairs, ...pairUnrelated(removed.slice(firstRow), added.slice(firstColumn))];
+}
+
+/** Pairs equal texts, then the similar ones between them. Returns null if too many differ. */
+export function alignTexts(before: readonly string[], after: readonly string[]): readonly AlignedPair[] | null {
+	const runs = diffArrays([...before], [...after], {maxEditLength: maxEdits});
+	if (runs === undefined) {
+		return null;
+	}
+
+	const groups: Array<readonly AlignedPair[]> = [];
+	let previous = {before: 0, after: 0};
+	const next = {...previous};
+	const pairGap = (): readonly AlignedPair[] =>
+		pairSimilar(range(previous.before, next.before), range(previous.after, next.after), before, after);
+	for (const {added, removed, count} of runs) {
+		const isEqual = !added && !removed;
+		if (isEqual) {
+			groups.push(
+				pairGap(),
+				pairByIndex(range(next.before, next.before + count), range(next.after, next.after + count)),
+			);
+		}
+
+		next.before += added ? 0 : count;
+		next.after += removed ? 0 : count;
+		previous = isEqual ? {...next} : previous;
+	}
+
+	return [...groups, pairGap()].flat();
+}
+
+export const alignByIndex = (before: readonly unknown[], after: readonly unknown[]): readonly AlignedPair[] =>
+	pairByIndex([...before.keys()], [...after.keys()]);
+
+const sortKeys = (_: string, value: JsonValue): JsonValue =>
+	isMapping(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value;
+
+const identifyItem = (item: JsonValue): string =>
+	isMapping(item) && typeof item['name'] === 'string' ? item['name'] : JSON.stringify(item, sortKeys);
+
+/** Pairs list items by name or content, so that an insertion does not shift the items after it. */
+export const alignItems = (before: readonly JsonValue[], after: readonly JsonValue[]): readonly AlignedPair[] =>
+	alignTexts(
+		before.map(item => identifyItem(item)),
+		after.map(item => identifyItem(item)),
+	) ?? alignByIndex(before, after);
