@@ -6,6 +6,7 @@ import {adopt} from './adopt/action.ts';
 import {executeAndRecheck} from './execute/recheck.ts';
 import {flux} from './flux/action.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
+import {planAndRecordReadErrors} from './plan/read-errors.ts';
 import type {Plan} from './plan/types.ts';
 import {deletePod, restart} from './pods/action.ts';
 import {repair} from './repair/action.ts';
@@ -73,7 +74,9 @@ export async function* planAction(
 	target: PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<Plan> {
-	const plan = yield* getAction(request.kind).plan(session, {...request, ...target}, signal);
+	const plan = yield* planAndRecordReadErrors(session, observed =>
+		getAction(request.kind).plan(observed, {...request, ...target}, signal),
+	);
 	const title = formatWatchTitle(getWatchSeconds(session));
 	return plan.ok
 		? ok({...plan.value, steps: plan.value.steps.map(step => (step.id === 'watch' ? {...step, title} : step))})

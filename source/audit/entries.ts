@@ -149,6 +149,9 @@ const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
 	about: entry.step,
 });
 
+/** The `result` of an action that Helm completed, but whose effect could not be read. */
+export const notConfirmed = 'not confirmed';
+
 /** The `action` of an entry that records whether a revision worked. It belongs to no action. */
 export const observationAction = 'observe';
 

@@ -3,6 +3,7 @@ import {getAnnotations, objectAt} from '../kubernetes/fields.ts';
 import {getSpec} from '../kubernetes/object-fields.ts';
 import {getUninstallPolicy, hasKeepPolicy, type ManifestObject} from '../manifest/objects.ts';
 import {isApiObject, isJsonEqual, type ApiObject, type Mapping} from '../shared/json.ts';
+import {isConfig, readEncodedData, withEncodedData} from './config-data.ts';
 import {canHoldData} from './deletions.ts';
 import type {RelatedLookup, ResourceChange} from './types.ts';
 
@@ -22,6 +23,13 @@ const getCurrent = (object: ManifestObject, getLive?: LiveGetter): ApiObject | n
 
 const getTemplate = (resource: ApiObject): Mapping => objectAt(resource, 'spec.template') as Mapping;
 
+/** Helm keeps the keys that neither manifest has. */
+const applyData = (live: ApiObject | null, target: ApiObject, previous: ApiObject | null): ApiObject => {
+	const managed = readEncodedData(previous);
+	const kept = [...readEncodedData(live)].filter(([key]) => !managed.has(key));
+	return withEncodedData(target, [...kept, ...readEncodedData(target)]);
+};
+
 /** Estimates an upgrade or rollback from its two manifests, without comparing live fields. */
 export const listManifestChanges = (
 	from: readonly ManifestObject[],
@@ -39,6 +47,10 @@ export const listManifestChanges = (
 			}
 
 			const stored = toStoredResource(object);
+			if (isConfig(target)) {
+				return [{before, after: applyData(before, target, stored)}];
+			}
+
 			// Helm leaves a live field alone if neither manifest sets it, such as an autoscaled replica count.
 			const unmanaged = Object.entries(objectAt(before, 'spec')).filter(([key]) => !(key in getSpec(stored)));
 			const after = {...target, spec: {...Object.fromEntries(unmanaged), ...getSpec(target)}};
@@ -60,16 +72,24 @@ export const listUninstallChanges = (
 		.map(object => ({before: getCurrent(object, getLive), after: null}));
 
 /**
- * Lists what running these hooks deletes. Unless its only delete policy is `hook-failed`, Helm deletes a hook's
- * resource before or after the run, regardless of any resource policy. It never deletes a CRD hook.
+ * Lists what running these hooks deletes or overwrites. Unless its only delete policy is `hook-failed`, Helm deletes a
+ * hook's resource before or after the run, regardless of any resource policy. It never deletes a CRD hook.
  */
 export const listHookChanges = (hooks: readonly ManifestObject[], lookup: RelatedLookup): readonly ResourceChange[] =>
-	hooks
-		.filter(
-			hook =>
-				hook.kind !== 'CustomResourceDefinition' &&
-				hook.document.annotations['helm.sh/hook-delete-policy']?.trim() !== 'hook-failed' &&
-				canHoldData(toStoredResource(hook)),
-		)
-		.flatMap(hook => lookup(hook) ?? [toStoredResource(hook)])
-		.map(before => ({before, after: null, isHook: true}));
+	hooks.flatMap(hook => {
+		const stored = toStoredResource(hook);
+		const policy = hook.document.annotations['helm.sh/hook-delete-policy']?.trim() ?? '';
+		if (isConfig(stored)) {
+			const getResult = (live: ApiObject): ApiObject | null =>
+				policy === 'hook-failed'
+					? applyData(live, stored, null)
+					: policy.includes('hook-succeeded')
+						? null
+						: stored;
+			return (lookup(hook) ?? []).map(before => ({before, after: getResult(before), isHook: true}));
+		}
+
+		return policy === 'hook-failed' || !canHoldData(stored)
+			? []
+			: (lookup(hook) ?? [stored]).map(before => ({before, after: null, isHook: true}));
+	});

@@ -1,15 +1,21 @@
 /** Follows deletions through the garbage collector and the StatefulSet and namespace controllers. */
-import {getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
+import {listDirectDependents} from '../graph/queries.ts';
+import {getAnnotations, getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
 import {formatCount} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {claimType, getAddress, getGroupKind, getOwner, listCustomResources, listOwnedPods} from './lookup.ts';
+import {buildOwnerGraph, claimType, getAddress, getGroupKind, listCustomResources, listOwnedPods} from './lookup.ts';
 import {deletesClaims, hasReplica, isStatefulSet, listTemplateClaims} from './stateful-sets.ts';
-import type {RelatedLookup, ResourceChange} from './types.ts';
+import type {RelatedLookup, RelatedQuery, ResourceChange} from './types.ts';
 
 /** `cause` completes "… is deleted because", and is null if the action deletes the resource itself. */
-export type Deletion = {readonly object: ApiObject; readonly cause: string | null};
+export type Deletion = {
+	readonly object: ApiObject;
+	readonly cause: string | null;
+	/** The resource goes with its namespace or CRD, whose own consequence covers it. */
+	readonly isContained?: boolean;
+};
 
 export const crdGroupKind = 'CustomResourceDefinition.apiextensions.k8s.io';
 
@@ -24,52 +30,82 @@ export const canHoldData = (object: ApiObject): boolean =>
 		textAt(object, 'kind') ?? '',
 	);
 
-/** What operators create for a custom resource and users would miss, apart from claims. */
-const operatorOwnedTypes = [
-	{apiVersion: 'apps/v1', kind: 'StatefulSet'},
-	{apiVersion: 'apps/v1', kind: 'Deployment'},
+const configTypes = [
 	{apiVersion: 'v1', kind: 'Secret', fieldSelector: 'type!=helm.sh/release.v1'},
+	{apiVersion: 'v1', kind: 'ConfigMap'},
 ];
 
-const maxOwnerDepth = 6;
+/** The dependents that users would miss, apart from claims. Owners in between can be of any kind. */
+const namespacedDependentTypes = [
+	...configTypes,
+	{apiVersion: 'v1', kind: 'Service'},
+	{apiVersion: 'apps/v1', kind: 'StatefulSet'},
+	{apiVersion: 'apps/v1', kind: 'Deployment'},
+];
 
-/** The garbage collector deletes a resource once all its owners are gone. Returns the deletion that starts that. */
-const findDeletedOwner = (
-	object: ApiObject,
-	deletedByUid: ReadonlyMap<unknown, ApiObject>,
-	lookup: RelatedLookup,
-	depth = 0,
-): ApiObject | undefined => {
-	const references = depth < maxOwnerDepth ? listAt(object, 'metadata.ownerReferences') : [];
-	const roots = references.flatMap<ApiObject | undefined>(
-		reference =>
-			deletedByUid.get(reference['uid']) ??
-			(getOwner(lookup, object, reference) ?? []).map(owner =>
-				findDeletedOwner(owner, deletedByUid, lookup, depth + 1),
-			),
+const clusterDependentTypes = [
+	{apiVersion: 'v1', kind: 'Namespace'},
+	{apiVersion: 'v1', kind: 'PersistentVolume'},
+];
+
+/**
+ * A cluster-scoped resource can own anything. Listing every Secret in the cluster is too much for each ClusterRole, so
+ * for built-in kinds only volumes and namespaces are searched outside the namespaces of the release.
+ */
+function listPossibleDependents(owners: readonly ApiObject[], lookup: RelatedLookup): readonly ApiObject[] {
+	const clusterScoped = owners.filter(owner => getNamespace(owner) === null);
+	const namespaces = new Set(
+		owners.flatMap(owner => getNamespace(owner) ?? getAnnotations(owner)['meta.helm.sh/release-namespace'] ?? []),
 	);
-	return roots.includes(undefined) ? undefined : roots[0];
-};
+	const list = (type: Omit<RelatedQuery, 'namespace'>, isEverywhere: boolean): readonly ApiObject[] =>
+		(isEverywhere ? lookup({...type, namespace: null}) : null) ??
+		[...namespaces].flatMap(namespace => lookup({...type, namespace}) ?? []);
+	const hasOperator = clusterScoped.some(owner => isCustomResource(owner));
+	return [
+		...list(claimType, clusterScoped.length > 0),
+		...namespacedDependentTypes.flatMap(type => list(type, hasOperator)),
+		...(clusterScoped.length > 0 ? clusterDependentTypes : []).flatMap(
+			type => lookup({...type, namespace: null}) ?? [],
+		),
+	];
+}
 
-const listGarbage = (deleted: readonly ApiObject[], lookup: RelatedLookup): readonly Deletion[] => {
-	const owners = deleted
-		.flatMap(object =>
-			getGroupKind(object) === crdGroupKind ? (listCustomResources(lookup, object) ?? []) : object,
-		)
-		// A pod's ephemeral volumes are reported with its other local storage.
-		.filter(object => object['kind'] !== 'Pod' && (getNamespace(object) !== null || isCustomResource(object)));
-	const deletedByUid = new Map(owners.map(object => [textAt(object, 'metadata.uid'), object]));
-	return [...Map.groupBy(owners, getNamespace)]
-		.flatMap(([namespace, group]) =>
-			[claimType, ...(group.some(object => isCustomResource(object)) ? operatorOwnedTypes : [])].flatMap(
-				type => lookup({...type, namespace}) ?? [],
-			),
-		)
-		.flatMap(object => {
-			const owner = findDeletedOwner(object, deletedByUid, lookup);
-			return owner === undefined ? [] : [{object, cause: `${formatWorkload(owner)} owns it (ownerReferences)`}];
-		});
-};
+/** The garbage collector deletes a resource once all its owners are gone. Each cause names the deletion that starts it. */
+export function listGarbage(
+	deleted: readonly ApiObject[],
+	candidates: readonly ApiObject[],
+	lookup: RelatedLookup,
+): readonly Deletion[] {
+	const owned = candidates.filter(object => listAt(object, 'metadata.ownerReferences').length > 0);
+	const graph = buildOwnerGraph([...deleted, ...owned], lookup);
+	const roots = new Map(deleted.map(object => [getAddress(object), {object, root: object}]));
+	const garbage: Deletion[] = [];
+	for (const {object: owner, root} of roots.values()) {
+		for (const object of listDirectDependents(graph, owner)) {
+			const isCollected = graph
+				.edgesFrom(object, 'owner')
+				.every(({state, targets}) => state !== 'unknown' && targets.every(item => roots.has(getAddress(item))));
+			if (isCollected && !roots.has(getAddress(object))) {
+				roots.set(getAddress(object), {object, root});
+				garbage.push({object, cause: `${formatWorkload(root)} is the owner (ownerReferences)`});
+			}
+		}
+	}
+
+	// Pods and ReplicaSets are only links in a chain.
+	return garbage.filter(({object}) => !['Pod', 'ReplicaSet.apps'].includes(getGroupKind(object)));
+}
+
+function listContents(container: ApiObject, lookup: RelatedLookup): readonly Deletion[] {
+	const cause = `${formatWorkload(container)} is deleted`;
+	const objects =
+		getGroupKind(container) === 'Namespace'
+			? [claimType, ...configTypes].flatMap(type => lookup({...type, namespace: getName(container)}) ?? [])
+			: ((getGroupKind(container) === crdGroupKind ? listCustomResources(lookup, container) : null) ?? []);
+	return objects
+		.filter(object => getName(object) !== 'kube-root-ca.crt')
+		.map(object => ({object, cause, isContained: true}));
+}
 
 const listStatefulSetDeletions = (before: ApiObject, after: ApiObject | null, lookup: RelatedLookup): Deletion[] => {
 	const label = formatWorkload(before);
@@ -95,6 +131,9 @@ export const mergeDeletions = (deletions: readonly Deletion[]): readonly Deletio
 export const listDeletions = (changes: readonly ResourceChange[], lookup: RelatedLookup): readonly Deletion[] => {
 	const cascading = changes.filter(({orphans}) => orphans !== true);
 	const deleted = cascading.flatMap(({before, after}) => (before !== null && after === null ? [before] : []));
+	const contents = deleted.flatMap(object => listContents(object, lookup));
+	const owners = [...deleted, ...contents.map(({object}) => object).filter(object => isCustomResource(object))];
+	const garbage = listGarbage(owners, listPossibleDependents(owners, lookup), lookup);
 	return [
 		...changes.flatMap(({before, after, isHook}) =>
 			before !== null && after === null
@@ -109,10 +148,8 @@ export const listDeletions = (changes: readonly ResourceChange[], lookup: Relate
 		...cascading.flatMap(({before, after}) =>
 			before !== null && isStatefulSet(before) ? listStatefulSetDeletions(before, after, lookup) : [],
 		),
-		...deleted
-			.filter(object => getGroupKind(object) === 'Namespace')
-			.flatMap(namespace => lookup({...claimType, namespace: getName(namespace)}) ?? [])
-			.map(object => ({object, cause: `namespace ${getNamespace(object)} is deleted`})),
-		...listGarbage(deleted, lookup),
+		...contents,
+		...garbage,
+		...garbage.flatMap(({object}) => listContents(object, lookup)),
 	];
 };

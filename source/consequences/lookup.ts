@@ -1,5 +1,7 @@
+import {buildGraph} from '../graph/graph.ts';
+import type {Edge, NodeName, ReferenceType, ResourceGraph} from '../graph/types.ts';
 import {getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
-import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {isControlledBy} from '../kubernetes/workloads.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
 import type {ApiObject} from '../shared/json.ts';
@@ -34,17 +36,33 @@ export const getOrAssume = (lookup: RelatedLookup, query: RelatedQuery): readonl
 	return lookup(query) ?? [{apiVersion, kind, metadata: {namespace, name}}];
 };
 
-export const getOwner = (
-	lookup: RelatedLookup,
-	object: ApiObject,
-	{apiVersion, kind, name, uid}: ApiObject,
-): readonly ApiObject[] | null =>
-	lookup({
-		apiVersion: String(apiVersion),
-		kind: String(kind),
-		namespace: getNamespace(object),
-		name: String(name),
-	})?.filter(owner => textAt(owner, 'metadata.uid') === uid) ?? null;
+/** References are read from the resource alone, so this graph needs no nodes. */
+const listEdges = (object: ApiObject, type: ReferenceType): readonly Edge[] => buildGraph([]).edgesFrom(object, type);
+
+export const listClaimEdges = (podOrWorkload: ApiObject): readonly Edge[] => listEdges(podOrWorkload, 'claim');
+
+export const listControlledResources = (controller: ApiObject): readonly ObjectName[] =>
+	listEdges(controller, 'controls').map(({to}) => to);
+
+/** Builds the graph of these resources and all their owners. An owner that could not be read leaves its edge unknown. */
+export function buildOwnerGraph(objects: readonly ApiObject[], lookup: RelatedLookup): ResourceGraph {
+	const found = new Map(objects.toReversed().map(object => [getAddress(object), object]));
+	const uids = new Set<unknown>(objects.map(object => textAt(object, 'metadata.uid')));
+	const absent = new Set<string>();
+	const toKey = ({kind, namespace, name}: NodeName): string => `${kind}/${namespace}/${name}`;
+	for (const object of found.values()) {
+		for (const {to} of listEdges(object, 'owner').filter(({source}) => !uids.has(source['uid']))) {
+			const owner = lookup(to)?.[0];
+			if (owner !== undefined && !found.has(getAddress(owner))) {
+				found.set(getAddress(owner), owner);
+			} else if (lookup(to)?.length === 0) {
+				absent.add(toKey(to));
+			}
+		}
+	}
+
+	return buildGraph(found.values(), {isAbsent: name => absent.has(toKey(name))});
+}
 
 export const listPods = (lookup: RelatedLookup, namespace: string | null): readonly ApiObject[] | null =>
 	lookup({apiVersion: 'v1', kind: 'Pod', namespace});

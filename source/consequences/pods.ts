@@ -20,7 +20,7 @@ import {findRolloutObstacle, formatWorkload, getDesiredPods, isBelowPartition} f
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {isApiObject, type ApiObject} from '../shared/json.ts';
 import {isCustomResource, type Deletion} from './deletions.ts';
-import {claimType, describeEffect, getAddress, getOrAssume, listOwnedPods, listPods} from './lookup.ts';
+import {claimType, describeEffect, getAddress, getOrAssume, listClaimEdges, listOwnedPods, listPods} from './lookup.ts';
 import {hasReplica, isStatefulSet, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
@@ -35,7 +35,7 @@ const listVolumes = (podOrWorkload: ApiObject): readonly ApiObject[] =>
 	listAt(getPodTemplate(podOrWorkload), 'spec.volumes');
 
 export const listMountedClaims = (podOrWorkload: ApiObject): readonly string[] =>
-	listVolumes(podOrWorkload).flatMap(volume => textAt(volume, 'persistentVolumeClaim.claimName') ?? []);
+	listClaimEdges(podOrWorkload).map(({to}) => to.name);
 
 export const listPodRemovals = (changes: readonly ResourceChange[], lookup: RelatedLookup): readonly PodRemoval[] =>
 	changes.flatMap(({before: source, after, restarts = false, orphans = false}): PodRemoval[] => {

@@ -1,18 +1,27 @@
-import {getName, getNamespace, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
-import {getStringList} from '../kubernetes/object-fields.ts';
+import {getFinalizers, getName, getNamespace, getUid, textAt} from '../kubernetes/fields.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
+import type {History} from '../release/history/types.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {crdGroupKind, isCustomResource, listDeletions, mergeDeletions, type Deletion} from './deletions.ts';
+import {describeOverwrittenData, describeUnrecordedKeys, listUnrecordedKeys} from './config-data.ts';
 import {
+	crdGroupKind,
+	isCustomResource,
+	listDeletions,
+	listGarbage,
+	mergeDeletions,
+	type Deletion,
+} from './deletions.ts';
+import {
+	buildOwnerGraph,
 	claimType,
 	describeEffect,
 	getAddress,
 	getGroupKind,
 	getOrAssume,
-	getOwner,
 	listCustomResources,
 } from './lookup.ts';
+import {describeOutages} from './outages.ts';
 import {
 	checkAvailability,
 	checkTerminatingClaims,
@@ -29,9 +38,7 @@ const getReclaimPolicy = (volume: ApiObject | undefined): string | null =>
 const describeClaimData = (claim: ApiObject, changes: readonly ResourceChange[], lookup: RelatedLookup): string => {
 	const name = textAt(claim, 'spec.volumeName');
 	if (name === null) {
-		return textAt(claim, 'status.phase') === 'Pending'
-			? 'it has no volume yet'
-			: 'its reclaim policy is unknown, so the data may be lost';
+		return 'its reclaim policy is unknown, so the data may be lost';
 	}
 
 	const updated = changes.find(({after}) => after !== null && getAddress(after) === `PersistentVolume/${name}`);
@@ -47,62 +54,92 @@ const describeClaimData = (claim: ApiObject, changes: readonly ResourceChange[],
 		: `the data on its volume ${name} is deleted too (reclaim policy ${policy})`;
 };
 
-const describeCustomResources = (count: number | undefined): string =>
-	count === 0
-		? 'it currently has no custom resources'
-		: `this deletes ${count === undefined ? 'its custom resources' : formatCount(count, 'custom resource')} across all namespaces`;
+type Context = {
+	readonly changes: readonly ResourceChange[];
+	readonly lookup: RelatedLookup;
+	readonly history: History | null;
+};
 
-const describeDeletion = (
-	{object, cause}: Deletion,
-	changes: readonly ResourceChange[],
-	lookup: RelatedLookup,
-): readonly Consequence[] => {
-	const summary = `${formatWorkload(object)} is deleted${cause === null ? '' : ` because ${cause}`}`;
-	const deletion = {object: getAddress(object), isDeleted: true, isDirect: cause === null};
-	const lose = (kind: Consequence['kind'], detail: string): Consequence[] => [
-		{kind, impact: 'data-loss', ...deletion, message: `${summary}; ${detail}.`},
-	];
+/** Says what data a deletion loses, or returns null if it loses none. */
+const findLoss = (
+	{object, isContained = false}: Deletion,
+	{changes, lookup, history}: Context,
+): (Pick<Consequence, 'kind' | 'keys'> & {readonly detail: string}) | null => {
 	switch (getGroupKind(object)) {
 		case 'PersistentVolumeClaim': {
-			return lose('claim', describeClaimData(object, changes, lookup));
+			const isEmpty = textAt(object, 'status.phase') === 'Pending' && textAt(object, 'spec.volumeName') === null;
+			return isEmpty ? null : {kind: 'claim', detail: describeClaimData(object, changes, lookup)};
 		}
 
 		case 'PersistentVolume': {
 			const policy = getReclaimPolicy(object) ?? 'Retain';
-			return policy === 'Retain' ? [] : lose('volume', `its data is deleted too (reclaim policy ${policy})`);
+			const detail = `its data is deleted too (reclaim policy ${policy})`;
+			return policy === 'Retain' ? null : {kind: 'volume', detail};
 		}
 
 		case 'VolumeSnapshot.snapshot.storage.k8s.io': {
-			return lose('volume', 'its data is deleted too unless its deletion policy is Retain');
+			return {kind: 'volume', detail: 'its data is deleted too unless its deletion policy is Retain'};
 		}
 
 		case 'Namespace': {
-			return lose('namespace', 'everything in it is deleted too');
+			return {kind: 'namespace', detail: 'everything in it is deleted too'};
 		}
 
 		case crdGroupKind: {
-			return lose('custom-resources', describeCustomResources(listCustomResources(lookup, object)?.length));
+			const count = listCustomResources(lookup, object)?.length;
+			const subject = count === undefined ? 'its custom resources' : formatCount(count, 'custom resource');
+			const detail = `this deletes ${subject} across all namespaces`;
+			return count === 0 ? null : {kind: 'custom-resources', detail};
 		}
 
 		default: {
-			return cause === null ? [] : [{kind: 'dependent', impact: 'note', ...deletion, message: `${summary}.`}];
+			const keys = isContained ? [] : listUnrecordedKeys(object, null, history);
+			return keys.length === 0 ? null : {kind: 'values', keys, detail: describeUnrecordedKeys(keys)};
 		}
 	}
+};
+
+/** Deletions that lose no data share one message per cause. */
+const describeDeletions = (deletions: readonly Deletion[], context: Context): readonly Consequence[] => {
+	const assessed = deletions.map(deletion => ({...deletion, loss: findLoss(deletion, context)}));
+	const harmless = Map.groupBy(assessed, ({cause, loss}) => (loss === null ? cause : null));
+	return assessed.flatMap(({object, cause, loss}): Consequence[] => {
+		const base = {object: getAddress(object), isDeleted: true, isDirect: cause === null, live: object};
+		if (loss !== null) {
+			const {detail, ...rest} = loss;
+			const message = `${formatWorkload(object)} is deleted${cause === null ? '' : ` because ${cause}`}; ${detail}.`;
+			return [{impact: 'data-loss', ...base, ...rest, message}];
+		}
+
+		const labels = cause === null ? [] : harmless.get(cause)!.map(other => formatWorkload(other.object));
+		const message = `${joinWithAnd(labels, 4)} ${labels.length === 1 ? 'is' : 'are'} deleted because ${cause}.`;
+		return cause === null ? [] : [{kind: 'dependent', impact: 'note', ...base, message}];
+	});
 };
 
 /** Reports what a deleted custom resource may take along without our seeing it. */
 const describeUnknownDependents = (object: ApiObject, lookup: RelatedLookup): readonly Consequence[] => {
 	const label = formatWorkload(object);
-	const finalizers = getStringList(objectAt(object, 'metadata'), 'finalizers');
+	const finalizers = getFinalizers(object);
 	const claims = lookup({...claimType, namespace: getNamespace(object)});
+	const graph = buildOwnerGraph([object, ...(claims ?? [])], lookup);
 	const hasUnknownOwner = (claim: ApiObject): boolean =>
-		listAt(claim, 'metadata.ownerReferences').some(reference => getOwner(lookup, claim, reference) === null);
+		graph.edgesFrom(claim, 'owner').some(({state}) => state === 'unknown');
 	return [
 		...((claims?.some(claim => hasUnknownOwner(claim)) ?? true)
 			? [`whether ${label} owns claims. They or their owners could not be read`]
 			: []),
 		...(finalizers.length > 0 ? [`what the controller of ${label} deletes for ${joinWithAnd(finalizers)}`] : []),
 	].map(subject => describeEffect(object, 'dependent', 'unknown', `Not checked: ${subject}.`));
+};
+
+/** Claims in other namespaces may be unreadable, and any cluster-scoped resource can own them. */
+const describeUnsearchedNamespaces = (deleted: readonly ApiObject[], lookup: RelatedLookup): readonly Consequence[] => {
+	const owner = deleted.find(object => getNamespace(object) === null && getUid(object) !== null);
+	const message = 'Not checked: whether the deleted cluster-scoped resources own claims in other namespaces.';
+	return owner === undefined || lookup({...claimType, namespace: null}) !== null
+		? []
+		: [describeEffect(owner, 'dependent', 'unknown', message)];
 };
 
 /** After a StatefulSet or a claim template is renamed, the data remains but the new pods start without it. */
@@ -142,25 +179,37 @@ const impactOrder: ReadonlyArray<Consequence['impact']> = ['data-loss', 'outage'
 /**
  * Predicts what a set of writes destroys, including what controllers do in response, worst first. Ordinary resources
  * that the writes delete themselves are not repeated. Without a lookup, claims are derived from workload specs.
+ * Without the history, no value of a Secret or ConfigMap counts as recorded.
  */
 export const predictConsequences = (
 	writes: readonly ResourceChange[],
 	lookup: RelatedLookup = () => null,
+	history: History | null = null,
 ): readonly Consequence[] => {
 	const changes = [...writes, ...listAutoscalerChanges(writes, lookup)];
 	const removals = listPodRemovals(changes, lookup);
 	const terminating = checkTerminatingClaims(removals, lookup);
 	const rolledOut = new Set(removals.flatMap(({source, pods}) => (source['kind'] === 'Pod' ? [] : (pods ?? []))));
+	const rolledOutAddresses = new Set(Array.from(rolledOut, pod => getAddress(pod)));
 	const podStorage = removals
-		.filter(({source}) => !rolledOut.has(source))
+		.filter(({source}) => !rolledOutAddresses.has(getAddress(source)))
 		.flatMap(removal => describePodStorage(removal));
 	const ephemeralClaims = new Set(podStorage.filter(({isDeleted}) => isDeleted).map(({object}) => object));
-	const deletions = mergeDeletions([...listDeletions(changes, lookup), ...terminating.deletions]).filter(
-		({object}) => !ephemeralClaims.has(getAddress(object)),
+	const podClaims = [...Map.groupBy(rolledOut, getNamespace)].flatMap(([namespace, pods]) =>
+		listGarbage(pods, lookup({...claimType, namespace}) ?? [], lookup),
 	);
+	const deletions = mergeDeletions([
+		...listDeletions(changes, lookup),
+		...terminating.deletions,
+		...podClaims,
+	]).filter(({object}) => !ephemeralClaims.has(getAddress(object)));
+	const owners = deletions.flatMap(({object, isContained}) => (isContained === true ? [] : [object]));
 	return [
-		...deletions.flatMap(deletion => describeDeletion(deletion, changes, lookup)),
-		...deletions.flatMap(({object}) => (isCustomResource(object) ? describeUnknownDependents(object, lookup) : [])),
+		...describeDeletions(deletions, {changes, lookup, history}),
+		...changes.flatMap(change => describeOverwrittenData(change, history)),
+		...owners.flatMap(object => (isCustomResource(object) ? describeUnknownDependents(object, lookup) : [])),
+		...describeUnsearchedNamespaces(owners, lookup),
+		...describeOutages(writes, deletions, lookup),
 		...terminating.effects,
 		...checkAvailability(removals, lookup),
 		...describeUnmountedClaims(changes, new Set(deletions.map(({object}) => getAddress(object))), lookup),

@@ -2,7 +2,7 @@ import {getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
 import {getDesiredPods, getFirstOrdinal, getOrdinal} from '../kubernetes/workloads.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {claimType, getAddress, getGroupKind, getOrAssume} from './lookup.ts';
+import {claimType, getAddress, getGroupKind, getOrAssume, listControlledResources} from './lookup.ts';
 import type {RelatedLookup, ResourceChange} from './types.ts';
 
 const maxAssumedReplicas = 100;
@@ -46,14 +46,16 @@ export const listAutoscalerChanges = (
 	lookup: RelatedLookup,
 ): readonly ResourceChange[] =>
 	changes.flatMap(({after: autoscaler}) => {
-		const name = textAt(autoscaler, 'spec.scaleTargetRef.name');
-		const kind = textAt(autoscaler, 'spec.scaleTargetRef.kind');
-		if (autoscaler?.['kind'] !== 'HorizontalPodAutoscaler' || kind !== 'StatefulSet' || name === null) {
+		if (autoscaler === null) {
 			return [];
 		}
 
-		const replicas = getIntegerField(getSpec(autoscaler), 'maxReplicas') ?? Infinity;
-		return getOrAssume(lookup, {apiVersion: 'apps/v1', kind, namespace: getNamespace(autoscaler), name})
+		// The second field is KEDA's.
+		const spec = getSpec(autoscaler);
+		const replicas = getIntegerField(spec, 'maxReplicas') ?? getIntegerField(spec, 'maxReplicaCount') ?? Infinity;
+		return listControlledResources(autoscaler)
+			.filter(({kind}) => kind === 'StatefulSet')
+			.flatMap(target => getOrAssume(lookup, {...target, apiVersion: 'apps/v1'}))
 			.map(
 				target =>
 					changes.find(({before}) => before !== null && getAddress(before) === getAddress(target)) ?? {

@@ -11,7 +11,7 @@ export type ResourceChange = {
 	readonly restarts?: boolean;
 	/** The deletion uses `--cascade=orphan`. */
 	readonly orphans?: boolean;
-	/** The resource is a hook that its delete policy removes. */
+	/** The resource is a hook that Helm deletes, recreates or overwrites. */
 	readonly isHook?: boolean;
 };
 
@@ -30,7 +30,12 @@ export type Consequence = {
 		| 'dependent'
 		| 'unmounted-claim'
 		| 'pod-storage'
-		| 'availability';
+		| 'availability'
+		| 'values'
+		| 'serving-workload'
+		| 'scale-to-zero'
+		| 'address'
+		| 'downgrade';
 	/** `unknown` means that something could not be checked. */
 	readonly impact: 'data-loss' | 'outage' | 'note' | 'unknown';
 	/** The address of the affected resource. */
@@ -39,4 +44,8 @@ export type Consequence = {
 	/** The action deletes the resource itself, instead of a controller or a hook's delete policy. */
 	readonly isDirect: boolean;
 	readonly message: string;
+	/** The keys of a Secret or ConfigMap whose values are lost and in no release record. */
+	readonly keys?: readonly string[];
+	/** The resource to back up. Unredacted, so it must never be printed. */
+	readonly live?: ApiObject;
 };

@@ -28,14 +28,16 @@ export type PinnedResource = ObjectName & {readonly uid: string; readonly resour
 /** Identifies an entry in `managedFields`. */
 export type ManagerReference = {readonly manager: string; readonly operation: string};
 
-/** A JSON patch or deletion of a live resource. helm-triage never creates resources directly. */
+/** A write to a live resource. The `target` of a creation has an empty UID and resourceVersion. */
 export type ObjectPatch = {
 	readonly subject: 'object';
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly object: string;
-	readonly operation: 'patch' | 'delete';
+	readonly operation: 'create' | 'patch' | 'delete';
 	/** Empty for a deletion. */
 	readonly changes: readonly ObjectChange[];
+	/** The resource to create, or fields to merge into it. Unlike `changes`, it is never displayed or journalled. */
+	readonly content?: Mapping;
 	readonly target: PinnedResource;
 	/** The deletion propagation policy. Null for a patch. */
 	readonly propagation: PropagationPolicy | null;

@@ -17,8 +17,14 @@ import type {Connection} from './http/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import {buildJsonPatch, getPatchState} from './object-patch.ts';
-import {describeObjectName, getLiveObjectName} from './resource-name.ts';
-import {buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import {describeObjectName, getLiveObjectName, type ObjectName} from './resource-name.ts';
+import {
+	buildCollectionPath,
+	buildObjectPath,
+	describeApiRequest,
+	isPathSegment,
+	type ResourceCollection,
+} from './resource-path.ts';
 import type {ResourceWriter} from './types.ts';
 
 /** The resource to write, with the uid and resourceVersion it had when it was read. */
@@ -36,25 +42,17 @@ const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): R
 	fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
 
 /**
- * Patches and deletes live resources.
+ * Creates, patches and deletes live resources.
  *
  * Patches use JSON Patch with `test` operations on the uid, the resourceVersion and every old value. The API server
  * returns 422 for a failed test and 409 for a concurrent write (verified on Kubernetes 1.37.2). Deletes send the uid
  * and resourceVersion as preconditions.
  */
 export const createKubernetesObjectWriter = (connection: Connection, kinds: DiscoveryCache): ResourceWriter => {
-	/** Errors: `moved` if the uid or resourceVersion is missing, `server-error` if the kind is not served. */
-	const resolveTarget = async (live: JsonValue): Promise<Result<ObjectWriteTarget>> => {
-		const name = getLiveObjectName(live);
-		const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
-		if (uid === null || resourceVersion === null) {
-			return fail(
-				'moved',
-				`${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`,
-				'Read the resource from the cluster.',
-			);
-		}
-
+	/** Errors: `server-error` if the kind is not served. */
+	const resolveName = async (
+		name: ObjectName,
+	): Promise<Result<Omit<ObjectWriteTarget, 'uid' | 'resourceVersion'>>> => {
 		const finder = await kinds.finder([name], uncancelableObjectRead.signal);
 		const found = finder.ok ? finder.value(name) : finder;
 		if (!found.ok) {
@@ -76,9 +74,23 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			resource: {served: found.value, namespace: found.value.namespaced ? name.namespace : null},
 			name: name.name,
 			label: describeObjectName(name),
-			uid,
-			resourceVersion,
 		});
+	};
+
+	/** Errors: `moved` if the uid or resourceVersion is missing, and those of `resolveName`. */
+	const resolveTarget = async (live: JsonValue): Promise<Result<ObjectWriteTarget>> => {
+		const name = getLiveObjectName(live);
+		const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
+		if (uid === null || resourceVersion === null) {
+			return fail(
+				'moved',
+				`${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`,
+				'Read the resource from the cluster.',
+			);
+		}
+
+		const resolved = await resolveName(name);
+		return resolved.ok ? ok({...resolved.value, uid, resourceVersion}) : resolved;
 	};
 
 	/**
@@ -118,6 +130,36 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 	});
 
 	return {
+		async create(value) {
+			const resolved = await resolveName(getLiveObjectName(value));
+			if (!resolved.ok) {
+				return resolved;
+			}
+
+			const target = {...resolved.value, uid: '', resourceVersion: ''};
+			const {resource, name} = target;
+			const response = await connection.write({
+				method: 'POST',
+				path: `${buildCollectionPath(resource)}?fieldManager=${triageFieldManager}`,
+				text: JSON.stringify(value),
+			});
+			if (!response.ok) {
+				return fail(
+					response.problem.code,
+					response.problem.message,
+					`Check whether ${target.label} was created.`,
+				);
+			}
+
+			if (response.value.status === 409) {
+				return createObjectChangedError(target, 'was created by another client');
+			}
+
+			const problem = checkWriteResponse(response.value, describeApiRequest(resource, 'create', name), target);
+			return problem === null
+				? parseObjectResponse(response.value, {resource, verb: 'create', name}, connection.server)
+				: {ok: false, problem};
+		},
 		async patch(live, content) {
 			const target = await resolveTarget(live);
 			if (!target.ok) {

@@ -5,6 +5,7 @@ import {parseStoredObject, type StoredRecord} from '../kubernetes/object-metadat
 import type {ClusterIdentity} from '../kubernetes/types.ts';
 import {getRecordPayload} from '../release/record/storage-object.ts';
 import type {PlannedPatch} from '../release/storage/types.ts';
+import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {isApiObject, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
@@ -50,7 +51,28 @@ export type SavedPlan = {
 	readonly cluster: Pick<ClusterIdentity, 'context' | 'server' | 'uid'>;
 	/** Our own writes in order, plus the records that an uninstall deletes. Empty if only Helm made changes. */
 	readonly writes: readonly PlannedPatch[];
+	/** The addresses of the Secrets and ConfigMaps that the action changed or deleted. Older backups have none. */
+	readonly configs?: readonly string[];
+	/** The namespaces that the action deleted, which `undo` does not recreate. */
+	readonly namespaces?: readonly string[];
 };
+
+/** A deletion is final, and so is the removal of a finalizer, which lets one go ahead. */
+export const isReversible = (patch: PlannedPatch): boolean =>
+	patch.subject === 'record' ||
+	(patch.operation === 'patch' && patch.changes.every(({pointer}) => pointer !== '/metadata/finalizers'));
+
+/** Says what `undo` can restore from a backup, such as `2 release records and 1 Secret`. Null if nothing. */
+export function describeRestorable({writes, configs = []}: SavedPlan): string | null {
+	const nouns = [
+		...writes
+			.filter(patch => isReversible(patch))
+			.map(({subject}) => (subject === 'record' ? 'release record' : 'edit')),
+		...configs.map(address => address.split('/', 1)[0]!),
+	];
+	const counts = [...Map.groupBy(nouns, noun => noun)].map(([noun, {length}]) => formatCount(length, noun));
+	return counts.length === 0 ? null : joinWithAnd(counts);
+}
 
 /** A loaded backup: its plan, and every release record exactly as the API returned it. */
 export type Backup = {
@@ -106,7 +128,7 @@ const parseSavedPlan = (value: JsonValue): SavedPlan | null => {
 		return null;
 	}
 
-	const {action, digest, release = null, cluster = null, writes = null} = value;
+	const {action, digest, release = null, cluster = null, writes = null, configs = [], namespaces = []} = value;
 	const isValid =
 		isString(action) &&
 		isString(digest) &&
@@ -114,6 +136,7 @@ const parseSavedPlan = (value: JsonValue): SavedPlan | null => {
 		['namespace', 'name', 'driver'].every(key => isString(release[key])) &&
 		isMapping(cluster) &&
 		['context', 'server', 'uid'].every(key => isStringOrNull(cluster[key])) &&
+		[configs, namespaces].every(list => isList(list) && list.every(item => isString(item))) &&
 		isList(writes) &&
 		writes.every(write => isSavedWrite(write));
 	return isValid
@@ -159,9 +182,10 @@ export const parseBackup = (id: string, files: readonly BackupFile[]): Result<Ba
 		.map(({name, content}) => ({name, record: parseSavedRecord(content)}));
 	const broken = records.find(({record}) => record === null);
 	const objects = new Map(
-		plan.writes
-			.filter(({subject}) => subject === 'object')
-			.map(({object}) => [object, parseJson(findResourceFile(files, object)?.content ?? '')] as const),
+		[
+			...plan.writes.flatMap(({subject, object}) => (subject === 'object' ? [object] : [])),
+			...(plan.configs ?? []),
+		].map(address => [address, parseJson(findResourceFile(files, address)?.content ?? '')] as const),
 	);
 	const missingResource = objects.entries().find(([, value]) => !isMapping(value));
 	if (missingResource !== undefined) {

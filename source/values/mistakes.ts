@@ -1,10 +1,11 @@
 /** Finds supplied values that the chart reads, but that do not mean what the user intended. */
 import type {Release} from '../helm/types.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
+import {decodeBase64Text} from '../redact/plain-values.ts';
 import {lookupField} from '../shared/field-path.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
-import {joinManifests} from './fields.ts';
+import {joinManifests, type FieldChange} from './fields.ts';
 import type {ValuesSubject} from './ignored.ts';
 import {inspectChart} from './inspect-chart.ts';
 import {formatValuePath, listLeaves, mergeValues, type Assignment, type ValuePath} from './paths.ts';
@@ -18,12 +19,16 @@ export type ValueMistake = {
 	readonly advice: string;
 	/** The assignments that correct it, if they are known. */
 	readonly corrections: readonly Assignment[];
+	/** A correction that is easier to keep, but that only a render can show to be safe. */
+	readonly alternative?: Pick<ValueMistake, 'advice' | 'corrections'>;
 };
 
 export const describeType = (value: JsonValue): string =>
 	isList(value) ? 'a list' : isMapping(value) ? 'a map' : `a ${typeof value}`;
 
 export const quoteAdvice = 'Quote it in the values file, or pass it with --set-string';
+
+const integerAdvice = 'Pass it with --set, or convert it with int64 in the template';
 
 export const isInt64 = (value: JsonValue): value is number =>
 	Number.isInteger(value) && Math.abs(value as number) < 2 ** 63;
@@ -37,6 +42,17 @@ export const containsAsFloat = (text: string, value: JsonValue): boolean => {
 	const float = value.toExponential().replace(/\+(?=\d$)/u, '+0');
 	return text.includes(float) || text.includes(btoa(float));
 };
+
+/** Whether a field only has numbers written out in full afterward. Quotes around one would change its type. */
+export function changesOnlyDigits({before, after}: Pick<FieldChange, 'before' | 'after'>): boolean {
+	const expand = (value: JsonValue): string =>
+		JSON.stringify(value).replaceAll(/\d(?:\.\d+)?e\+\d{2}\b/gu, number =>
+			BigInt(Math.round(Number(number))).toString(),
+		);
+	const decode = (value: JsonValue): JsonValue =>
+		(typeof value === 'string' ? decodeBase64Text(value) : null) ?? value;
+	return expand(before) === expand(after) || expand(decode(before)) === expand(decode(after));
+}
 
 type TypeMismatch = Assignment & {readonly expected: JsonValue};
 
@@ -107,7 +123,10 @@ function findMisreadScalar({release, chart}: ValuesSubject, {path, value}: Assig
 		// A field that holds only the number is parsed as a number again.
 		const strings = joinManifests(release).replaceAll(/: -?[\d.]+e\+\d+$/gmu, '');
 		return containsAsFloat(strings, value)
-			? report('is a number that Helm printed in exponent notation', quoteAdvice, String(value))
+			? report('is a number that Helm printed in exponent notation', integerAdvice, value).map(mistake => ({
+					...mistake,
+					alternative: {advice: quoteAdvice, corrections: [{path, value: String(value)}]},
+				}))
 			: [];
 	}
 

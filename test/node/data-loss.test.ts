@@ -3,7 +3,7 @@ import {describe, expect, it} from 'vitest';
 import type {Consequence} from '../../source/consequences/types.ts';
 import {helmHistory} from '../cluster/harness/helm-history.ts';
 import {createCommandLine} from '../cluster/harness/in-process.ts';
-import {asPlanned} from '../cluster/harness/lost-claims.ts';
+import {asPlanned} from '../cluster/harness/guard-objects.ts';
 import type {PrintedPlan} from '../cluster/harness/program.ts';
 import {inTrial} from '../cluster/harness/start-trial.ts';
 import {apply, majors, type Trial} from '../cluster/harness/trial.ts';
@@ -145,5 +145,5 @@ it('fails a trial in which a planned command deletes an unnamed claim', async ()
 		await trial.helm(4, asPlanned(['uninstall', 'web'], []));
 		await trial.kubectl(['wait', '--for=delete', 'pvc/data']);
 	});
-	await expect(run()).rejects.toThrow('the plan did not name');
+	await expect(run()).rejects.toThrow('without naming it');
 });

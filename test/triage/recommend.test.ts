@@ -53,7 +53,7 @@ describe('a rollback that Helm failed at once', () => {
 describe('rollback risk', () => {
 	it.each([
 		['Delete', 'high', false],
-		['Retain', 'low', true],
+		['Retain', 'medium', true],
 	])('follows whenDeleted: %s of a StatefulSet that it removes', async (whenDeleted, risk, isRecommended) => {
 		const database = workload({
 			kind: 'StatefulSet',

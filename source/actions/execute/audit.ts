@@ -68,6 +68,37 @@ export async function writeWithJournal<T>(
 	return written;
 }
 
+/** Names what the plan deletes and the keys that it overwrites, but no values. */
+export const listPlannedLosses = ({
+	objects,
+	consequences = [],
+	steps = [],
+	hooks,
+}: Pick<Plan, 'objects' | 'consequences' | 'hooks'> & Partial<Pick<Plan, 'steps'>>): readonly string[] => {
+	const deleted = [
+		...consequences.flatMap(({object, isDeleted}) => (isDeleted ? [object] : [])),
+		...objects.flatMap(({address, change}) => (change === 'delete' ? [address] : [])),
+		...steps.flatMap(({patch}) =>
+			patch?.subject === 'object' && patch.operation === 'delete' ? [patch.object] : [],
+		),
+	];
+	return [
+		...new Set(deleted.map(address => `Deletes ${address}`)),
+		...consequences.flatMap(({object, keys = []}) => keys.map(key => `Loses key ${key} of ${object}`)),
+		...objects
+			.filter(({kind}) => kind === 'Secret')
+			.flatMap(({address, fields}) =>
+				fields
+					.filter(({path, outcome}) => path[0] === 'data' && outcome === 'restored')
+					.map(
+						({path: [, key]}) =>
+							`Changes ${typeof key === 'string' ? `key ${key}` : 'all keys'} of ${address}`,
+					),
+			),
+		...hooks.map(hook => `Runs hook ${hook}`),
+	];
+};
+
 /** Records the action in the journal before it runs. If the journal cannot be written, the action must not start. */
 export const recordActionStart = async (session: Session, plan: Plan): Promise<Result<null>> => {
 	await loadUsername(session);
@@ -76,9 +107,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 	const {clientDead, redactor} = session;
 	const locked = plan.steps.some(({id}) => id === 'watch');
 	const acknowledged = getAcknowledgedCodes(plan);
-	const deletions = (plan.consequences ?? [])
-		.filter(({isDeleted}) => isDeleted)
-		.map(({object}) => `Deletes ${object}`);
+	const deletions = listPlannedLosses(plan);
 	const lines: JournalEntryInput[] = [
 		...(clientDead !== null && locked
 			? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}]
@@ -166,7 +195,7 @@ export async function* backUpRelease(
 				name: getResourceBackupPath(address),
 				content: `${JSON.stringify(live, null, '\t')}\n`,
 			})),
-		{name: backupPlanFileName, content: serializeBackupPlan(plan)},
+		{name: backupPlanFileName, content: serializeBackupPlan(plan, targets)},
 		...extraFiles,
 		...(diagnosis === null ? [] : [{name: diagnosisFileName, content: serializeSavedDiagnosis(diagnosis)}]),
 	]);

@@ -41,6 +41,8 @@ export type BaseOutcome<P extends Plan = Plan> = {
 	readonly observing?: {readonly limit: number; readonly reason: string; readonly uptime: Uptime | undefined};
 	readonly pods?: PodProgress | null;
 	readonly recheck?: Recheck;
+	/** Helm reported success, but the result could not be read. */
+	readonly isUnconfirmed?: boolean;
 };
 
 export type HelmOutcome<P extends Plan = Plan> = BaseOutcome<P> & {
@@ -85,6 +87,15 @@ export const describeFinalState = ({after, strangers}: BaseOutcome): readonly st
 	...strangers.map(({what}) => what),
 ];
 
+export const describeUnconfirmedRun = (outcome: HelmOutcome): readonly string[] => [
+	`Helm reported that the ${outcome.plan.action} succeeded, but this is not confirmed. Do not repeat it before you have checked.`,
+	...describeFinalState(outcome),
+	...(outcome.left ?? []).flatMap(({address, isUnreadable}) =>
+		isUnreadable ? [`${address} could not be read.`] : [],
+	),
+	...(outcome.backup === null ? [] : [`The previous state is backed up in ${outcome.backup}.`]),
+];
+
 /**
  * The action-specific part of running Helm: evaluating and describing the result. Backup, stale-plan checks,
  * journaling, interruption and watching are shared by all actions.
@@ -96,6 +107,8 @@ export type HelmResultEvaluator<P extends Plan> = {
 	readonly failsOnOverwrite?: true;
 	/** Whether the release records and resources confirm success. */
 	readonly hasSucceeded: (outcome: HelmOutcome<P>) => boolean;
+	/** Whether only a failed read of a resource keeps `hasSucceeded` from being true. */
+	readonly isUnconfirmed?: (outcome: HelmOutcome<P>) => boolean;
 	/** Describes the state after success, one sentence per item. */
 	readonly describeSuccess: (outcome: HelmOutcome<P>) => readonly string[];
 	/** Describes the failure and the resulting state on separate lines. */

@@ -1,9 +1,11 @@
+import {notConfirmed} from '../../audit/entries.ts';
 import type {HelmExit, HelmInputs, HelmRunner} from '../../helm/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {verifyAndSuspend} from '../flux/rollback.ts';
+import {describeLostValues} from '../plan/backup.ts';
 import {formatHelmCommand} from '../plan/commands.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
@@ -15,7 +17,7 @@ import {
 	findWritesBeforeHelm,
 	findWritesDuringHelm,
 } from './concurrent-writes.ts';
-import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
+import {describeUnconfirmedRun, type HelmOutcome, type HelmResultEvaluator} from './helm-outcome.ts';
 import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
 import {hasControllers} from './recheck.ts';
 import {readCurrentRecordStates, type ConfirmedPlan} from './verify.ts';
@@ -216,11 +218,13 @@ export async function* executeHelm<P extends Plan>(
 	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
 	const interrupted = signal.aborted;
 	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);
-	const hasHelmSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
+	// A read that fails says nothing about the release, so Helm's own result stands.
+	const isUnconfirmed = exitCode === 0 && (checked.after === null || evaluator.isUnconfirmed?.(checked) === true);
+	const hasHelmSucceeded = isUnconfirmed || (exitCode === 0 && evaluator.hasSucceeded(checked));
 	const hasSucceeded = hasHelmSucceeded && podSteps.hasSucceeded();
 	await writeJournal(session, plan, {
 		step: 'check',
-		result: hasSucceeded ? 'done' : 'failed',
+		result: hasSucceeded ? (isUnconfirmed ? notConfirmed : 'done') : 'failed',
 		reason:
 			checked.after === null
 				? 'the release records could not be read'
@@ -230,7 +234,7 @@ export async function* executeHelm<P extends Plan>(
 		const failure = hasHelmSucceeded
 			? `${evaluator.wasDone(checked)}, but some pods were not replaced.`
 			: evaluator.describeFailure(checked);
-		const facts = [...failure.split('\n'), ...podSteps.describe()];
+		const facts = [...failure.split('\n'), ...podSteps.describe(), ...describeLostValues(plan, checked.backupId)];
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
 		const error: AppError = {
 			code: interrupted ? 'interrupted' : 'action-failed',
@@ -249,6 +253,11 @@ export async function* executeHelm<P extends Plan>(
 	}
 
 	yield {kind: 'partial', value: checked};
+	if (isUnconfirmed) {
+		const facts = [...describeUnconfirmedRun(checked), ...podSteps.describe()];
+		return yield* finishRun(session, {...checked, facts, isUnconfirmed}, null);
+	}
+
 	const activeClientWrites = [
 		...findConcurrentStatusChanges(checked.before, checked.after!, plan.action),
 		...checked.strangers.filter(({isOverwritten}) => isOverwritten && evaluator.failsOnOverwrite),

@@ -1,4 +1,5 @@
 /** The steps that every action shares, whether it runs Helm or writes to the API itself. */
+import {notConfirmed} from '../../audit/entries.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import {triage} from '../../triage/evaluate.ts';
 import type {History} from '../../release/history/types.ts';
@@ -10,6 +11,7 @@ import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import type {Facts, Triage} from '../../triage/types.ts';
+import {describeLostValues, listResourceBackups} from '../plan/backup.ts';
 import {pinRecords} from '../plan/build.ts';
 import {completeCommands} from '../plan/commands.ts';
 import {toSavedDiagnosis} from '../plan/saved-plan.ts';
@@ -75,7 +77,7 @@ export async function* verifyRun(
 	const {namespace, name} = plan.release;
 	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
 	const diagnosis = read.ok ? {facts: read.value.facts, triage: triage(read.value.facts)} : null;
-	const rebuilt = yield* revalidatePlan(confirmed);
+	const rebuilt = yield* revalidatePlan(session, confirmed);
 	if (!rebuilt.ok) {
 		return rebuilt;
 	}
@@ -122,7 +124,7 @@ export type ExtraBackupFiles = (plan: Plan) => Promise<Result<readonly BackupFil
 export async function* startRun<T extends BaseOutcome>(
 	session: Session,
 	outcome: T,
-	{beside, diagnosis, history, targets}: VerifiedRun & {readonly beside?: ExtraBackupFiles | undefined},
+	{beside, diagnosis, history, targets, rebuilt}: VerifiedRun & {readonly beside?: ExtraBackupFiles | undefined},
 	signal: AbortSignal,
 ): AsyncTask<T> {
 	const {plan} = outcome;
@@ -138,8 +140,10 @@ export async function* startRun<T extends BaseOutcome>(
 	yield {kind: 'partial', value: outcome};
 	const seen = diagnosis && toSavedDiagnosis(diagnosis.triage, formatUtcTime(session.clock.now()));
 	const extra = (await beside?.(plan)) ?? ok([]);
+	// The rebuilt plan has the latest state, but a read that failed must not leave a resource out.
+	const resources = new Map([...listResourceBackups(plan), ...listResourceBackups(rebuilt), ...targets]);
 	const saved = extra.ok
-		? yield* backUpRelease(session, plan, {history, targets, seen, beside: extra.value}, signal)
+		? yield* backUpRelease(session, plan, {history, targets: resources, seen, beside: extra.value}, signal)
 		: extra;
 	if (!saved.ok) {
 		return abandonRun(session, plan, saved.problem);
@@ -160,10 +164,12 @@ export async function* finishRun<T extends BaseOutcome>(
 	conflict: AppError | null,
 ): AsyncTask<T> {
 	const {plan} = completed;
-	const facts = completed.facts.map(fact => completeCommands(plan, fact));
+	const facts = [...completed.facts, ...describeLostValues(plan, completed.backupId)].map(fact =>
+		completeCommands(plan, fact),
+	);
 	const journaled = await writeJournal(session, plan, {
 		step: null,
-		result: conflict === null ? 'succeeded' : 'late write',
+		result: conflict === null ? (completed.isUnconfirmed === true ? notConfirmed : 'succeeded') : 'late write',
 		reason: summarizeWatch(completed, session),
 		details: conflict === null ? facts : [...formatErrorDetails(conflict), ...facts],
 	});

@@ -175,6 +175,16 @@ async function* observeRecovery<T extends BaseOutcome>(
 	return ok({...outcome, pods: sample?.pods ?? null, recheck});
 }
 
+const unconfirmedRemoval: Recheck = {
+	verdict: 'not-confirmed',
+	status: 'unknown',
+	summary: 'Not confirmed: the result of the uninstall could not be read.',
+	observations: [],
+	watchedSeconds: 0,
+	findings: [],
+	next: null,
+};
+
 /** Runs an action and observes the release afterward, unless it is gone. Aborting ends the observation. */
 export async function* executeAndRecheck<T extends BaseOutcome>(
 	session: Session,
@@ -196,7 +206,7 @@ export async function* executeAndRecheck<T extends BaseOutcome>(
 	const {plan, after} = result.value;
 	const isRemoved = after?.revisions.length === 0 || (plan.action === 'uninstall' && plan.policy !== null);
 	if (isRemoved && plan.action !== 'flux') {
-		return result;
+		return result.value.isUnconfirmed === true ? ok({...result.value, recheck: unconfirmedRemoval}) : result;
 	}
 
 	// --client-dead was about the old lock, not about a deploy that has started since.

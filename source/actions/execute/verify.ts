@@ -5,6 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {PlanTarget} from '../action.ts';
+import {failUnverifiedPlan, planAndRecordReadErrors} from '../plan/read-errors.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
 import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan, type PlanBlocker} from '../plan/types.ts';
 import type {ObservedRecord} from './concurrent-writes.ts';
@@ -71,7 +72,7 @@ export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: 
 };
 
 /** Rebuilds a confirmed plan from the current cluster state. */
-export type Replan = (target: PlanTarget) => AsyncTask<Plan>;
+export type Replan = (session: Session, target: PlanTarget) => AsyncTask<Plan>;
 
 export type ConfirmedPlan<P extends Plan = Plan> = {readonly plan: P; readonly replan: Replan};
 
@@ -84,14 +85,24 @@ export const formatBlockerWithResource = ({code, message, object}: PlanBlocker):
  * one.
  * Errors: `moved`, `plan-stopped`, and planning errors.
  */
-export async function* revalidatePlan({plan, replan}: ConfirmedPlan): AsyncGenerator<ProgressStep, Result<Plan>, void> {
+export async function* revalidatePlan(
+	session: Session,
+	{plan, replan}: ConfirmedPlan,
+): AsyncGenerator<ProgressStep, Result<Plan>, void> {
 	const {namespace, name} = plan.release;
-	const fresh = yield* forwardProgress(replan({namespace, name, acknowledge: getAcknowledgedCodes(plan)}));
+	const target = {namespace, name, acknowledge: getAcknowledgedCodes(plan)};
+	const fresh = yield* forwardProgress(planAndRecordReadErrors(session, observed => replan(observed, target)));
 	if (!fresh.ok) {
 		return fresh;
 	}
 
-	if (fresh.value.digest !== plan.digest) {
+	const {readError, digest, verdict, records} = fresh.value;
+	const isDifferent = digest !== plan.digest || verdict === 'stop';
+	if (isDifferent && readError !== undefined && diffPinnedRecords(plan.records, records).length === 0) {
+		return failUnverifiedPlan(readError);
+	}
+
+	if (digest !== plan.digest) {
 		const changes = diffPlans(plan, fresh.value);
 		return failStalePlan(changes.length > 0 ? changes : ['the plan now has different steps.']);
 	}

@@ -1,8 +1,13 @@
+import {isConfig} from '../../consequences/config-data.ts';
 import {readGitOps} from '../../gitops/collect.ts';
 import {formatHelmRelease, parseHelmRelease} from '../../gitops/helm-release.ts';
 import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
 import {textAt} from '../../kubernetes/fields.ts';
+import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import type {History} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
@@ -13,8 +18,9 @@ import {fail, ok} from '../../shared/result.ts';
 import {isLockedByFlux, remediatesByUninstalling} from '../../triage/detect/gitops/attempt.ts';
 import {checkRedeployment, type SpecFacts} from '../../triage/detect/gitops/spec-changes.ts';
 import type {Action, PlanTarget} from '../action.ts';
-import {createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
-import type {Plan} from '../plan/types.ts';
+import {createCheckStep, createHistoryBackupStep, createPlannedResource, hashJson} from '../plan/build.ts';
+import type {Plan, PlannedObject} from '../plan/types.ts';
+import {readResourcesByAddress} from '../preflight/collect.ts';
 import {readWriteTargets} from '../writes/apply.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
@@ -41,6 +47,29 @@ function listWarnings(facts: SpecFacts, flux: FluxFacts, operation: FluxOperatio
 			? 'If that fails, Flux uninstalls the release and does not install it again while suspended.'
 			: 'If helm-controller has stopped, the lock stays while the HelmRelease is suspended.');
 	return [...checkSuspensionHolds(flux, true), ...(isLockedByFlux(facts) ? [runningAttempt] : [])];
+}
+
+/** What Flux deploys cannot be previewed, so it may change any Secret or ConfigMap of the release. */
+async function readConfigsToBackUp(
+	session: Session,
+	history: History,
+	signal: AbortSignal,
+): Promise<readonly PlannedObject[]> {
+	const {cluster, redactor, location} = session;
+	const release = getLastRevision(history)?.record.decoded?.release;
+	const documents = [
+		...(await readManifestDocuments(release?.manifest ?? '', signal)),
+		...(await readHookDocuments(release?.hooks ?? [], signal)),
+	];
+	const namespace = getTargetNamespace(history.release) ?? location.namespace;
+	const configs = resolveManifestObjects(documents, namespace, null).filter(object => isConfig(object));
+	const live = cluster === null ? null : await readResourcesByAddress(configs, cluster, redactor, signal);
+	return configs.flatMap(object => {
+		const found = live?.get(object.address);
+		return found?.known === true && found.value !== null
+			? [createPlannedResource(object, {change: 'unknown', why: 'Flux may change it', live: found.value})]
+			: [];
+	});
 }
 
 async function* planFluxOperation(
@@ -88,13 +117,21 @@ async function* planFluxOperation(
 	];
 	const checksums = {'HelmRelease spec and values': hashJson([helmRelease.live['spec'] ?? null, valuesFrom])};
 	const warnings = listWarnings({history, redactor}, flux, operation);
+	const objects = operation === 'suspend' ? [] : await readConfigsToBackUp(session, history, signal);
 	const notes = notChecked.map(({what}) => `Not checked: ${what}`);
 	return planWrites(
 		session,
 		{history, acknowledge},
 		context => ({
-			...buildWritePlan('flux', context, {from: history.believed.last, steps, blockers: [], notes, checksums}),
-			warnings,
+			...buildWritePlan('flux', context, {
+				from: history.believed.last,
+				steps,
+				blockers: [],
+				notes,
+				checksums,
+				warnings,
+				objects,
+			}),
 			// With `rollouts`, the records that Flux then writes do not count as a conflict.
 			rollouts: [],
 		}),

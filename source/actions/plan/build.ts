@@ -1,6 +1,7 @@
 import {createHash} from 'node:crypto';
 import {getPolicyValues} from '../../config/policy.ts';
 import {isProtectedTarget} from '../../config/protected.ts';
+import {shortenAddress} from '../../diff/condense.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import type {CommandTarget} from '../../helm/command.ts';
 import type {PolicyValues} from '../../helm/options.ts';
@@ -15,6 +16,7 @@ import {compareText, joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
 import {validateHelmArguments, type HelmContext} from '../preflight/facts.ts';
+import {listConfigBackups} from './backup.ts';
 import {completeCommands} from './commands.ts';
 import {listLostData} from './consequences.ts';
 import {
@@ -78,11 +80,12 @@ const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
 ];
 
 /** Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately. */
-const serializePatchOptions = ({target, propagation, disowned, owned}: ObjectPatch): JsonValue => [
+const serializePatchOptions = ({target, propagation, disowned, owned, content}: ObjectPatch): JsonValue => [
 	target.uid,
 	propagation,
 	disowned.map(({manager, operation}) => [manager, operation]),
 	owned.map(entry => sortKeysDeep(entry)),
+	...(content === undefined ? [] : [hashJson(content)]),
 ];
 
 /** The annotation that `kubectl rollout restart` sets. Its new value is the current time, so digests leave it out. */
@@ -227,6 +230,7 @@ export const buildBasePlan = <A extends PlanAction>(
 ): BasePlan & {readonly action: A} => {
 	const {history, cluster, protection} = planContext;
 	const records = pinRecords(history);
+	const saved = listConfigBackups({objects, consequences}).map(address => shortenAddress(address));
 	return {
 		action,
 		release,
@@ -238,7 +242,11 @@ export const buildBasePlan = <A extends PlanAction>(
 			...reason,
 			message: completeCommands({...planContext, release}, reason.message),
 		})),
-		steps,
+		steps: steps.map(step =>
+			step.id === 'backup' && saved.length > 0
+				? {...step, title: `${step.title}, and ${formatTruncatedList(saved)}`}
+				: step,
+		),
 		objects,
 		protectedContext: isProtectedTarget(protection, cluster),
 		where: formatPlanTarget(cluster, release.name),

@@ -5,9 +5,12 @@ const blockerCodesByKind: Partial<Record<Consequence['kind'], BlockerCode>> = {
 	namespace: 'loses-namespace',
 	'custom-resources': 'loses-kind',
 	availability: 'reduces-availability',
+	values: 'loses-values',
 };
 
-const isBlocking = ({impact}: Consequence): boolean => impact === 'data-loss' || impact === 'outage';
+/** The other outages are what the manifest or the user asks for, so they are warnings. */
+const isBlocking = ({kind, impact}: Consequence): boolean =>
+	impact === 'data-loss' || (impact === 'outage' && kind === 'availability');
 
 /** `adaptDirect` adds what the action knows about a resource that it deletes itself, such as how to keep it. */
 export const toConsequenceBlockers = (
@@ -18,16 +21,25 @@ export const toConsequenceBlockers = (
 		.filter(consequence => isBlocking(consequence))
 		.map(({kind, message, object, isDirect}) => {
 			const blocker = {code: blockerCodesByKind[kind] ?? 'loses-claim', message, object};
-			return isDirect ? adaptDirect(blocker) : blocker;
+			return isDirect && kind !== 'values' ? adaptDirect(blocker) : blocker;
 		});
 
-export const toConsequenceWarnings = (consequences: readonly Consequence[]): readonly string[] => [
-	...new Set(consequences.filter(consequence => !isBlocking(consequence)).map(({message}) => message)),
+const listMessages = (consequences: readonly Consequence[]): readonly string[] => [
+	...new Set(consequences.map(({message}) => message)),
 ];
+
+/** Scratch space is meant to end with its pod, so it does not belong above the changes. */
+const isRoutine = ({kind}: Consequence): boolean => kind === 'pod-storage';
+
+export const toConsequenceWarnings = (consequences: readonly Consequence[]): readonly string[] =>
+	listMessages(consequences.filter(consequence => !isBlocking(consequence) && !isRoutine(consequence)));
+
+export const toConsequenceNotes = (consequences: readonly Consequence[]): readonly string[] =>
+	listMessages(consequences.filter(consequence => isRoutine(consequence)));
 
 /** The data that the user agreed to lose. The digest covers it, so that an acknowledgement cannot extend to more. */
 export const listLostData = (consequences: readonly Consequence[] = []): readonly string[] =>
 	consequences
 		.filter(({impact}) => impact === 'data-loss')
-		.map(({object}) => object)
+		.flatMap(({object, keys}) => keys?.map(key => `The value of ${key} in ${object}`) ?? object)
 		.toSorted();

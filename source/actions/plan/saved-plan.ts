@@ -1,4 +1,5 @@
 import type {AuditEntry} from '../../audit/entries.ts';
+import {isConfig} from '../../consequences/config-data.ts';
 import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
@@ -28,7 +29,7 @@ const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan):
 				}))
 		: [];
 
-export const serializeBackupPlan = (plan: Plan): string => {
+export const serializeBackupPlan = (plan: Plan, resources: ReadonlyMap<string, JsonValue>): string => {
 	const {action, digest, release, cluster, steps} = plan;
 	// Reverting the restarts that follow a Helm run would not undo that run.
 	const reversible = steps.some(({id}) => id === 'run') ? [] : steps;
@@ -39,8 +40,10 @@ export const serializeBackupPlan = (plan: Plan): string => {
 		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
 		writes: [
 			...listUninstallRecordDeletions(plan),
-			...reversible.flatMap(({patch}) => (patch === null ? [] : [patch])),
+			...reversible.flatMap(({patch}) => (patch === null || 'content' in patch ? [] : [patch])),
 		],
+		configs: [...resources].flatMap(([address, live]) => (isMapping(live) && isConfig(live) ? [address] : [])),
+		namespaces: [...resources.keys()].flatMap(address => /^Namespace\/(.+)/u.exec(address)?.[1] ?? []),
 	};
 	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };

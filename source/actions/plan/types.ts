@@ -10,6 +10,7 @@ import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {DiffChangeType} from '../../diff/types.ts';
+import type {AppError} from '../../shared/result.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {
@@ -148,6 +149,8 @@ export type Plan = {
 	readonly checksums?: Readonly<Record<string, string>>;
 	/** Replaces the request for later planning, so that interactive input is asked for only once. */
 	readonly request?: {readonly kind: string};
+	/** A request that failed during planning and might succeed if repeated. */
+	readonly readError?: AppError;
 	/** True if the user must also confirm the kube context name. */
 	readonly protectedContext: boolean;
 	/** `CONTEXT › NAMESPACE › RELEASE`, shown in the heading and the confirmation prompt. */

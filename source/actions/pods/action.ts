@@ -1,5 +1,3 @@
-import {collectRelated} from '../../consequences/collect.ts';
-import {predictConsequences} from '../../consequences/predict.ts';
 import {isRolloutKind, listWorkloadPods} from '../../kubernetes/workloads.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
@@ -14,7 +12,6 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, PlanTarget} from '../action.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
-import {toConsequenceBlockers, toConsequenceWarnings} from '../plan/consequences.ts';
 import type {Plan} from '../plan/types.ts';
 import {findStoredRevision} from '../rollback/facts.ts';
 import {planWrites} from '../writes/collect.ts';
@@ -100,9 +97,7 @@ async function* planPodAction(
 		return changes;
 	}
 
-	const {steps, writes, blockers, warnings, rollouts} = changes.value;
-	const related = await collectRelated(session.cluster, lookup => predictConsequences(writes, lookup), signal);
-	const consequences = predictConsequences(writes, related);
+	const {steps, blockers, warnings, rollouts} = changes.value;
 	const check = {
 		...createCheckStep('wait for the new pods, then triage again', 'all writes have completed'),
 		effect: 'reads the workloads until their pods are ready',
@@ -111,11 +106,10 @@ async function* planPodAction(
 		...buildWritePlan(kind, context, {
 			from: history.believed.last,
 			steps: [createHistoryBackupStep(history), ...steps, check],
-			blockers: [...toConsequenceBlockers(consequences), ...blockers],
+			blockers,
 			notes: [],
-			consequences,
+			warnings,
 		}),
-		warnings: [...warnings, ...toConsequenceWarnings(consequences)],
 		rollouts,
 	});
 	return planWrites(session, {history, acknowledge}, build, signal);

@@ -1,4 +1,3 @@
-import type {ResourceChange} from '../../consequences/types.ts';
 import {limitItems} from '../../diff/condense.ts';
 import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {getSpec} from '../../kubernetes/object-fields.ts';
@@ -22,8 +21,6 @@ export type LiveWorkload = {readonly live: Mapping; readonly pods: readonly Mapp
 /** The part of a plan that replaces pods. */
 export type PodChanges = {
 	readonly steps: readonly PlanStep[];
-	/** The same steps as input for `predictConsequences`. */
-	readonly writes: readonly ResourceChange[];
 	readonly blockers: readonly Blocker[];
 	readonly warnings: readonly string[];
 	readonly rollouts: readonly PlannedRollout[];
@@ -31,7 +28,6 @@ export type PodChanges = {
 
 export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): PodChanges => ({
 	steps: changes.flatMap(({steps = []}) => steps),
-	writes: changes.flatMap(({writes = []}) => writes),
 	blockers: changes.flatMap(({blockers = []}) => blockers),
 	warnings: changes.flatMap(({warnings = []}) => warnings),
 	rollouts: changes.flatMap(({rollouts = []}) => rollouts),
@@ -108,7 +104,6 @@ const planWorkloadDeletions = ({live, pods}: LiveWorkload, selected: readonly Ma
 
 	return {
 		steps: selected.map(pod => createPodDeletionStep(pod, live)),
-		writes: selected.map(before => ({before, after: null})),
 		blockers,
 		warnings: [
 			...(lost > 0 && lost === ready ? [`${workload} will be down until a new pod is ready.`] : []),
@@ -172,7 +167,6 @@ export const planRestarts = (
 			const object = formatWorkload(live);
 			return {
 				steps: [createRestartStep(live, now)],
-				writes: [{before: live, after: live, restarts: true}],
 				blockers:
 					obstacle === null
 						? []

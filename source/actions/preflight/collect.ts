@@ -32,7 +32,7 @@ const findHelmForPlan = async (
 };
 
 export type ReleaseState = Pick<LoadedHistory, 'history' | 'serverTime'> & {
-	readonly facts: Pick<HelmContext, 'lock' | 'owners'>;
+	readonly facts: Pick<HelmContext, 'lock' | 'owners' | 'localRun'>;
 };
 
 type HelmRequest = Pick<HelmContext, 'acknowledge'> & {
@@ -58,6 +58,7 @@ export const collectHelmContext = async (
 		release,
 		history,
 		lock: triageFacts.lock,
+		localRun: triageFacts.localRun,
 		clientDead,
 		now: serverTime,
 		staleAfter,

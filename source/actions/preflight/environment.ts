@@ -1,4 +1,6 @@
 import {formatPolicySource} from '../../config/describe-policy.ts';
+import {notRequested} from '../../shared/result.ts';
+import {wasAbandonedByLocalHelm} from '../../triage/facts/locks/local-helm.ts';
 import {pauseInstructions, toolDisplayNames} from '../../triage/ownership/owner.ts';
 import {
 	findNewestRecord,
@@ -63,9 +65,10 @@ export const checkUninstallInProgress = ({
 	now,
 	staleAfter,
 	clientDead,
-}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead'>): readonly Blocker[] => {
+	localRun = notRequested,
+}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead' | 'localRun'>): readonly Blocker[] => {
 	const newest = findNewestRecord(history);
-	if (newest?.status !== 'uninstalling' || clientDead !== null) {
+	if (newest?.status !== 'uninstalling' || clientDead !== null || wasAbandonedByLocalHelm(localRun, newest)) {
 		return [];
 	}
 

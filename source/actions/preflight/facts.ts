@@ -11,6 +11,7 @@ import type {History, Lock, ReleaseReference} from '../../release/history/types.
 import type {JsonValue} from '../../shared/json.ts';
 import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
+import type {UnfinishedHelmRun} from '../../triage/facts/locks/local-helm.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
 
 /** What every plan that runs Helm knows before it reads a manifest. */
@@ -19,6 +20,7 @@ export type HelmContext = {
 	readonly history: History;
 	readonly cluster: ClusterIdentity;
 	readonly lock: Lock | null;
+	readonly localRun?: MaybeKnown<UnfinishedHelmRun | null> | undefined;
 	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
 	readonly clientDead: string | null;
 	/** Server time, milliseconds since the epoch. */

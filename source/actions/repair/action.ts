@@ -115,7 +115,7 @@ export async function* executeRepair(
 		now: session.clock.now(),
 		maxBytes: session.maxDecodedBytes,
 	});
-	const replan: Replan = target => planRepair(session, {...target, choice}, signal);
+	const replan: Replan = (current, target) => planRepair(current, {...target, choice}, signal);
 	const beside: ExtraBackupFiles = async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal);
 	return yield* executeWrites(session, {plan, replan, source, beside}, signal);
 }
@@ -233,7 +233,7 @@ export const repair: Action<RepairRequest> = {
 	notes: [
 		'Without --fix, lists the available repairs with evidence and changes nothing. ' +
 			'With --fix, shows the plan, backs up all release records, and writes only if nothing has changed ' +
-			'since planning. `helm-triage undo` restores the records.',
+			'since planning. `helm-triage undo` restores the records, but not deleted Jobs or finalizers.',
 		"`--fix labels` makes a record's labels and body match. " +
 			'`--fix deployed` keeps one revision deployed and marks the others superseded. ' +
 			'`--fix apis` replaces removed API versions in the manifest and hooks, in a new revision or, with ' +

@@ -92,7 +92,7 @@ export async function* executeRollback(
 		keepPods: plan.keepPods ?? false,
 		suspend: plan.suspend ?? false,
 	};
-	const replan: Replan = target => planRollback(session, {...request, ...target}, signal);
+	const replan: Replan = (current, target) => planRollback(current, {...request, ...target}, signal);
 	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
 

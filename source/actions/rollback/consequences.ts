@@ -5,6 +5,7 @@ import type {ManifestChanges} from '../../manifest/objects.ts';
 import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {resolveResources} from '../preflight/facts.ts';
+import {listWriteChanges} from '../writes/consequences.ts';
 import type {RollbackFacts} from './facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
 
@@ -39,8 +40,9 @@ export const predictApplyConsequences = (
 				kept,
 			),
 			...(policy.noHooks.value ? [] : listHookChanges(resolveResources(facts, hooks), related)),
-			...planRollbackPods(facts, objects).writes,
+			...listWriteChanges(planRollbackPods(facts, objects).steps, related),
 		],
 		related,
+		facts.history,
 	);
 };

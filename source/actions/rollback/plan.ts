@@ -14,7 +14,7 @@ import {
 	buildResumeNotes,
 	formatTruncatedList,
 } from '../plan/build.ts';
-import {toConsequenceWarnings} from '../plan/consequences.ts';
+import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
@@ -354,7 +354,7 @@ export function assembleRollbackPlan(
 		method: getRollbackApplyMethod(facts),
 		images,
 		policy,
-		notes: buildRollbackNotes(facts, {changes, objects, images}),
+		notes: [...buildRollbackNotes(facts, {changes, objects, images}), ...toConsequenceNotes(consequences)],
 	};
 }
 

@@ -1,8 +1,11 @@
+import {isConfig} from '../../consequences/config-data.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
+import {encodeStringData} from '../../drift/predict/documents.ts';
+import {listConfigUses} from '../../graph/config.ts';
 import {evaluatePod} from '../../health/pods.ts';
-import {getName, isPodReady, isTerminating, listAt, timeAt} from '../../kubernetes/fields.ts';
-import {getObjectList, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import {getName, getNamespace, getPodTemplate, isPodReady, isTerminating, timeAt} from '../../kubernetes/fields.ts';
+import {getObjectList, getResourceStatus} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {
 	findRolloutObstacle,
@@ -17,7 +20,7 @@ import {
 } from '../../kubernetes/workloads.ts';
 import {isPathPrefix, lookupField} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {getObjectField, isMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {isMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
 import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
@@ -30,70 +33,46 @@ const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): bo
 
 export const changesPodTemplate = (object: PlannedObject): boolean => changesField(object, 'spec', 'template');
 
-/** Returns the live resource with the spec that Helm leaves it with. A list that changes is taken from the manifest. */
+/** Returns the live resource with the spec or data that Helm leaves it with. A list that changes is taken from the manifest. */
 export const predictResource = (object: PlannedObject, live: Mapping): Mapping => {
 	const merge = (current: JsonValue, wanted: JsonValue, path: readonly string[]): JsonValue => {
 		if (!changesField(object, ...path)) {
 			return current;
 		}
 
-		return isMapping(current) && isMapping(wanted)
+		// Helm can remove single keys of a map that the manifest no longer has.
+		const next = wanted === null && isConfig(live) ? {} : wanted;
+		return isMapping(current) && isMapping(next)
 			? Object.fromEntries(
-					Object.keys({...current, ...wanted}).map(key => [
+					Object.keys({...current, ...next}).map(key => [
 						key,
-						merge(current[key] ?? null, wanted[key] ?? null, [...path, key]),
+						merge(current[key] ?? null, next[key] ?? null, [...path, key]),
 					]),
 				)
 			: wanted;
 	};
 
-	return {...live, spec: merge(live['spec'] ?? null, lookupField(object.wanted, ['spec'])?.value ?? null, ['spec'])};
+	const wanted = encodeStringData(object.wanted);
+	const predict = (key: string): JsonValue =>
+		merge(live[key] ?? null, lookupField(wanted, [key])?.value ?? null, [key]);
+	const keys = isConfig(live) ? ['data', 'binaryData'] : ['spec'];
+	return {...live, ...Object.fromEntries(keys.map(key => [key, predict(key)]))};
 };
 
-/** `key` is set if only one key is used. The kubelet refreshes mounted files, but not env or subPath mounts. */
-type ConfigReference = {
-	readonly kind: string;
-	readonly name: unknown;
-	readonly key?: unknown;
-	readonly isRefreshed: boolean;
-};
+/** The kubelet refreshes mounted files, but not env or subPath mounts. */
+type ConfigReference = {readonly kind: string; readonly name: string; readonly isRefreshed: boolean};
 
-const listConfigReferences = (workload: ApiObject): readonly ConfigReference[] => {
-	const spec = getSpec(getObjectField(getSpec(workload), 'template'));
-	const containers = [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')];
-	const list = (key: string): readonly ApiObject[] => containers.flatMap(container => getObjectList(container, key));
-	const read = (source: ApiObject, suffix: string, isRefreshed = false): readonly ConfigReference[] =>
-		Object.entries({configMap: 'ConfigMap', secret: 'Secret'}).map(([field, kind]) => {
-			const {name, secretName, key} = getObjectField(source, `${field}${suffix}`);
-			return {kind, name: name ?? secretName, key, isRefreshed};
+const findChangedConfig = (workload: ApiObject, objects: readonly PlannedObject[]): readonly ConfigReference[] =>
+	objects
+		.filter(({live}) => isMapping(live) && isConfig(live) && getNamespace(live) === getNamespace(workload))
+		.flatMap(config => {
+			const {kind, name} = getLiveObjectName(config.live);
+			const isChanged = (...key: readonly string[]): boolean =>
+				['data', 'binaryData'].some(field => changesField(config, field, ...key));
+			return listConfigUses(getPodTemplate(workload), {kind, name})
+				.filter(({keys}) => keys?.some(key => isChanged(key)) ?? isChanged())
+				.map(({via}) => ({kind, name, isRefreshed: via === 'volume'}));
 		});
-	return [
-		...list('env').flatMap(variable => read(getObjectField(variable, 'valueFrom'), 'KeyRef')),
-		...list('envFrom').flatMap(source => read(source, 'Ref')),
-		...getObjectList(spec, 'volumes').flatMap(volume => {
-			const sources = [volume, ...listAt(volume, 'projected.sources')];
-			return list('volumeMounts')
-				.filter(({name}) => name === volume['name'])
-				.flatMap(mount =>
-					sources.flatMap(source => read(source, '', !('subPath' in mount || 'subPathExpr' in mount))),
-				);
-		}),
-	];
-};
-
-const findChangedConfig = (workload: ApiObject, objects: readonly PlannedObject[]): readonly ConfigReference[] => {
-	const namespace = getLiveObjectName(workload).namespace ?? '';
-	return listConfigReferences(workload).filter(({kind, name, key}) => {
-		const config =
-			typeof name === 'string'
-				? objects.find(({address}) => address === `${kind}/${namespace}/${name}`)
-				: undefined;
-		return (
-			config !== undefined &&
-			['data', 'binaryData'].some(field => changesField(config, field, ...(typeof key === 'string' ? [key] : [])))
-		);
-	});
-};
 
 /** Such a pod never read the configuration that is being rolled back. */
 const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boolean => {
@@ -127,11 +106,7 @@ const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly M
 		createPodDeletionStep(pod, workload, ' once the template is updated, if it is still stuck'),
 	);
 	if (canWrite(facts, {steps})) {
-		return {
-			steps,
-			writes: pods.map(before => ({before, after: null})),
-			warnings: [`${problem}, so this plan deletes them.`],
-		};
+		return {steps, warnings: [`${problem}, so this plan deletes them.`]};
 	}
 
 	const message = `${problem}. They must be deleted once the template is updated, or the rollout never finishes.`;
@@ -168,7 +143,7 @@ const planConfigRestart = (
 	config: readonly ConfigReference[],
 ): Partial<PodChanges> => {
 	const label = formatWorkload(workload);
-	const sources = joinWithAnd([...new Set(config.map(({kind, name}) => `${kind}/${String(name)}`))]);
+	const sources = joinWithAnd([...new Set(config.map(({kind, name}) => `${kind}/${name}`))]);
 	if (config.every(({isRefreshed}) => isRefreshed)) {
 		return {warnings: [`${label} is not restarted. Restart it unless it reloads the files from ${sources}.`]};
 	}
@@ -177,7 +152,6 @@ const planConfigRestart = (
 	return findRolloutObstacle(workload) === null && canWrite(facts, {steps})
 		? {
 				steps,
-				writes: [{before: workload, after: workload, restarts: true}],
 				rollouts: [describeRollout(workload)],
 				warnings: [
 					`${label} reads ${sources} only at startup, so this plan restarts it.`,

@@ -84,7 +84,7 @@ const checkAbsentData: RollbackCheck = (facts, {dropped}) => {
 		return live?.known === true && live.value === null;
 	});
 	return predictConsequences(absent.map(object => ({before: toStoredResource(object), after: null})))
-		.filter(({isDirect}) => isDirect)
+		.filter(({isDirect, kind}) => isDirect && kind !== 'values')
 		.map(({object}) => ({
 			code: 'deletes-data-absent',
 			message: `This resource does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,

@@ -1,8 +1,12 @@
+import {shortenAddress} from '../../diff/condense.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {ReleaseRecord, ReleaseReference} from '../../release/history/types.ts';
 import {parseBackup, type Backup} from '../../session/backups.ts';
 import {decodeBackupRecords} from '../../session/journal.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
+import {defineValueFlag} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
@@ -15,14 +19,47 @@ import type {WriteOutcome} from '../writes/outcome.ts';
 import {getPatchRecordName} from '../writes/plan.ts';
 import {buildUndoPlan, type UndoFacts, type UndoPlan} from './plan.ts';
 
-type UndoInput = {readonly id: string; readonly acknowledge: readonly string[]};
+/** `objects` limits the undo to these Secrets and ConfigMaps. */
+type BackupSelection = {readonly id: string; readonly objects?: readonly string[] | undefined};
+
+type UndoInput = BackupSelection & {readonly acknowledge: readonly string[]};
 
 type DecodedBackup = {readonly backup: Backup; readonly records: readonly ReleaseRecord[]};
 
-const readDecodedBackup = async (session: Session, id: string): Promise<Result<DecodedBackup>> => {
+/** Accepts `KIND/NAME` and `KIND/NAMESPACE/NAME`, in any case. */
+const selectConfigs = (backup: Backup, names: readonly string[]): Result<Backup> => {
+	const {configs = []} = backup.plan;
+	const matches = (address: string, name: string): boolean =>
+		[address, shortenAddress(address)].some(spelling => spelling.toLowerCase() === name.toLowerCase());
+	const unknown = names.find(name => !configs.some(address => matches(address, name)));
+	if (unknown !== undefined) {
+		return fail(
+			'not-found',
+			`Backup ${backup.id} has no Secret or ConfigMap "${unknown}".`,
+			configs.length === 0 ? 'It has none. Omit --object.' : `Choose from: ${configs.join(', ')}.`,
+		);
+	}
+
+	const selected = configs.filter(address => names.some(name => matches(address, name)));
+	return ok(names.length === 0 ? backup : {...backup, plan: {...backup.plan, writes: [], configs: selected}});
+};
+
+const readDecodedBackup = async (
+	session: Session,
+	{id, objects = []}: BackupSelection,
+): Promise<Result<DecodedBackup>> => {
 	const read = await session.files.readBackup(id);
-	const saved = read.ok ? parseBackup(id, read.value) : read;
-	return saved.ok ? ok({backup: saved.value, records: decodeBackupRecords(session, saved.value)}) : saved;
+	const parsed = read.ok ? parseBackup(id, read.value) : read;
+	const saved = parsed.ok ? selectConfigs(parsed.value, objects) : parsed;
+	if (!saved.ok) {
+		return saved;
+	}
+
+	for (const resource of saved.value.objects.values()) {
+		session.redactor.learnJson(resource);
+	}
+
+	return ok({backup: saved.value, records: decodeBackupRecords(session, saved.value)});
 };
 
 const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']): ReleaseReference => ({
@@ -35,16 +72,19 @@ const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']):
 /** Reads the current state of the resources that the backed-up action modified. */
 const readUndoTargets = async (
 	{cluster, redactor}: Session,
-	{plan: {writes}}: Backup,
+	{plan: {writes, configs = [], namespaces = []}, objects}: Backup,
 	signal: AbortSignal,
 ): Promise<UndoFacts['live']> => {
-	const targets = new Map(
-		writes.flatMap(patch =>
-			patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [],
-		),
-	)
-		.values()
-		.toArray();
+	const saved = configs.map(address => getLiveObjectName(objects.get(address) ?? null));
+	const names = [
+		...writes.flatMap(patch => (patch.subject === 'object' ? [patch.target] : [])),
+		...saved,
+		...namespaces.map(name => ({apiVersion: 'v1', kind: 'Namespace', namespace: null, name})),
+	];
+	const targets = Array.from(new Map(names.map(name => [formatResourceAddress(name), name])), ([address, name]) => ({
+		...name,
+		address,
+	}));
 	return cluster === null || targets.length === 0
 		? new Map()
 		: readResourcesByAddress(targets, cluster, redactor, signal);
@@ -56,10 +96,10 @@ const readUndoTargets = async (
  */
 export async function* planUndo(
 	session: Session,
-	{id, acknowledge}: UndoInput,
+	{id, objects, acknowledge}: UndoInput,
 	signal: AbortSignal,
 ): AsyncTask<UndoPlan> {
-	const read = await readDecodedBackup(session, id);
+	const read = await readDecodedBackup(session, {id, objects});
 	if (!read.ok) {
 		return read;
 	}
@@ -124,32 +164,33 @@ const createBackupWriteSource = ({records}: Backup): WriteSource => {
 
 export async function* executeUndo(
 	session: Session,
-	{id, plan}: {readonly id: string; readonly plan: UndoPlan},
+	{id, objects, plan}: BackupSelection & {readonly plan: UndoPlan},
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
-	const read = await readDecodedBackup(session, id);
+	const read = await readDecodedBackup(session, {id, objects});
 	if (!read.ok) {
 		return read;
 	}
 
-	const replan: Replan = target => planUndo(session, {...target, id}, signal);
+	const replan: Replan = (current, target) => planUndo(current, {...target, id, objects}, signal);
 	return yield* executeWrites(session, {plan, replan, source: createBackupWriteSource(read.value.backup)}, signal);
 }
 
-type UndoRequest = {readonly kind: 'undo'; readonly backup: string};
+type UndoRequest = {readonly kind: 'undo'; readonly backup: string; readonly objects?: readonly string[]};
 
 export const undo: Action<UndoRequest, UndoPlan> = {
 	name: 'undo',
 	summary: 'List backups, or restore what helm-triage changed',
-	usage: ['undo', 'undo BACKUP'],
+	usage: ['undo', 'undo BACKUP [--object KIND/NAME]…'],
 	examples: ['undo'],
 	notes: [
 		'Without BACKUP, lists the backups, newest first. Every action backs up all records of a release before changing any.',
 		'A record is restored byte for byte, and only if it has not changed since helm-triage wrote it and no ' +
-			'newer revision exists. Changes that Helm applied cannot be undone: ' +
-			'reverting a rollback takes another rollback or an upgrade.',
+			'newer revision exists.',
+		'Secrets and ConfigMaps that an action changed or deleted get their values back. Other changes that Helm ' +
+			'applied cannot be undone: reverting a rollback takes another rollback or an upgrade.',
 	],
-	flags: [],
+	flags: [defineValueFlag('object KIND/NAME', 'list', 'restore only this Secret or ConfigMap (repeatable)')],
 	target: 'none',
 	maxPositionals: 1,
 	key: {
@@ -158,10 +199,15 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 		hint: 'undo',
 		opens: {kind: 'screen', screen: 'backups'},
 	},
-	parse: ({positionals: [backup]}): Result<UndoRequest | null> =>
-		ok(backup === undefined ? null : {kind: 'undo', backup}),
-	plan: (session, {backup, acknowledge}, signal) => planUndo(session, {id: backup, acknowledge}, signal),
-	execute: (session, {backup, plan}, signal) => executeUndo(session, {id: backup, plan}, signal),
+	parse: ({positionals: [backup], flags}): Result<UndoRequest | null> =>
+		ok(
+			backup === undefined
+				? null
+				: {kind: 'undo', backup, ...(flags.given('object') && {objects: flags.list('object')})},
+		),
+	plan: (session, {backup, objects, acknowledge}, signal) =>
+		planUndo(session, {id: backup, objects, acknowledge}, signal),
+	execute: (session, {backup, objects, plan}, signal) => executeUndo(session, {id: backup, objects, plan}, signal),
 	describe: (_, {name}) => ({
 		label: 'restore',
 		running: `Restoring ${name} from backup`,

@@ -1,10 +1,12 @@
-import type {Backup} from '../../session/backups.ts';
-import type {JsonValue} from '../../shared/json.ts';
-import type {MaybeKnown} from '../../shared/result.ts';
+import {getNamespace, isTerminating} from '../../kubernetes/fields.ts';
+import {isReversible, type Backup} from '../../session/backups.ts';
+import {asMapping, type JsonValue} from '../../shared/json.ts';
+import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {createBackupStep, createCheckStep} from '../plan/build.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {buildWritePlan, getPatchRecordName, type WritePlanContext} from '../writes/plan.ts';
+import {planConfigUndo, type ConfigReversal} from './configs.ts';
 import {planRecordUndo, planResourceUndo, type WriteReversal} from './writes.ts';
 
 /** The inputs to an undo plan. */
@@ -12,7 +14,7 @@ export type UndoFacts = WritePlanContext & {
 	readonly backup: Backup;
 	/** The payload JSON of each backed-up record, keyed by name. Undecodable records are omitted. */
 	readonly bodies: ReadonlyMap<string, string>;
-	/** The current state of the changed resources, keyed by address. Null means that the resource does not exist. */
+	/** The current state of the changed resources and their namespaces, keyed by address. Null means that the resource does not exist. */
 	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
 };
 
@@ -28,6 +30,34 @@ const planWriteReversals = (facts: UndoFacts): readonly WriteReversal[] =>
 					facts.live.get(patch.object) ?? {known: false, why: 'not-asked'},
 				),
 	);
+
+const isNamespaceGone = ({live}: UndoFacts, namespace: string | null): boolean => {
+	const found = live.get(`Namespace/${namespace}`);
+	return found?.known === true && (found.value === null || isTerminating(found.value));
+};
+
+const planConfigReversals = (facts: UndoFacts): readonly ConfigReversal[] =>
+	(facts.backup.plan.configs ?? [])
+		// The reversal of an edit, such as an adoption, restores everything that the action changed.
+		.filter(address => !facts.backup.plan.writes.some(patch => patch.object === address && isReversible(patch)))
+		.map(address => {
+			const saved = asMapping(facts.backup.objects.get(address) ?? null);
+			const current = facts.live.get(address) ?? notRequested;
+			return planConfigUndo(address, saved, current, isNamespaceGone(facts, getNamespace(saved)));
+		});
+
+const checkNamespaceExists = (facts: UndoFacts, steps: readonly PlanStep[]): readonly Blocker[] => {
+	const {namespace, driver} = facts.backup.plan.release;
+	return driver !== 'sql' && steps.some(({patch}) => patch?.subject === 'record') && isNamespaceGone(facts, namespace)
+		? [
+				{
+					code: 'refused',
+					message: 'The namespace was deleted. Create it, then plan again.',
+					object: `Namespace/${namespace}`,
+				},
+			]
+		: [];
+};
 
 /** Writes are undone in reverse order so that a deployed revision always exists. */
 const listReversalSteps = (writes: readonly WriteReversal[]): readonly PlanStep[] =>
@@ -71,7 +101,7 @@ const checkNewerRevisions = ({backup: {records, plan}, history}: UndoFacts): rea
 };
 
 const checkAnythingToUndo = ({backup: {plan}}: UndoFacts, writes: readonly WriteReversal[]): readonly Blocker[] => {
-	if (plan.writes.length === 0) {
+	if (writes.length === 0) {
 		return [
 			{
 				code: 'nothing-to-undo',
@@ -86,7 +116,10 @@ const checkAnythingToUndo = ({backup: {plan}}: UndoFacts, writes: readonly Write
 	}
 
 	const isDeletion = writes.some(({relation: state}) => state === 'gone');
-	const subjectLabel = plan.writes.every(({subject}) => subject === 'record') ? 'release record' : 'resource';
+	const subjectLabel =
+		writes.length === plan.writes.length && plan.writes.every(({subject}) => subject === 'record')
+			? 'release record'
+			: 'resource';
 	return [
 		{
 			code: 'nothing-to-undo',
@@ -112,16 +145,24 @@ const addBackupAndCheckSteps = ({history, backup}: UndoFacts, writes: readonly P
 
 const describeDeletedResources = ({backup: {plan}}: UndoFacts, writes: readonly WriteReversal[]): readonly string[] =>
 	plan.writes
-		.filter((_, index) => writes[index]!.relation === 'gone')
+		.filter(({object}, index) => writes[index]!.relation === 'gone' && !plan.configs?.includes(object))
 		.map(({object}) => `${object} was deleted and will not be recreated. The backup has a copy.`);
 
 const describeUninstallUndoLimits = ({backup: {plan}}: UndoFacts): readonly string[] =>
 	plan.action === 'uninstall' && plan.writes.some(({operation}) => operation === 'delete')
 		? [
-				'Only the release records are restored. Roll back afterward to recreate the deleted resources; ' +
+				'Only release records, Secrets and ConfigMaps are restored. Roll back afterward to recreate the other resources; ' +
 					'data in deleted PVCs is not recovered.',
 			]
 		: [];
+
+const describeConfigLimits = ({backup: {plan}, history: {believed}}: UndoFacts): readonly string[] => [
+	`Only Secrets and ConfigMaps are restored; the rest of the ${plan.action} is not reversed.` +
+		(believed.last === null
+			? ''
+			: ` They then differ from revision ${believed.last}, so Helm may overwrite them again.`),
+	'Pods are not restarted. Restart those that read these values only at startup.',
+];
 
 /** Labels for actions whose name does not read well after "the". */
 const undoneActionLabels: Readonly<Record<string, string>> = {
@@ -139,19 +180,25 @@ export const buildUndoPlan = (facts: UndoFacts): UndoPlan => {
 		backup: {id, plan},
 		history,
 	} = facts;
-	const writes = planWriteReversals(facts);
+	const configs = planConfigReversals(facts);
+	const writes = [...planWriteReversals(facts), ...configs];
+	const steps = listReversalSteps(writes);
+	const objects = configs.flatMap(({object}) => object ?? []);
 	const writeBlockers = writes.flatMap(({stop: blocker}) => (blocker === null ? [] : [blocker]));
 	return buildWritePlan('undo', facts, {
 		from: history.believed.last,
-		steps: addBackupAndCheckSteps(facts, listReversalSteps(writes)),
+		steps: addBackupAndCheckSteps(facts, steps),
+		objects,
+		warnings: plan.writes.length === 0 && objects.length > 0 ? describeConfigLimits(facts) : [],
 		blockers: [
 			...checkSameCluster(facts),
 			...checkAnythingToUndo(facts, writes),
-			...checkNewerRevisions(facts),
+			...(plan.writes.some(patch => isReversible(patch)) ? checkNewerRevisions(facts) : []),
+			...checkNamespaceExists(facts, steps),
 			...writeBlockers,
 		],
 		notes: [
-			`Reverts the ${plan.action === 'uninstall' ? 'release record changes' : 'changes'} made by ` +
+			`${objects.length === 0 && plan.action !== 'uninstall' ? 'Reverts the changes made by' : 'Restores the state from before'} ` +
 				`${undoneActionLabels[plan.action] ?? `the ${plan.action}`} (backup ${id}).`,
 			...describeDeletedResources(facts, writes),
 			...describeUninstallUndoLimits(facts),

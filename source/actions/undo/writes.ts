@@ -9,7 +9,7 @@ import {
 import type {History, Revision} from '../../release/history/types.ts';
 import {rewriteJson} from '../../release/record/edit-json.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import type {Backup} from '../../session/backups.ts';
+import {isReversible, type Backup} from '../../session/backups.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlanStep} from '../plan/types.ts';
@@ -28,7 +28,7 @@ export type WriteReversal = {
 	readonly stop: Blocker | null;
 };
 
-const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
+export const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
 	isMapping(entry) && typeof entry['manager'] === 'string' && typeof entry['operation'] === 'string'
 		? [{manager: entry['manager'], operation: entry['operation']}]
 		: [];
@@ -64,6 +64,19 @@ const createUndoConflict = (object: string, message: string): WriteReversal => (
 	stop: {code: 'record-changed', message, object},
 });
 
+export const createUnreadReversal = (object: string, {why}: {readonly why: string}): WriteReversal => ({
+	relation: 'other',
+	step: null,
+	stop: {
+		code: 'may-not-read',
+		message:
+			why === 'forbidden'
+				? 'You lack permission to read this resource, so its current state is unknown.'
+				: 'The resource could not be read, so its current state is unknown.',
+		object,
+	},
+});
+
 /**
  * Checks whether a patch is still in effect and plans its inverse. `saved` is the resource from the backup.
  * Deleted resources are not recreated: a copy would have a new UID and no status, so controllers would treat it as a
@@ -76,23 +89,23 @@ export const planResourceUndo = (
 ): WriteReversal => {
 	const {object, operation} = patch;
 	if (!current.known) {
-		return {
-			relation: 'other',
-			step: null,
-			stop: {
-				code: 'may-not-read',
-				message:
-					current.why === 'forbidden'
-						? 'You lack permission to read this resource, so its current state is unknown.'
-						: 'The resource could not be read, so its current state is unknown.',
-				object,
-			},
-		};
+		return createUnreadReversal(object, current);
 	}
 
 	const uid = getUid(current.value);
 	if (operation === 'delete') {
 		return {relation: uid === patch.target.uid ? 'as-before' : 'gone', step: null, stop: null};
+	}
+
+	if (uid === null && !isReversible(patch)) {
+		return {relation: 'gone', step: null, stop: null};
+	}
+
+	if (!isReversible(patch)) {
+		return createUndoConflict(
+			object,
+			'Kubernetes does not allow adding a finalizer to a resource that is being deleted.',
+		);
 	}
 
 	if (uid !== patch.target.uid) {

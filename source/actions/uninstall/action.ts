@@ -109,7 +109,7 @@ export async function* executeUninstall(
 	signal: AbortSignal,
 ): AsyncTask<UninstallOutcome> {
 	const request = {keepHistory: plan.keepHistory, flags: getPolicyFlags(plan.policy)};
-	const replan: Replan = target => planUninstall(session, {...request, ...target}, signal);
+	const replan: Replan = (current, target) => planUninstall(current, {...request, ...target}, signal);
 	return yield* executeHelm(
 		session,
 		{plan, replan, evaluator: uninstallEvaluator, pollIntervalMs: 200, inspectResult: waitForResourceDeletion},
@@ -159,7 +159,7 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 			'If all resources still exist, `--bring-back` marks the release deployed again by updating only its ' +
 			'record. If some are missing, roll back to recreate them.',
 		'Without --keep-history, the records are backed up and deleted. ' +
-			'`undo` restores the records but not the resources. ' +
+			'`undo` restores the records, Secrets and ConfigMaps, but no other resources. ' +
 			'A rollback to the latest revision then recreates the resources, but not PVC data.',
 		'To uninstall several releases, dependents first, use `group uninstall`.',
 	],

@@ -195,5 +195,5 @@ export const predictUninstallConsequences = (
 			before: isMapping(live) ? live : toStoredResource(stored.get(address)!),
 			after: null,
 		}));
-	return predictConsequences([...deletions, ...listHookChanges(hooks, facts.related)], facts.related);
+	return predictConsequences([...deletions, ...listHookChanges(hooks, facts.related)], facts.related, facts.history);
 };

@@ -3,6 +3,7 @@ import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatOptionalRevision, listNewRevisions} from '../execute/concurrent-writes.ts';
 import {describeHelmFailure, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
+import {listConfigBackups} from '../plan/backup.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
 
 /** Helm deletes only the records that it can decode. */
@@ -67,12 +68,15 @@ const describeUninstallBackup = ({plan, backup, backupId}: UninstallOutcome): re
 		return [];
 	}
 
-	return [
-		plan.keepHistory || backupId === null
-			? `The previous release records are backed up in ${backup}.`
-			: `The previous release records are backed up in ${backup}; ` +
-				`\`helm-triage undo ${backupId}\` restores them, but not the resources.`,
+	const restorable = [
+		...(plan.keepHistory ? [] : ['release records']),
+		...(listConfigBackups(plan).length > 0 ? ['Secrets', 'ConfigMaps'] : []),
 	];
+	const deletesNamespace = plan.objects.some(({kind, change}) => kind === 'Namespace' && change === 'delete');
+	const undo =
+		` ${deletesNamespace ? 'Once the deleted namespace exists again, ' : ''}` +
+		`\`helm-triage undo ${backupId}\` restores the ${joinWithAnd(restorable)}, but no other resources.`;
+	return [`The previous release records are backed up in ${backup}.${restorable.length === 0 ? '' : undo}`];
 };
 
 const describePartialDeletion = (deletedCount: number, plannedCount: number): string => {
@@ -203,6 +207,14 @@ const formatUninstallFailureHint: HelmResultEvaluator<UninstallPlan>['failureHin
 /** An uninstall succeeded if its records and resources were removed and no other client wrote to the release. */
 export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
 	hasSucceeded: outcome => recordsConfirmUninstall(outcome) && findUnexpectedLeftovers(outcome).length === 0,
+	isUnconfirmed(outcome) {
+		const leftovers = findUnexpectedLeftovers(outcome);
+		return (
+			recordsConfirmUninstall(outcome) &&
+			leftovers.length > 0 &&
+			leftovers.every(({isUnreadable}) => isUnreadable)
+		);
+	},
 	describeSuccess: describeUninstallSuccess,
 	describeFailure: describeUninstallFailure,
 	failureHint: formatUninstallFailureHint,

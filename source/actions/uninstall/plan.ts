@@ -9,7 +9,7 @@ import {
 	buildResumeNotes,
 	formatTruncatedList,
 } from '../plan/build.ts';
-import {toConsequenceWarnings} from '../plan/consequences.ts';
+import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
@@ -219,6 +219,6 @@ export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 		images: [],
 		policy,
 		keepHistory,
-		notes: buildUninstallNotes(facts, objects),
+		notes: [...buildUninstallNotes(facts, objects), ...toConsequenceNotes(consequences)],
 	};
 };

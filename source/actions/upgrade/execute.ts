@@ -219,7 +219,7 @@ export async function* executeUpgrade(
 	signal: AbortSignal,
 ): AsyncTask<UpgradeOutcome> {
 	const {resolvedRequest, inputs} = plan;
-	const replan: Replan = target => planUpgrade(session, {...resolvedRequest, ...target}, signal);
+	const replan: Replan = (current, target) => planUpgrade(current, {...resolvedRequest, ...target}, signal);
 	let last = null as UpgradeOutcome | null;
 	const result = yield* mapPartials(
 		executeHelm(

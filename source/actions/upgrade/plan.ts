@@ -31,7 +31,7 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
 import {withoutLockFiles} from '../../values/chart.ts';
 import {predictApplyConsequences} from '../rollback/consequences.ts';
-import {toConsequenceWarnings} from '../plan/consequences.ts';
+import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 
 type UpgradeContext = {readonly request: UpgradeRequest; readonly preview: UpgradePreview; readonly redactor: Redactor};
 
@@ -274,6 +274,7 @@ export const assembleUpgradePlan = (
 							'VALUES is a private file with ' +
 							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
 						...buildApplyNotes(facts, objects, images),
+						...toConsequenceNotes(consequences),
 					],
 	};
 };

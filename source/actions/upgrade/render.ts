@@ -5,6 +5,7 @@ import {
 	type AddressedDocument,
 } from '../../diff/documents.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {parseAssignments} from '../../values/changes.ts';
 import {findStoredRelease, findStoredRevision, getOperation, type BaseRollbackFacts} from '../rollback/facts.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
@@ -15,7 +16,14 @@ import {checkCanRender, checkStableRender, checkStoredManifest} from './prefligh
 import {decodeBase64Text} from '../../redact/plain-values.ts';
 import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
 import {createSecretCheck, maskQuotedSecrets} from '../../values/secrets.ts';
-import {formatValuePath, listLeaves, readStoredValues, type Assignment} from '../../values/paths.ts';
+import {
+	formatValuePath,
+	listLeaves,
+	overlaps,
+	readStoredValues,
+	type Assignment,
+	type ValuePath,
+} from '../../values/paths.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
@@ -73,14 +81,19 @@ const decodeEmbeddedBase64 = (text: string): string =>
 
 /**
  * Helm reads every number in a values file as a float, and only `--set` gives an integer. If that changes the output,
- * renders again with those numbers as arguments. Numbers that the stored manifest prints as floats stay floats.
+ * renders again with those numbers as arguments. Numbers that the stored manifest prints as floats stay floats,
+ * unless the user passed them with `--set`.
  */
 const renderKeepingIntegers = async (
 	context: RenderContext,
 	inputs: HelmInputs,
 	flags: readonly string[],
+	{set = []}: Pick<UpgradeRequest, 'set'> = {},
 ): Promise<Result<Rendered>> => {
 	const first = await render(context, inputs, flags);
+	const assigned = parseAssignments({set});
+	const isExplicit = (path: ValuePath): boolean =>
+		assigned.ok && assigned.value.some(assignment => overlaps(assignment.path, path));
 	const {
 		session: {redactor},
 		facts: {history},
@@ -93,7 +106,7 @@ const renderKeepingIntegers = async (
 	const canBeArgument = ({path}: Assignment): boolean =>
 		!isSecret(path) && !hasControlCharacters(formatValuePath(path));
 	const candidates = listLeaves(inputs.values, true).filter(
-		({value}) => isInt64(value) && !containsAsFloat(stored, value),
+		({path, value}) => isInt64(value) && (isExplicit(path) || !containsAsFloat(stored, value)),
 	);
 	const exponents = candidates.filter(({value}) => containsAsFloat(output, value));
 	const secret = exponents.find(
@@ -224,8 +237,8 @@ const renderPreview = async (
 	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
 	const flags = getOperation(facts) === 'upgrade' ? ['--reset-values'] : stored === null ? [] : ['--replace'];
 	const [first, second, mismatches] = await Promise.all([
-		renderKeepingIntegers(context, inputs, flags),
-		renderKeepingIntegers(context, {...inputs, chart: shiftChartClock(inputs.chart)}, flags),
+		renderKeepingIntegers(context, inputs, flags, request),
+		renderKeepingIntegers(context, {...inputs, chart: shiftChartClock(inputs.chart)}, flags, request),
 		usesStoredChart ? verifyStoredChart(context, stored, inputs.chart) : [],
 	]);
 	if (

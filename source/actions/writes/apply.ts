@@ -1,13 +1,15 @@
 import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import type {ResourceWriter} from '../../kubernetes/types.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
 import type {PlannedPatch, RecordContent, RecordPatch, ReleaseRecordWriter} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
 import {resolveJsonPointer} from '../../shared/json-patch.ts';
-import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {mergeValues} from '../../values/paths.ts';
 import {writeWithJournal} from '../execute/audit.ts';
 import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../execute/verify.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
@@ -15,7 +17,7 @@ import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
 import {isPodDeletion} from '../pods/steps.ts';
 import type {WriteOutcome} from './outcome.ts';
-import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+import {buildFieldChange, getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
@@ -57,6 +59,10 @@ export const readWriteTargets = async (
 const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: boolean): readonly string[] => {
 	const {object, operation, target, changes} = patch;
 	const live = parseLiveObjectMetadata(current);
+	if (operation === 'create') {
+		return live === null || !isFirst ? [] : [`${object} was created.`];
+	}
+
 	if (live === null) {
 		return [`${object} was deleted.`];
 	}
@@ -194,8 +200,24 @@ const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promi
 	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
 };
 
+/** Writes `content`. A write takes ownership of its fields, so a second one hands them back to the `owned` managers. */
+const writeContent = async (
+	objects: ResourceWriter,
+	{operation, content, disowned, owned}: ObjectPatch & {readonly content: Mapping},
+	expected: JsonValue,
+): Promise<Result<JsonValue>> => {
+	const changes = Object.entries(content).flatMap(
+		([key, value]) =>
+			buildFieldChange(expected, [key], mergeValues(asMapping(expected), {[key]: value})[key]!) ?? [],
+	);
+	const written = await (operation === 'create'
+		? objects.create(content)
+		: objects.patch(expected, {changes, disowned: [], owned: []}));
+	return written.ok && owned.length > 0 ? objects.patch(written.value, {changes: [], disowned, owned}) : written;
+};
+
 /**
- * Patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
+ * Creates, patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
  * backup or from our previous write.
  * Patches and pod deletions tolerate status updates and retry on a conflict. Other deletions require that exact state.
  * Errors: `moved` and API errors.
@@ -208,6 +230,10 @@ export const writeResource = async (
 	const {objects} = session;
 	if (objects === null) {
 		return fail('read-only', 'Cannot modify resources in read-only mode.');
+	}
+
+	if (patch.content !== undefined) {
+		return writeContent(objects, {...patch, content: patch.content}, expected);
 	}
 
 	if (patch.operation === 'delete' && !isPodDeletion(patch)) {
@@ -258,7 +284,9 @@ const applyPlannedWrite = async (
 };
 
 const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: Session): string =>
-	operation === 'patch' ? changes.map(change => summarizePlannedChange(change, redactor)).join('; ') : operation;
+	operation === 'patch' && changes.length > 0
+		? changes.map(change => summarizePlannedChange(change, redactor)).join('; ')
+		: operation;
 
 /** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
 const verifyAndWrite: typeof applyPlannedWrite = async (context, patch, outcome, state) => {

@@ -1,3 +1,6 @@
+import {collectRelated} from '../../consequences/collect.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
+import type {Consequence, RelatedLookup} from '../../consequences/types.ts';
 import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import type {Result} from '../../shared/result.ts';
@@ -5,10 +8,11 @@ import {getPlanVerdict, type Plan} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {listWriteChanges} from './consequences.ts';
 import type {WritePlanContext} from './plan.ts';
 
 /**
- * Identifies the cluster, builds a plan of direct writes and checks the permissions for them.
+ * Identifies the cluster, builds a plan of direct writes, and checks their consequences and permissions.
  */
 export async function planWrites<P extends Plan>(
 	session: Session,
@@ -23,7 +27,11 @@ export async function planWrites<P extends Plan>(
 	}
 
 	const context = {history, acknowledge, cluster: cluster.value, protection: config.protection, backend, readOnly};
-	const plan = build(context);
+	const draft = build(context);
+	const predict = (lookup: RelatedLookup): readonly Consequence[] =>
+		predictConsequences(listWriteChanges(draft.steps, lookup), lookup, history);
+	const consequences = predict(await collectRelated(session.cluster, predict, signal));
+	const plan = consequences.length === 0 ? draft : build({...context, consequences});
 	const block = (denied: readonly Blocker[]): P => {
 		const reasons = [...plan.reasons, ...denied.map(blocker => toPlanBlocker(blocker, acknowledge))];
 		return {...plan, reasons, verdict: getPlanVerdict(reasons)};

@@ -19,7 +19,14 @@ import {
 	type WriteRunResult,
 	type WriteSource,
 } from './apply.ts';
-import {describeCompletedWrites, describeInterruptedWrites, findUnappliedWrites, type WriteOutcome} from './outcome.ts';
+import {
+	canUndo,
+	describeCompletedWrites,
+	describeInterruptedWrites,
+	findUnappliedWrites,
+	listCompletedSteps,
+	type WriteOutcome,
+} from './outcome.ts';
 
 /** A confirmed plan, a function that rebuilds it, and the source of the record content to write. */
 type WritesInput = ConfirmedPlan & {
@@ -37,7 +44,7 @@ const addPartialWriteDetails = ({code, message, hint}: AppError, outcome: WriteO
 				code: 'action-failed',
 				message: [message, ...describeInterruptedWrites(outcome)].join('\n'),
 				hint:
-					outcome.backupId === null
+					outcome.backupId === null || !canUndo(listCompletedSteps(outcome))
 						? hint
 						: `Run \`helm-triage undo ${outcome.backupId}\` to revert the completed writes.`,
 			};
@@ -202,6 +209,6 @@ export async function* executeWrites(
 export const createWriteExecutor =
 	<Request>(planAgain: (session: Session, input: Request & PlanTarget, signal: AbortSignal) => AsyncTask<Plan>) =>
 	(session: Session, input: Request & {readonly plan: Plan}, signal: AbortSignal): AsyncTask<WriteOutcome> => {
-		const replan: Replan = target => planAgain(session, {...input, ...target}, signal);
+		const replan: Replan = (current, target) => planAgain(current, {...input, ...target}, signal);
 		return executeWrites(session, {plan: input.plan, replan}, signal);
 	};

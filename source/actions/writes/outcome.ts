@@ -2,12 +2,13 @@ import {getUid} from '../../kubernetes/fields.ts';
 import {getPatchState, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
+import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {BaseOutcome} from '../execute/helm-outcome.ts';
-import type {Plan} from '../plan/types.ts';
+import type {Plan, PlanStep} from '../plan/types.ts';
 import {formatRecordAddress, splitRecordChanges} from './plan.ts';
 
 /** The state of a plan that writes directly to the Kubernetes API. */
@@ -44,12 +45,15 @@ const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => 
  * A terminating resource counts as deleted, since only finalizers keep it. A missing resource counts as patched if the
  * patch removed finalizers, which can delete it immediately.
  */
-const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean =>
-	patch.operation === 'delete'
-		? getUid(current) !== patch.target.uid || getPendingDeletion(current) !== null
-		: current === null
-			? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers')
-			: getPatchState(current, patch) === 'as-written';
+const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean => {
+	if (patch.operation === 'delete') {
+		return getUid(current) !== patch.target.uid || getPendingDeletion(current) !== null;
+	}
+
+	return current === null
+		? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers')
+		: getPatchState(current, patch) === 'as-written' && isJsonSuperset(current, patch.content ?? {});
+};
 
 /** Returns the addresses of records and resources that do not show the planned change when read back. */
 export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
@@ -91,8 +95,23 @@ const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): reado
 				];
 	});
 
+/** Whether `undo` reverts all of these steps. */
+export const canUndo = (steps: readonly PlanStep[]): boolean =>
+	steps.every(({patch}) => patch === null || isReversible(patch));
+
+export const listCompletedSteps = ({plan, written}: WriteOutcome): readonly PlanStep[] =>
+	plan.steps.filter(({patch}) => patch !== null).slice(0, written.length);
+
+const describeBackup = (outcome: WriteOutcome, promise: string): readonly string[] => {
+	const {plan, backup, backupId, written} = outcome;
+	const undo = canUndo(listCompletedSteps(outcome)) ? ` \`helm-triage undo ${backupId}\` ${promise}.` : '';
+	return backup === null || written.length === 0
+		? []
+		: [`The original ${describeWriteTargets(plan)} are backed up in ${backup}.${undo}`];
+};
+
 export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[] => {
-	const {plan, after, targetsAfter, strangers: concurrentWrites, backup, backupId} = outcome;
+	const {plan, after, targetsAfter, strangers: concurrentWrites} = outcome;
 	if (plan.rollouts !== undefined) {
 		// Replaced pods cannot be restored, so do not suggest undo.
 		return [`Completed steps: ${outcome.written.join('; ')}.`, ...concurrentWrites.map(({what}) => what)];
@@ -107,30 +126,17 @@ export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[
 		...(targetsAfter === null ? ['The resources could not be read afterward.'] : []),
 		...describeTerminatingResources(outcome),
 		...concurrentWrites.map(({what}) => what),
-		...(backup === null || backupId === null
-			? []
-			: [
-					`The original ${describeWriteTargets(plan)} are backed up in ${backup}. ` +
-						`\`helm-triage undo ${backupId}\` restores them unless the release has changed since.`,
-				]),
+		...describeBackup(outcome, 'restores them unless the release has changed since'),
 	];
 };
 
-export const describeInterruptedWrites = ({
-	plan,
-	written,
-	backup,
-	backupId,
-	after,
-}: WriteOutcome): readonly string[] => [
-	written.length === 0
-		? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.`
-		: `Completed steps: ${written.join('; ')}.`,
-	...(after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after)),
-	...(backup === null || backupId === null || written.length === 0
-		? []
-		: [
-				`The original ${describeWriteTargets(plan)} are backed up in ${backup}. ` +
-					`\`helm-triage undo ${backupId}\` reverts the completed steps.`,
-			]),
-];
+export const describeInterruptedWrites = (outcome: WriteOutcome): readonly string[] => {
+	const {plan, written, after} = outcome;
+	return [
+		written.length === 0
+			? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.`
+			: `Completed steps: ${written.join('; ')}.`,
+		...(after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after)),
+		...describeBackup(outcome, 'reverts the completed steps'),
+	];
+};

@@ -1,3 +1,4 @@
+import type {Consequence} from '../../consequences/types.ts';
 import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {
 	ManagerReference,
@@ -16,6 +17,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
+import {toConsequenceBlockers, toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 import type {Plan, PlanAction, PlannedObject, PlanStep} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 
@@ -78,10 +80,12 @@ export const stripVolatileFields = (live: JsonValue): JsonValue => {
 export type WritePlanContext = PlanContext & {
 	/** Blocker codes that the user has acknowledged. */
 	readonly acknowledge: readonly string[];
+	/** What the writes destroy. `planWrites` predicts it from the steps. */
+	readonly consequences?: readonly Consequence[];
 };
 
 /** The action-specific parts of a plan that writes directly to the Kubernetes API. */
-type PlannedWrites = Pick<Plan, 'consequences' | 'checksums'> & {
+type PlannedWrites = Pick<Plan, 'checksums' | 'warnings'> & {
 	readonly from: number | null;
 	readonly steps: readonly PlanStep[];
 	readonly blockers: readonly Blocker[];
@@ -93,16 +97,19 @@ type PlannedWrites = Pick<Plan, 'consequences' | 'checksums'> & {
 /** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
 export const buildWritePlan = <A extends PlanAction>(
 	action: A,
-	context: WritePlanContext,
-	{from, steps, blockers, notes, objects = [], consequences = [], checksums = {}}: PlannedWrites,
+	{consequences = [], ...context}: WritePlanContext,
+	{from, steps, blockers, notes, objects = [], warnings = [], checksums = {}}: PlannedWrites,
 ): Plan & {readonly action: A} => ({
 	...buildBasePlan(action, context.history.release, context, {
-		reasons: blockers.map(blocker => toPlanBlocker(blocker, context.acknowledge)),
+		reasons: [...toConsequenceBlockers(consequences), ...blockers].map(blocker =>
+			toPlanBlocker(blocker, context.acknowledge),
+		),
 		steps,
 		objects,
 		consequences,
 		checksums,
 	}),
+	warnings: [...warnings, ...toConsequenceWarnings(consequences)],
 	checksums,
 	from,
 	to: null,
@@ -111,7 +118,7 @@ export const buildWritePlan = <A extends PlanAction>(
 	method: null,
 	images: [],
 	policy: null,
-	notes,
+	notes: [...notes, ...toConsequenceNotes(consequences)],
 });
 
 /** Example: `Secret/NAMESPACE/NAME`. */

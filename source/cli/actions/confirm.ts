@@ -1,4 +1,5 @@
 import {matchesDigest, minDigestLength} from '../../actions/plan/build.ts';
+import {failUnverifiedPlan} from '../../actions/plan/read-errors.ts';
 import {acknowledgeableBlockerCodes, blockerCodes} from '../../actions/preflight/blocker.ts';
 import {canAcknowledge, formatAcknowledgement, type PlanSummary} from '../../actions/view/summary.ts';
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
@@ -99,9 +100,17 @@ export const planFlags: readonly Flag[] = [
 	defineValueFlag('acknowledge CODE', 'list', 'Override one blocker (repeatable)'),
 ];
 
-/** Errors: `usage` (wrong name or context), `moved` (digest mismatch). */
-function checkConfirmation(given: Confirmation, {isGroup, confirm, context, digest, where}: PlanSummary): Result<null> {
+/** Errors: `usage` (wrong name or context), `moved` (digest mismatch) and read errors. */
+function checkConfirmation(
+	given: Confirmation,
+	{isGroup, confirm, context, digest, where, plans}: PlanSummary,
+): Result<null> {
 	const isCurrent = matchesDigest(given.digest, digest);
+	const [readError] = plans.flatMap(plan => plan.readError ?? []);
+	if (!isCurrent && readError !== undefined) {
+		return failUnverifiedPlan(readError);
+	}
+
 	// A group's phrase changes with its plan.
 	if (given.name !== confirm && (isCurrent || !isGroup)) {
 		return fail(

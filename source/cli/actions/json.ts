@@ -159,7 +159,10 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 			),
 			hookChanges: toSafeJson(plan.hookChanges ?? [], output.text),
 		}),
-		consequences: toSafeJson(plan.consequences ?? [], output.text),
+		consequences: toSafeJson(
+			(plan.consequences ?? []).map(({live: _unredacted, ...consequence}) => consequence),
+			output.text,
+		),
 		warnings: (plan.warnings ?? []).map(output.text),
 		rollouts: (plan.rollouts ?? []).map(({workload, pods, strategy}) => ({
 			address: output.text(formatResourceAddress(workload)),

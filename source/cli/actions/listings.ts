@@ -2,6 +2,7 @@ import {listRepairs} from '../../actions/repair/collect.ts';
 import {listBackupSummaries, type BackupSummary} from '../../actions/undo/backups.ts';
 import type {RuleId} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
+import {describeRestorable} from '../../session/backups.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {triageRelease} from '../../triage/pipeline.ts';
@@ -78,10 +79,8 @@ const backupColumns = [
 	{title: safeLiteral('RESTORABLE'), align: 'left', least: 20},
 ] as const;
 
-const describeRestorability = ({plan}: BackupSummary): SafeText =>
-	plan === null
-		? safeLiteral('manually: the saved plan is unreadable')
-		: safeLiteral(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
+const describeRestorability = ({plan}: BackupSummary): string =>
+	plan === null ? 'manually: the saved plan is unreadable' : (describeRestorable(plan) ?? 'nothing');
 
 const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> =>
 	backups.length === 0
@@ -95,7 +94,7 @@ const formatBackupTable = async (backups: readonly BackupSummary[], output: Outp
 					),
 					createTableCell(backup.records),
 					createTableCell(backup.plan && output.name(backup.plan.action)),
-					createTableCell(describeRestorability(backup)),
+					createTableCell(output.text(describeRestorability(backup))),
 				]),
 				output,
 			);
@@ -115,6 +114,7 @@ const serializeBackups = (backups: readonly BackupSummary[], output: Output): Sa
 		context: typeof plan?.cluster.context === 'string' ? output.command(plan.cluster.context) : null,
 		records,
 		writes: plan === null ? null : plan.writes.map(({object}) => output.text(object)),
+		configs: plan === null ? null : (plan.configs ?? []).map(address => output.text(address)),
 	})),
 });
 

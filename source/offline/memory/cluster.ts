@@ -138,6 +138,15 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
 	const now = (): string => formatServerTimestamp(clock.now());
 
 	return {
+		async create(resource) {
+			const target = getLiveObjectName(resource);
+			if (live.get(target) !== null) {
+				return failResourceChanged(target, 'was created by another client');
+			}
+
+			live.write(target, resource);
+			return ok(live.get(target));
+		},
 		async patch(original, content) {
 			const target = getLiveObjectName(original);
 			const existing = live.get(target);

@@ -1,6 +1,7 @@
 import type {RemovedApi, StoredApis} from '../../manifest/removed-apis.ts';
 import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {isMisplacedRecord} from './identity.ts';
+import {isScaledToZero} from './replicas.ts';
 import {getRevisionManifest, getRevisionsVisibleToHelm, getRollbackTarget} from './revisions.ts';
 import {isPending, parseDescription, type DescriptionKind} from './status.ts';
 import type {History, Revision} from './types.ts';
@@ -79,6 +80,10 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 
 	if (revision.completed === null) {
 		return 'its record does not show whether it succeeded';
+	}
+
+	if (isScaledToZero(getRevisionManifest(revision) ?? '') && !isScaledToZero(getRevisionManifest(last) ?? '')) {
+		return 'it scales every workload to zero';
 	}
 
 	return last.status === 'deployed' && getRevisionManifest(revision) === getRevisionManifest(last)

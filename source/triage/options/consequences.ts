@@ -78,7 +78,7 @@ function listChanges(facts: Facts, option: Option, known: readonly ApiObject[]):
 /** Asks the model that plans use for the data loss and outages that an option causes, worst first. */
 export function predictDamage(facts: Facts, option: Option): readonly Consequence[] {
 	const known = listKnownObjects(facts);
-	return predictConsequences(listChanges(facts, option, known), createLookup(known)).filter(
+	return predictConsequences(listChanges(facts, option, known), createLookup(known), facts.history).filter(
 		({impact}) => impact === 'data-loss' || impact === 'outage',
 	);
 }

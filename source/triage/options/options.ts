@@ -221,7 +221,7 @@ export const buildUninstallOption = (facts: Facts, {title, noHooks, effect}: Uni
 	risk: 'high',
 	...buildTriageCommand(facts, 'uninstall', noHooks ? ['--no-hooks'] : []),
 	effect,
-	undo: 'helm-triage undo restores only the release records. Deleted resources, including PVCs and their data, are lost.',
+	undo: 'helm-triage undo restores only the release records, Secrets and ConfigMaps. Other resources, including PVCs and their data, are lost.',
 	revision: null,
 });
 

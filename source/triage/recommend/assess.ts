@@ -109,11 +109,13 @@ function checkDamage(facts: Facts, option: Option): Objection {
 	}
 
 	const losesData = damage[0]!.impact === 'data-loss';
-	const messages = damage.slice(0, maxListedConsequences).map(({message}) => message);
-	const more = damage.length > messages.length ? ` The plan lists ${damage.length - messages.length} more.` : '';
+	const isUnsafe = losesData || damage.some(({kind}) => kind === 'address');
+	const all = [...new Set(damage.map(({message}) => message))];
+	const messages = all.slice(0, maxListedConsequences);
+	const more = all.length > messages.length ? ` The plan lists ${all.length - messages.length} more.` : '';
 	return {
-		risk: losesData ? 'high' : 'medium',
-		isUnsafe: losesData,
+		risk: isUnsafe ? 'high' : 'medium',
+		isUnsafe,
 		warning: messages.join(' ') + more,
 		// Unlike Helm, the rollback action asks before it loses data.
 		...(losesData && runsRollback(option) && {command: buildGuidedRollback(facts, option)}),

@@ -101,7 +101,10 @@ function findReversal(facts: Facts, cause: Cause, {baselines, changes, causedByR
 	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, cause.resource));
 	// Without --wait, Helm also records broken revisions as successful. Ready pods are better evidence.
 	const serving = baselines.find(baseline => hasReadyPods(workload, baseline));
-	const target = causedByRollback ? baselines[0] : (serving ?? baselines[0]);
+	const hasNoPods = ({release}: DecodedRevision): boolean =>
+		lookupField(findStoredDocument(release, cause.resource)?.value ?? null, ['spec', 'replicas'])?.value === 0;
+	const running = baselines.find(baseline => !hasNoPods(baseline)) ?? baselines[0];
+	const target = causedByRollback ? running : (serving ?? running);
 	if (latest === null || target === undefined || cause.impact.level === 'info') {
 		return null;
 	}
@@ -109,6 +112,7 @@ function findReversal(facts: Facts, cause: Cause, {baselines, changes, causedByR
 	const to = target.revision.revision;
 	const failing = getWorkloads(facts).find(candidate => hasFailingPods(candidate, target, latest));
 	const doubt =
+		(hasNoPods(target) ? `${formatResource(cause.resource)} had no pods at revision ${to}.` : null) ??
 		(failing === undefined ? null : `Pods of ${formatResource(failing)} also fail at revision ${to}.`) ??
 		(changes.every(change => addsServiceAccount(change))
 			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'

@@ -251,7 +251,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, testCase => {
 		expect(started()).toBe(0);
 	});
 
-	it('fails when the release records cannot be read after Helm exits', async () => {
+	it('is not confirmed when the release records cannot be read after Helm exits', async () => {
 		const fixture = setUp(testCase);
 		const {run} = await testCase.confirm(fixture.session);
 		const {session, started} = countHelmRuns(fixture.session);
@@ -267,12 +267,14 @@ describe.each(cases)('$plan', {timeout: 120_000}, testCase => {
 			},
 		};
 		expect(await run(unreachable)).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('The release records could not be read afterward.') as string,
+			ok: true,
+			value: {
+				isUnconfirmed: true,
+				facts: expect.arrayContaining(['The release records could not be read afterward.']) as string[],
 			},
 		});
+		const {entries} = unwrapResult(await fixture.session.files.readJournal());
+		expect(entries.slice(-2).map(({result}) => result)).toEqual(['not confirmed', 'not confirmed']);
 	});
 });
 
@@ -293,10 +295,10 @@ describe('uninstall verification', () => {
 			},
 		});
 		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('2 resources could not be checked') as string,
+			ok: true,
+			value: {
+				isUnconfirmed: true,
+				facts: expect.arrayContaining(['ConfigMap/shop/more could not be read.']) as string[],
 			},
 		});
 	});

@@ -244,7 +244,7 @@ describe('stale plans', () => {
 				},
 			],
 		});
-		const plan = await getRollbackPlan(fixture);
+		const plan = await getRollbackPlan(fixture, {acknowledge: ['loses-values']});
 		const {cluster} = fixture.session;
 		const edited = (data: Readonly<Record<string, string>>, uid = 'u'): ActionFixture => ({
 			...fixture,

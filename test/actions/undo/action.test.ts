@@ -115,10 +115,7 @@ describe('undo', () => {
 		const [id] = unwrapResult(await fixture.session.files.listBackups());
 		expect(await getPlan(fixture.session, id!)).toMatchObject({
 			verdict: 'stop',
-			reasons: [
-				{code: 'nothing-to-undo', message: expect.stringContaining('Helm ran') as string},
-				{code: 'newer-revision'},
-			],
+			reasons: [{code: 'nothing-to-undo', message: expect.stringContaining('Helm ran') as string}],
 		});
 	});
 

@@ -60,7 +60,7 @@ describe('successful uninstall', () => {
 		expect(describeSuccess(outcome)).toEqual([
 			'Helm no longer finds any record of web.',
 			'The resource was deleted.',
-			'The previous release records are backed up in /state/backups/x; `helm-triage undo x` restores them, but not the resources.',
+			'The previous release records are backed up in /state/backups/x. `helm-triage undo x` restores the release records, Secrets and ConfigMaps, but no other resources.',
 		]);
 	});
 

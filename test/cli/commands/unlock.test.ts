@@ -174,7 +174,7 @@ describe('undo', () => {
 		]);
 		const shown = await cli(['undo'], backend);
 		expect(shown.stdout).toMatch(
-			/^BACKUP +RELEASE +RECORDS +BEFORE +RESTORABLE\n\S+-shop-web +shop\/web +3 +unlock +if the records have not changed since\n$/v,
+			/^BACKUP +RELEASE +RECORDS +BEFORE +RESTORABLE\n\S+-shop-web +shop\/web +3 +unlock +1 release record\n$/v,
 		);
 		const back = await runConfirmed(['undo', backups[0]!.id], backend);
 		expect(back.code).toBe(0);

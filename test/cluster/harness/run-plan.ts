@@ -1,9 +1,10 @@
 import {inject} from 'vitest';
+import {listPlannedLosses} from '../../../source/actions/execute/audit.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {getAuditLogOffset} from './audit-log.ts';
 import {listHelmChanges, summarizeRequests, type AuditedChanges} from './audited-changes.ts';
-import {asPlanned} from './lost-claims.ts';
+import {asPlanned} from './guard-objects.ts';
 import type {Major, Trial} from './trial.ts';
 
 const {signal} = new AbortController();
@@ -40,7 +41,7 @@ export const runPlannedCommand = async (
 	const {auditLog} = inject('cluster');
 	const discovery = await session.cluster!.discover(signal);
 	const position = await getAuditLogOffset(auditLog!);
-	const named = (plan.consequences ?? []).filter(({isDeleted}) => isDeleted).map(({object}) => object);
+	const named = listPlannedLosses(plan);
 	const {exitCode, stderr} = await trial.helm(major, asPlanned(command.slice(1), named), {mayFail: true});
 	const planned = new Set(plan.objects.map(({address}) => address));
 	const hooks = plan.hooks.map(hook => hook.split(' ')[1]!);

@@ -1,5 +1,5 @@
 import {inject} from 'vitest';
-import {guardClaims} from './lost-claims.ts';
+import {guardObjects} from './guard-objects.ts';
 import {openTrial, type Trial} from './trial.ts';
 
 /** Creates an isolated namespace and home directory for a test. */
@@ -8,7 +8,7 @@ export const startTrial = async (): Promise<Trial> => {
 		programs,
 		kubeconfigs: {admin},
 	} = inject('cluster');
-	return guardClaims(await openTrial(programs, admin), programs.kubectl);
+	return guardObjects(await openTrial(programs, admin));
 };
 
 /** Whether the run uses the built-in, disposable cluster rather than an external one. */

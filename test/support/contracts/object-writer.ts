@@ -100,6 +100,16 @@ export const objectWriterContract = (adapter: string, setUp: ResourceWriterFacto
 			await fixture.close();
 		});
 
+		it('creates a resource only once', async () => {
+			const resource = {
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				metadata: {name: 'restored', namespace: settings.metadata.namespace},
+			};
+			expect(await fixture.objects.create(resource)).toEqual({ok: true, value: await readAgain(resource)});
+			expect(await fixture.objects.create(resource)).toMatchObject({ok: false, problem: {code: 'moved'}});
+		});
+
 		it('adds, changes and removes fields and preserves the rest', async () => {
 			const written = await fixture.objects.patch(
 				live,

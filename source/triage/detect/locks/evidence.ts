@@ -18,7 +18,7 @@ import {
 	listResourceManagers,
 	type HelmWriteSummary,
 } from '../../facts/locks/activity.ts';
-import {describeRunningHelm, describeUnfinishedHelmRun} from '../../facts/locks/local-helm.ts';
+import {describeRunningHelm, describeUnfinishedHelmRun, wasAbandonedByLocalHelm} from '../../facts/locks/local-helm.ts';
 import {startedAfterRecord} from '../../facts/locks/runner-pods.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {
@@ -115,8 +115,10 @@ const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | nul
 	return limitEvidence(items, maxListedClientEvidence, 'pods were running when the record was created', 'pods');
 };
 
-const buildLocalRunEvidence = ({localRun: ownRun}: Facts): readonly Evidence[] =>
-	ownRun.known && ownRun.value !== null
+const buildLocalRunEvidence = ({localRun: ownRun, history}: Facts): readonly Evidence[] =>
+	ownRun.known &&
+	ownRun.value !== null &&
+	(ownRun.value.exit === undefined || wasAbandonedByLocalHelm(ownRun, getLastRevision(history)!))
 		? [createEvidence(describeUnfinishedHelmRun(ownRun.value), 'local journal')]
 		: [];
 

@@ -4,6 +4,7 @@ import {exceedsStaleThreshold, getAgeSeconds} from '../../../release/history/tim
 import {getLastModifiedTime} from '../../../release/history/writers.ts';
 import {joinWithAnd} from '../../../shared/format.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
+import {wasAbandonedByLocalHelm} from '../../facts/locks/local-helm.ts';
 import {
 	buildRestoreOption,
 	buildUninstallOption,
@@ -80,8 +81,12 @@ const recommendStuckUninstallOption = (facts: Facts): OptionId | null => {
 };
 
 /** Helm exits when a pre-delete hook fails. A hook older than the record's last write belongs to an earlier attempt. */
-export const hasUninstallStopped = ({clientDead, health}: Facts, lastWrite: number | null): boolean =>
+export const hasUninstallStopped = (
+	{clientDead, health, history, localRun}: Facts,
+	lastWrite: number | null,
+): boolean =>
 	clientDead !== null ||
+	history.revisions.some(revision => wasAbandonedByLocalHelm(localRun, revision)) ||
 	(health.known &&
 		health.value.hooks.some(
 			({events, outcome, created}) =>

@@ -12,7 +12,7 @@ import {offerUpgrade} from '../../options/upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
 
-const downtime: Deletion = {risk: 'high', effect: 'The pods are down until the upgrade recreates them. PVCs are kept.'};
+const downtime: Deletion = {risk: 'high', effect: 'The pods are down until the upgrade recreates them.'};
 const revocation: Deletion = {risk: 'medium', effect: 'The permissions are revoked until the upgrade.'};
 const storagePause: Deletion = {risk: 'medium', effect: 'Existing volumes are kept. New ones wait for the upgrade.'};
 

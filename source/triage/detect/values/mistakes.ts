@@ -5,8 +5,9 @@ import type {ManifestDocument} from '../../../manifest/types.ts';
 import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {isList, parseJson} from '../../../shared/json.ts';
-import {describeFieldChange, joinManifests, mentionsValue} from '../../../values/fields.ts';
+import {describeFieldChange, joinManifests, mentionsValue, type FieldChange} from '../../../values/fields.ts';
 import {
+	changesOnlyDigits,
 	describeType,
 	findMistypedFields,
 	findSuppliedSource,
@@ -16,7 +17,7 @@ import {
 	type ValueMistake,
 } from '../../../values/mistakes.ts';
 import {formatValuePath, listLeaves, type Assignment} from '../../../values/paths.ts';
-import {findTrial, getLatestRelease, offerAssignments} from '../../options/upgrade-options.ts';
+import {findTrial, getLatestRelease, listValueFlags, offerAssignments} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
 import {buildChartFix, createCause} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
@@ -151,6 +152,40 @@ const traceNumericTags = ({release}: ValuesSubject, causes: readonly Cause[]): r
 			corrections: [],
 		}));
 
+/** Of two corrections for a number, takes one whose render changes nothing but the digits. */
+function offerCorrection(facts: Facts, {path, alternative, ...preferred}: ValueMistake): Option {
+	const offer = ({advice, corrections}: NonNullable<typeof alternative>): Option =>
+		offerAssignments(
+			facts,
+			advice,
+			corrections.map(correction => ({...correction, source: path})),
+		);
+	if (alternative === undefined) {
+		return offer(preferred);
+	}
+
+	const asString = offer(alternative);
+	const asInteger = {
+		...offer(preferred),
+		effect: 'Keeps all other values. A values file makes it a float again, so change your pipeline or the template too.',
+		candidates: listValueFlags(asString.request?.arguments ?? []),
+	};
+	const listFields = ({request}: Option): readonly FieldChange[] =>
+		(findTrial(facts, request?.arguments ?? [])?.fields ?? []).filter(field => !field.path.includes('annotations'));
+	const isExact = (option: Option): boolean =>
+		listFields(option).length > 0 && listFields(option).every(field => changesOnlyDigits(field));
+	return (
+		[asString, asInteger].find(option => isExact(option)) ??
+		(listFields(asInteger).length === 0
+			? asInteger
+			: {
+					...asInteger,
+					command: null,
+					needs: 'a change to the template: each value that was rendered changes more than the digits',
+				})
+	);
+}
+
 export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): readonly Cause[] {
 	const subject = getValuesSubject(facts);
 	if (subject === null) {
@@ -166,55 +201,48 @@ export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): read
 		...traceNumericTags(subject, causes),
 		...findValueMistakes(subject),
 	];
-	return [...new Map(mistakes.map(mistake => [formatValuePath(mistake.path), mistake])).values()].flatMap(
-		({code, path, message, advice, corrections}) => {
-			const fix = offerAssignments(
-				facts,
-				advice,
-				corrections.map(correction => ({...correction, source: path})),
-			);
-			const trial = findTrial(facts, fix.request?.arguments ?? []);
-			const fields = trial?.fields ?? [];
-			const isRejected = [
-				path,
-				...corrections.map(correction => correction.path),
-				...fields.map(field => field.path),
-			].some(keys => rejectedWords.has(keys.findLast(key => typeof key === 'string')));
-			// The mistake is harmless if its correction changes nothing, as under a disabled feature.
-			return trial?.error === null && fields.length === 0
-				? []
-				: [
-						createCause({
-							code,
-							rule: 'values-ineffective',
-							resource: {...facts.release, kind: 'Release'},
-							confidence: 'likely',
-							summary: message,
-							impact: {
-								level: isRejected ? 'blocked' : 'risk',
-								summary: 'The manifest differs from what the value was meant to give.',
-							},
-							evidence: [
-								createEvidence(
-									`revision ${release.version} supplies ${formatValuePath(path)}`,
-									'the release record',
-								),
-								...fields
-									.slice(0, 2)
-									.map(field =>
-										createEvidence(
-											`with the correction: ${describeFieldChange(facts.redactor, field)}`,
-											'helm template',
-										),
+	return [...new Map(mistakes.map(mistake => [formatValuePath(mistake.path), mistake])).values()].flatMap(mistake => {
+		const {code, path, message, corrections} = mistake;
+		const fix = offerCorrection(facts, mistake);
+		const trial = findTrial(facts, fix.request?.arguments ?? []);
+		const fields = trial?.fields ?? [];
+		const isRejected = [
+			path,
+			...corrections.map(correction => correction.path),
+			...fields.map(field => field.path),
+		].some(keys => rejectedWords.has(keys.findLast(key => typeof key === 'string')));
+		// The mistake is harmless if its correction changes nothing, as under a disabled feature.
+		return trial?.error === null && fields.length === 0
+			? []
+			: [
+					createCause({
+						code,
+						rule: 'values-ineffective',
+						resource: {...facts.release, kind: 'Release'},
+						confidence: 'likely',
+						summary: message,
+						impact: {
+							level: isRejected ? 'blocked' : 'risk',
+							summary: 'The manifest differs from what the value was meant to give.',
+						},
+						evidence: [
+							createEvidence(
+								`revision ${release.version} supplies ${formatValuePath(path)}`,
+								'the release record',
+							),
+							...fields
+								.slice(0, 2)
+								.map(field =>
+									createEvidence(
+										`with the correction: ${describeFieldChange(facts.redactor, field)}`,
+										'helm template',
 									),
-							],
-							fixes: [fix],
-							explains: causes
-								.filter(cause => touchesFailure(fields, cause))
-								.map(({resource}) => resource),
-							symptoms: isRejected ? rejectionSymptoms : [],
-						}),
-					];
-		},
-	);
+								),
+						],
+						fixes: [fix],
+						explains: causes.filter(cause => touchesFailure(fields, cause)).map(({resource}) => resource),
+						symptoms: isRejected ? rejectionSymptoms : [],
+					}),
+				];
+	});
 }

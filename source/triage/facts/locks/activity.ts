@@ -11,7 +11,12 @@ import {getLastHelmWriteTime, isHelmRecordManager} from '../../../release/histor
 import {chainComparisons, formatCount, formatRecordLabel} from '../../../shared/format.ts';
 import type {MaybeKnown} from '../../../shared/result.ts';
 import {formatAge, formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {describeRunningHelm, type UnfinishedHelmRun} from './local-helm.ts';
+import {
+	describeRunningHelm,
+	describeUnfinishedHelmRun,
+	wasAbandonedByLocalHelm,
+	type UnfinishedHelmRun,
+} from './local-helm.ts';
 import {startedAfterRecord} from './runner-pods.ts';
 import type {
 	ActivitySample,
@@ -233,6 +238,7 @@ const getActivitySignal = ({samples}: LockFacts, now: number | null): LockSignal
  * the operation.
  */
 const getRunnerSignals = (
+	pending: Revision,
 	{runners, localRun: unfinishedRun}: LockFacts,
 	createdAt: number | null,
 	now: number | null,
@@ -242,6 +248,10 @@ const getRunnerSignals = (
 	const local = describeRunningHelm(unfinishedRun);
 	if (local !== null) {
 		return {alive: local, ended: null};
+	}
+
+	if (unfinishedRun.known && wasAbandonedByLocalHelm(unfinishedRun, pending)) {
+		return {alive: null, ended: describeUnfinishedHelmRun(unfinishedRun.value!)};
 	}
 
 	const alive = releaseRunners.find(({state}) => state === 'running');
@@ -277,7 +287,7 @@ export const buildLockSignals = (pending: Revision, facts: LockFacts, now: numbe
 	const isLater = ({at}: {readonly at: number}): boolean => createdAt !== null && at >= createdAt;
 	return {
 		moved: getActivitySignal(facts, now),
-		...getRunnerSignals(facts, createdAt, now),
+		...getRunnerSignals(pending, facts, createdAt, now),
 		lastWrite: pickLatestWrite(
 			...[
 				writtenAt === null ? null : {what: `the record of revision ${pending.revision}`, at: writtenAt},

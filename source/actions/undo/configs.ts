@@ -1,0 +1,127 @@
+/** Restores the Secrets and ConfigMaps that an action changed or deleted. */
+import {readEncodedData} from '../../consequences/config-data.ts';
+import {getRawManagedFields, isTerminating} from '../../kubernetes/fields.ts';
+import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {asMapping, getChildMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
+import type {PlannedField, PlannedObject} from '../plan/types.ts';
+import {buildResourcePatch, createWriteStep, pinResource} from '../writes/plan.ts';
+import {createUnreadReversal, toManagerReferences, type WriteReversal} from './writes.ts';
+
+export type ConfigReversal = WriteReversal & {readonly object?: PlannedObject};
+
+/** Owners and finalizers are left out: the garbage collector would at once delete a copy whose owner is gone. */
+function toNewResource(saved: Mapping): Mapping {
+	const metadata = Object.entries(getChildMapping(saved, 'metadata')).filter(([key]) =>
+		['name', 'namespace', 'labels', 'annotations'].includes(key),
+	);
+	return {...saved, metadata: Object.fromEntries(metadata)};
+}
+
+/** Keys that were added since the backup are kept. */
+function listChangedFields(saved: Mapping, live: Mapping): readonly PlannedField[] {
+	const [before, now] = [readEncodedData(saved), readEncodedData(live)];
+	return ['data', 'binaryData'].flatMap(field =>
+		Object.entries(getChildMapping(saved, field))
+			.filter(([key]) => before.get(key) !== now.get(key))
+			.map(([key, wanted]) => ({
+				path: [field, key],
+				live: getChildMapping(live, field)[key] ?? null,
+				wanted,
+				outcome: 'restored' as const,
+				reason: 'restored from the backup',
+				owner: null,
+				taken: false,
+			})),
+	);
+}
+
+const toContent = (fields: readonly PlannedField[]): Mapping =>
+	Object.fromEntries(
+		[...Map.groupBy(fields, ({path}) => String(path[0]))].map(([field, group]) => [
+			field,
+			Object.fromEntries(group.map(({path, wanted}) => [String(path[1]), wanted])),
+		]),
+	);
+
+function findObstacle(live: Mapping | null, isNamespaceGone: boolean): string | null {
+	if (live === null) {
+		return isNamespaceGone ? 'Its namespace was deleted. Create the namespace, then plan again.' : null;
+	}
+
+	if (isTerminating(live)) {
+		return 'It is being deleted. Plan again when it is gone.';
+	}
+
+	return live['immutable'] === true ? 'It is immutable. Delete it, then plan again to recreate it.' : null;
+}
+
+export function planConfigUndo(
+	address: string,
+	saved: Mapping,
+	current: MaybeKnown<JsonValue>,
+	isNamespaceGone: boolean,
+): ConfigReversal {
+	if (!current.known) {
+		return createUnreadReversal(address, current);
+	}
+
+	const live = current.value === null ? null : asMapping(current.value);
+	const fields = live === null ? [] : listChangedFields(saved, live);
+	if (live !== null && fields.length === 0) {
+		return {relation: 'as-before', step: null, stop: null};
+	}
+
+	const obstacle = findObstacle(live, isNamespaceGone);
+	if (obstacle !== null) {
+		return {relation: 'other', step: null, stop: {code: 'refused', message: obstacle, object: address}};
+	}
+
+	const name = getLiveObjectName(saved);
+	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
+	// With its field managers as they were, a later server-side apply behaves as it would have before the action.
+	const owned = getRawManagedFields(saved);
+	const disowned = [
+		...owned.flatMap(entry => toManagerReferences(entry)),
+		{manager: triageFieldManager, operation: 'Update'},
+	];
+	const patch: ObjectPatch = {
+		...buildResourcePatch(target, [], disowned),
+		operation: live === null ? 'create' : 'patch',
+		content: live === null ? toNewResource(saved) : toContent(fields),
+		owned,
+	};
+	const keys = joinWithAnd(
+		fields.map(({path}) => String(path[1])),
+		5,
+	);
+	return {
+		relation: 'as-left',
+		stop: null,
+		step: createWriteStep(patch, {
+			title: live === null ? `recreate ${address}` : `restore ${keys} in ${address}`,
+			effect:
+				live === null
+					? 'restores the data, labels and annotations from the backup, with a new UID and no owner'
+					: 'restores these keys from the backup; other keys do not change',
+			precondition: 'the resource is unchanged since planning; otherwise the API server rejects the write',
+			reverse: live === null ? 'delete the resource' : 'helm-triage undo restores the current values',
+		}),
+		object: {
+			address,
+			apiVersion: name.apiVersion,
+			kind: name.kind,
+			change: live === null ? 'create' : 'patch',
+			why: 'restored from the backup',
+			fields,
+			refusal: null,
+			owner: null,
+			uid: live === null ? null : target.uid,
+			live,
+			wanted: toNewResource(saved),
+		},
+	};
+}

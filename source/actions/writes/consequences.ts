@@ -1,0 +1,51 @@
+import {getOrAssume, listPods} from '../../consequences/lookup.ts';
+import type {RelatedLookup, ResourceChange} from '../../consequences/types.ts';
+import {getFinalizers, getName, isTerminating} from '../../kubernetes/fields.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {type ApiObject, type Mapping} from '../../shared/json.ts';
+import {mergeValues, replaceValue} from '../../values/paths.ts';
+import type {PlanStep} from '../plan/types.ts';
+
+/** Removing a finalizer lets a pending deletion go ahead, at once or when the other finalizers are done. */
+const removesFinalizer = ({changes}: ObjectPatch): boolean =>
+	changes.some(({pointer}) => pointer === '/metadata/finalizers');
+
+const changesPodTemplate = ({changes}: ObjectPatch): boolean =>
+	changes.some(({pointer}) => pointer.startsWith('/spec/template/'));
+
+function toResourceChange(patch: ObjectPatch, before: ApiObject): ResourceChange {
+	if (patch.operation === 'delete') {
+		return {before, after: null, orphans: patch.propagation === 'Orphan'};
+	}
+
+	if (removesFinalizer(patch) && isTerminating(before)) {
+		const released = replaceValue(before as Mapping, ['metadata', 'finalizers'], patch.changes[0]!.to) as Mapping;
+		return {before: released, after: null, orphans: getFinalizers(before).includes('orphan')};
+	}
+
+	return {before, after: mergeValues(before as Mapping, patch.content ?? {}), restarts: changesPodTemplate(patch)};
+}
+
+/** Turns helm-triage's own writes into input for `predictConsequences`. Edits of metadata destroy nothing. */
+export const listWriteChanges = (steps: readonly PlanStep[], lookup: RelatedLookup): readonly ResourceChange[] =>
+	steps.flatMap(({patch}) => {
+		if (patch?.subject !== 'object' || patch.operation === 'create') {
+			return [];
+		}
+
+		const {apiVersion, kind, namespace, name} = patch.target;
+		const isHarmless =
+			patch.operation === 'patch' &&
+			patch.content === undefined &&
+			!removesFinalizer(patch) &&
+			!changesPodTemplate(patch);
+		if (isHarmless) {
+			return [];
+		}
+
+		// Planning has already listed the pods, which saves a round trip.
+		const pods = kind === 'Pod' ? listPods(lookup, namespace)?.filter(pod => getName(pod) === name) : undefined;
+		return (pods ?? getOrAssume(lookup, {apiVersion, kind, namespace, name})).map(live =>
+			toResourceChange(patch, live),
+		);
+	});

@@ -1,0 +1,156 @@
+/** Records every version of every object in a namespace, and of the cluster-scoped ones that its releases manage. */
+import http2 from 'node:http2';
+import type {RequestOptions} from 'node:https';
+import {createInterface} from 'node:readline';
+import {json} from 'node:stream/consumers';
+import {KubeConfig} from '@kubernetes/client-node';
+
+export type LiveObject = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly metadata: {
+		readonly name: string;
+		readonly namespace?: string;
+		readonly uid: string;
+		readonly deletionTimestamp?: string;
+		readonly labels?: Readonly<Record<string, string>>;
+		readonly annotations?: Readonly<Record<string, string>>;
+		readonly ownerReferences?: ReadonlyArray<{readonly kind: string}>;
+	};
+	readonly type?: string;
+	readonly data?: Readonly<Record<string, string>>;
+	readonly spec?: {readonly volumeName?: string};
+};
+
+/** `time` is when the test saw it. */
+export type ObjectVersion = {readonly time: number; readonly object: LiveObject; readonly isDeleted: boolean};
+
+type Discovery = {
+	readonly items?: ReadonlyArray<{
+		readonly metadata: {readonly name?: string};
+		readonly versions: ReadonlyArray<{
+			readonly version: string;
+			readonly resources?: ReadonlyArray<{
+				readonly resource: string;
+				readonly scope: string;
+				readonly verbs: readonly string[];
+			}>;
+		}>;
+	}>;
+};
+
+const aggregatedDiscovery = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+
+/** Controllers create and delete these all the time. */
+const derivedResources = new Set([
+	'events',
+	'leases',
+	'endpoints',
+	'endpointslices',
+	'replicasets',
+	'controllerrevisions',
+]);
+
+/** The result's `stop` returns the versions in the order seen. */
+export async function recordObjects(kubeconfig: string, namespace: string) {
+	const config = new KubeConfig();
+	config.loadFromFile(kubeconfig);
+	const options: RequestOptions = {};
+	await config.applyToHTTPSOptions(options);
+	const {ca, cert, key, rejectUnauthorized} = options;
+	const {authorization, Authorization: token = authorization} = (options.headers ?? {}) as Record<string, string>;
+	const connect = () =>
+		http2
+			.connect(config.getCurrentCluster()!.server, {ca, cert, key, rejectUnauthorized})
+			.on('error', () => undefined);
+	let connection = connect();
+	const get = (path: string, accept = 'application/json') => {
+		// Some tests restart the API server.
+		connection = connection.closed || connection.destroyed ? connect() : connection;
+		return connection.request({':path': path, accept, ...(token !== undefined && {authorization: token})});
+	};
+
+	const versions: ObjectVersion[] = [];
+	/** The existing objects by UID, for each watched collection. */
+	const collections = new Map<string, Map<string, LiveObject>>();
+	const record = (existing: Map<string, LiveObject>, object: LiveObject, isDeleted: boolean): void => {
+		const {uid, annotations} = object.metadata;
+		const home = object.metadata.namespace ?? annotations?.['meta.helm.sh/release-namespace'];
+		if (home === namespace) {
+			versions.push({time: Date.now(), object, isDeleted});
+			existing.set(uid, object);
+		}
+
+		if (isDeleted || home !== namespace) {
+			existing.delete(uid);
+		}
+	};
+
+	const watch = (path: string, onObject: (object: LiveObject, isDeleted: boolean) => void): void => {
+		const stream = get(`${path}watch=1&resourceVersion=0`).on('error', () => undefined);
+		createInterface({input: stream})
+			.on('error', () => undefined)
+			.on('line', line => {
+				const [, type] = /^\{"type":"(ADDED|MODIFIED|DELETED)".*\}$/v.exec(line) ?? [];
+				if (type !== undefined) {
+					onObject((JSON.parse(line) as {object: LiveObject}).object, type === 'DELETED');
+				}
+			});
+	};
+
+	const watchCollection = (prefix: string, resource: string, scope: string): void => {
+		const path =
+			scope === 'Namespaced'
+				? `${prefix}/namespaces/${namespace}/${resource}?`
+				: `${prefix}/${resource}?labelSelector=app.kubernetes.io/managed-by%3DHelm&`;
+		if (!collections.has(path) && !derivedResources.has(resource)) {
+			const existing = new Map<string, LiveObject>();
+			collections.set(path, existing);
+			watch(path, (object, isDeleted) => {
+				record(existing, object, isDeleted);
+			});
+		}
+	};
+
+	const discover = async (): Promise<void> => {
+		for (const root of ['/api', '/apis']) {
+			const {items = []} = (await json(get(root, aggregatedDiscovery))) as Discovery;
+			for (const {
+				metadata,
+				versions: [preferred],
+			} of items) {
+				const prefix = [root, metadata.name, preferred?.version].filter(Boolean).join('/');
+				for (const {resource, scope} of preferred?.resources?.filter(({verbs}) => verbs.includes('watch')) ??
+					[]) {
+					watchCollection(prefix, resource, scope);
+				}
+			}
+		}
+	};
+
+	await discover();
+	return {
+		/** Starts to watch the kinds that have been defined since. */
+		discover,
+		/** With `isSettled`, also reads which objects are gone, because the last events may not have arrived. */
+		async stop(isSettled: boolean): Promise<readonly ObjectVersion[]> {
+			for (const [path, existing] of [...collections].filter(([, {size}]) => isSettled && size > 0)) {
+				const {items = [], code = 404} = (await json(get(path))) as {
+					items?: readonly LiveObject[];
+					code?: number;
+				};
+				if (code !== 404) {
+					throw new Error(`Listing ${path} failed with status ${code}`);
+				}
+
+				for (const [uid, object] of [...existing]) {
+					const current = items.find(item => item.metadata.uid === uid);
+					record(existing, {...object, ...current}, current === undefined);
+				}
+			}
+
+			connection.destroy();
+			return versions;
+		},
+	};
+}

@@ -1,0 +1,142 @@
+import {describe, expect, it} from 'vitest';
+import {
+	toConsequenceBlockers,
+	toConsequenceNotes,
+	toConsequenceWarnings,
+} from '../../source/actions/plan/consequences.ts';
+import {createLookup} from '../../source/consequences/lookup.ts';
+import {predictConsequences} from '../../source/consequences/predict.ts';
+import type {ResourceChange} from '../../source/consequences/types.ts';
+import type {ApiObject} from '../../source/shared/json.ts';
+
+const define = (apiVersion: string, kind: string, name: string, rest: ApiObject = {}, metadata = {}) => ({
+	apiVersion,
+	kind,
+	metadata: {name, namespace: 'shop' as string | undefined, uid: `${kind} ${name}`, ...metadata},
+	...rest,
+});
+const ownedBy = ({apiVersion, kind, metadata: {name, uid}}: ReturnType<typeof define>) => ({
+	ownerReferences: [{apiVersion, kind, name, uid}],
+});
+const remove = (before: ApiObject): ResourceChange => ({before, after: null});
+const predict = (change: ResourceChange, ...objects: ApiObject[]) =>
+	predictConsequences([change], query => createLookup(objects)(query) ?? []);
+const listBlockers = (change: ResourceChange, ...objects: ApiObject[]) =>
+	toConsequenceBlockers(predict(change, ...objects)).map(({code, object}) => `${code} ${object}`);
+const listKinds = (change: ResourceChange, ...objects: ApiObject[]) =>
+	predict(change, ...objects).map(({kind}) => kind);
+const clusterScoped = {namespace: undefined};
+
+describe('owners', () => {
+	it.each([
+		define('rbac.authorization.k8s.io/v1', 'ClusterRole', 'owner', {}, clusterScoped),
+		define('v1', 'ConfigMap', 'owner'),
+		define('v1', 'Pod', 'owner'),
+	])('follows a $kind to a claim', owner => {
+		const claim = define('v1', 'PersistentVolumeClaim', 'data', {}, ownedBy(owner));
+		expect(listBlockers(remove(owner), claim)).toEqual(['loses-claim PersistentVolumeClaim/shop/data']);
+	});
+
+	it('follows a cluster-scoped owner to a namespace and the claims in it', () => {
+		const tenant = define('example.test/v1', 'Tenant', 'team', {}, clusterScoped);
+		const namespace = define('v1', 'Namespace', 'shop', {}, {...clusterScoped, ...ownedBy(tenant)});
+		expect(listBlockers(remove(tenant), namespace, define('v1', 'PersistentVolumeClaim', 'data'))).toEqual([
+			'loses-namespace Namespace/shop',
+			'loses-claim PersistentVolumeClaim/shop/data',
+		]);
+	});
+
+	it('names the keys of a dependent Secret', () => {
+		const owner = define('apps/v1', 'Deployment', 'web');
+		const secret = define('v1', 'Secret', 'keys', {data: {key: btoa('x'), empty: ''}}, ownedBy(owner));
+		expect(predict(remove(owner), secret)).toMatchObject([{impact: 'data-loss', keys: ['key'], live: secret}]);
+	});
+});
+
+it('tells binary values apart', () => {
+	const secret = (key: string) => define('v1', 'Secret', 'keys', {data: {key}});
+	expect(listKinds({before: secret('/w=='), after: secret('/g==')})).toEqual(['values']);
+});
+
+describe('outages', () => {
+	const deployment = (replicas: number) =>
+		define('apps/v1', 'Deployment', 'web', {spec: {replicas}, status: {readyReplicas: replicas}});
+	const service = (spec: ApiObject) =>
+		define('v1', 'Service', 'edge', {spec, status: {loadBalancer: {ingress: [{ip: '203.0.113.7'}]}}});
+	const balancer = service({type: 'LoadBalancer'});
+
+	it.each<[string, ResourceChange, string[]]>([
+		['scaling to zero', {before: deployment(2), after: deployment(0)}, ['scale-to-zero']],
+		['scaling down', {before: deployment(2), after: deployment(1)}, []],
+		['deleting a serving workload', remove(deployment(2)), ['serving-workload']],
+		['deleting an idle workload', remove(deployment(0)), []],
+		['orphaning pods', {...remove(deployment(2)), orphans: true}, []],
+		['deleting a load balancer', remove(balancer), ['address']],
+		['changing its type', {before: balancer, after: service({type: 'ClusterIP'})}, ['address']],
+		[
+			'requesting another address',
+			{before: balancer, after: service({type: 'LoadBalancer', loadBalancerIP: '203.0.113.8'})},
+			['address'],
+		],
+		['keeping it', {before: balancer, after: balancer}, []],
+	])('predicts %s without blocking it', (_, change, kinds) => {
+		expect(listKinds(change)).toEqual(kinds);
+		expect(listBlockers(change)).toEqual([]);
+	});
+
+	const database = (image: string, readOnly = false) =>
+		define('apps/v1', 'Deployment', 'db', {
+			spec: {
+				template: {
+					spec: {
+						containers: [{name: 'db', image, volumeMounts: [{name: 'files', readOnly}]}],
+						volumes: [{name: 'files', persistentVolumeClaim: {claimName: 'data'}}],
+					},
+				},
+			},
+		});
+
+	it.each([
+		['postgres:16', 'postgres:15', true],
+		['localhost:5000/mongo:7.0.2-jammy', 'mirror.test/mongo:6.0.9@sha256:ab', true],
+		['app:v10.1', 'app:v9.8', true],
+		['app:2025.1.0', 'app:2024.12.1', true],
+		['postgres:16.4', 'postgres:16.1', false],
+		['postgres:15', 'postgres:16', false],
+		['app:9f31c2a', 'app:1b7e0d4', false],
+		['app:1042', 'app:1041', false],
+		['mysql:8', 'redis:7', false],
+	])('compares the major versions of %s and %s on a claim', (from, to, isDowngrade) => {
+		expect(listKinds({before: database(from), after: database(to)})).toEqual(isDowngrade ? ['downgrade'] : []);
+		expect(listKinds({before: database(from, true), after: database(to, true)})).toEqual([]);
+	});
+});
+
+describe('false alarms', () => {
+	it('does not block on a claim that has no volume', () => {
+		expect(
+			listBlockers(remove(define('v1', 'PersistentVolumeClaim', 'data', {status: {phase: 'Pending'}}))),
+		).toEqual([]);
+	});
+
+	it('blocks on a CRD only while it has custom resources', () => {
+		const spec = {group: 'example.test', names: {kind: 'Widget'}, versions: [{name: 'v1', served: true}]};
+		const crd = define(
+			'apiextensions.k8s.io/v1',
+			'CustomResourceDefinition',
+			'widgets.example.test',
+			{spec},
+			clusterScoped,
+		);
+		expect(listBlockers(remove(crd))).toEqual([]);
+		expect(listBlockers(remove(crd), define('example.test/v1', 'Widget', 'one'))).toHaveLength(1);
+	});
+
+	it('lists an emptyDir with the notes', () => {
+		const consequences = predict(
+			remove(define('v1', 'Pod', 'web', {spec: {volumes: [{name: 'tmp', emptyDir: {}}]}})),
+		);
+		expect(toConsequenceWarnings(consequences)).toEqual([]);
+		expect(toConsequenceNotes(consequences)).toEqual(['Pod/web loses the contents of emptyDir volume tmp.']);
+	});
+});
