@@ -32,7 +32,9 @@ export const runReleaseSteps = async (session: Session, measure: MeasureStep): P
 		valueOf(useCases['read-drift']({history, revision: 2, server: false}, signal)),
 	);
 	await measure('full resource', async () =>
-		drift.objects[0] === undefined ? null : valueOf(useCases['read-object']({object: drift.objects[0]}, signal)),
+		drift.sections[0] === undefined
+			? null
+			: valueOf(useCases['read-object']({object: drift.sections[0].object}, signal)),
 	);
 	await measure('diff', async () =>
 		valueOf(useCases['read-diff']({history, before: 1, after: 2, all: false}, signal)),

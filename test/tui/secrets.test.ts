@@ -31,7 +31,7 @@ const plantedLive = planted.slice(-1).flatMap(record => {
 
 const tabs: ReadonlyArray<readonly [KeyCommand, string]> = [
 	['tab-history', 'WHEN'],
-	['tab-drift', 'Live vs. revision'],
+	['tab-drift', '→ live'],
 	['tab-live', 'RESTARTS'],
 	['tab-record', 'Values of'],
 	['all', 'Computed values'],
@@ -117,7 +117,7 @@ describe('redaction in the UI', () => {
 			for (const columns of [120, 80]) {
 				ui.resize({columns, rows: 30});
 				ui.press('tab-drift');
-				await ui.see('Live vs. revision');
+				await ui.see('→ live');
 				ui.press('all', 'first');
 				await scrollThroughPane(ui);
 				ui.press('first');
@@ -126,7 +126,7 @@ describe('redaction in the UI', () => {
 					await ui.see('ignored');
 					await scrollThroughPane(ui, 3);
 					ui.press('back');
-					await ui.see('Live vs. revision');
+					await ui.see('→ live');
 					ui.press('fold', 'down');
 				}
 
@@ -135,7 +135,7 @@ describe('redaction in the UI', () => {
 
 			ui.resize({columns: 120, rows: 30});
 			ui.press('tab-history', 'first', 'mark', 'down', 'mark');
-			await ui.see('Revision 2 (-) vs. revision 3 (+)');
+			await ui.see('Revision 2 → 3');
 			await scrollThroughPane(ui);
 			ui.press('all');
 			await scrollThroughPane(ui);

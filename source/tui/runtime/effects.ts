@@ -11,20 +11,8 @@ import {compareLoadedRevisions, diffTimeoutMs} from '../../diff/collect.ts';
 import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
 import {readResourceTree} from '../../drift/collect-tree.ts';
 import {inspectDriftFromHistory} from '../../drift/collect.ts';
-import {
-	buildDriftSection,
-	buildHealthSection,
-	findReportOutcomes,
-	formatDriftReadErrors,
-	formatReadyCount,
-	formatReportOutcomes,
-	formatUnusedRules,
-	getHealthRank,
-	sortSectionsByAttention,
-	type ResourceSection,
-} from '../../drift/format.ts';
+import {formatDrift, type DriftText} from '../../drift/format.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
-import type {ObjectDrift} from '../../drift/types.ts';
 import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
@@ -40,14 +28,7 @@ import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.t
 import {triageRelease} from '../../triage/pipeline.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
-import type {
-	DiffText,
-	DriftText,
-	EffectSignatures,
-	IndexedResourceBlock,
-	ReleaseName,
-	ResourceYaml,
-} from '../state/effect.ts';
+import type {DiffText, EffectSignatures, ReleaseName, ResourceYaml} from '../state/effect.ts';
 import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
 import {readRecordPart, saveRecordPart} from './record.ts';
@@ -87,14 +68,6 @@ async function* loadRevisionDiff(
 	});
 }
 
-/** Formats each resource and records its index in the drift report. */
-function buildResourceBlocks(
-	objects: readonly ObjectDrift[],
-	format: (object: ObjectDrift) => ResourceSection,
-): readonly IndexedResourceBlock[] {
-	return objects.map((object, index) => ({...format(object), object: index}));
-}
-
 /**
  * Compares a release with its live resources and formats the result. Values are redacted here because the screen does
  * not know their field paths.
@@ -111,27 +84,8 @@ async function* loadDriftText(
 		return result;
 	}
 
-	const report = result.value;
-	const outcomes = findReportOutcomes(report);
-	const drift = buildResourceBlocks(report.objects, object =>
-		buildDriftSection(object, session.redactor, true, outcomes),
-	);
-	const live = buildResourceBlocks(report.objects, buildHealthSection);
-	const rank = ({object}: IndexedResourceBlock): number => getHealthRank(report.objects[object]!);
-	return signal.aborted
-		? fail('interrupted', 'The drift check was interrupted.')
-		: ok({
-				release: report.release,
-				server: report.method === 'server',
-				summary: report.summary,
-				ready: formatReadyCount(report),
-				objects: report.objects,
-				drift: sortSectionsByAttention(drift),
-				live: live.toSorted((a, b) => rank(a) - rank(b)),
-				outcomes: formatReportOutcomes(outcomes),
-				rules: formatUnusedRules(report, false),
-				readErrors: formatDriftReadErrors(report),
-			});
+	const text = formatDrift(result.value, session.redactor, {withHarmless: true, allRules: false});
+	return signal.aborted ? fail('interrupted', 'The drift check was interrupted.') : ok(text);
 }
 
 /** Formats the stored and live versions of a resource as redacted side-by-side YAML. It makes no API requests. */

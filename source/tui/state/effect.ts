@@ -6,14 +6,14 @@ import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
 import type {ResourceTree} from '../../drift/collect-tree.ts';
-import type {ResourceSection} from '../../drift/format.ts';
+import type {DriftText} from '../../drift/format.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
-import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
 import type {ReleaseContainer, ReleaseEvent, ReleaseListing} from '../../health/release-pods.ts';
 import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect.ts';
 import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
-import type {History, ReleaseReference, ReleaseRow} from '../../release/history/types.ts';
+import type {History, ReleaseRow} from '../../release/history/types.ts';
 import type {ChangesQuery, FleetChanges} from '../../report/changes.ts';
 import type {ListedReleases} from '../../session/list-releases.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
@@ -30,29 +30,6 @@ import type {RecordRequest, RecordText} from '../screens/release/record/state.ts
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
 export type LoadedRelease = LoadedHistory & {readonly triage: Triage};
-
-/** The formatted lines of one resource. `object` is its index in the drift report. */
-export type IndexedResourceBlock = ResourceSection & {readonly object: number};
-
-/**
- * A drift report formatted for the Drift and Live tabs. The formatted lines are redacted, but `objects` is raw and must
- * be redacted before display.
- */
-export type DriftText = {
-	readonly release: ReleaseReference;
-	readonly server: boolean;
-	readonly summary: DriftSummary;
-	readonly ready: string;
-	readonly objects: readonly ObjectDrift[];
-	readonly drift: readonly IndexedResourceBlock[];
-	readonly live: readonly IndexedResourceBlock[];
-	/** The predictions that hold for every difference. */
-	readonly outcomes: readonly StyledLine[];
-	/** Errors for the data that could not be read. */
-	readonly readErrors: readonly StyledLine[];
-	/** Warnings about `drift.ignore` rules that matched nothing. Only the Drift tab displays them. */
-	readonly rules: readonly StyledLine[];
-};
 
 /** The stored and live YAML of one resource, redacted. */
 export type ResourceYaml = {readonly address: string; readonly rows: readonly SideBySideRow[]};

@@ -250,10 +250,11 @@ describe('plan text', () => {
 				configMap(name === 'a' ? `${'panel '.repeat(500)}${version}` : 'same', name, {version}),
 			);
 		const session = createSession(render('v1'), render('v2'));
-		expect(condensePlanChanges(await plan(session), session.redactor)).toEqual({
-			resources: [{address: 'ConfigMap/shop/a', fields: ['data.mode …el panel panel v2 → …el panel panel v1']}],
-			repeated: [{count: 3, field: 'metadata.labels.version v2 → v1'}],
-		});
+		const {resources, repeated} = condensePlanChanges(await plan(session), session.redactor);
+		expect(resources.map(({address, lines}) => [address, lines.length, lines.at(-1)!.text])).toEqual([
+			['ConfigMap/shop/a', 4, '- v2\n+ v1'],
+		]);
+		expect(repeated).toMatchObject([{count: 3, lines: [{text: '    metadata.labels.version: v2 → v1'}]}]);
 	});
 
 	it('lists a checksum annotation after the fields that explain it', async () => {
@@ -266,8 +267,10 @@ describe('plan text', () => {
 			},
 		];
 		const session = createSession(render('v1'), render('v2'));
-		expect(condensePlanChanges(await plan(session), session.redactor).resources[0]!.fields).toEqual([
-			'data.mode v2 → v1',
+		expect(
+			condensePlanChanges(await plan(session), session.redactor).resources[0]!.lines.map(({text}) => text),
+		).toEqual([
+			'    data.mode: v2 → v1',
 			expect.stringContaining('team'),
 			expect.stringContaining('checksum/config'),
 		]);

@@ -103,7 +103,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('diff rev 25');
 	await capture('history-marked');
 	ui.press('mark');
-	await ui.see('23 (-) vs. revision 25 (+)', 'mode-25');
+	await ui.see('Revision 23 → 25', 'mode-25');
 	await capture('diff');
 	ui.press('back');
 	await ui.see('2 History');

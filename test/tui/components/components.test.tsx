@@ -164,7 +164,7 @@ describe('input line', () => {
 describe('text pane', () => {
 	const pane = {
 		lines: [text('key: a value that is long'), text('漢字 and more')],
-		beside: null,
+		diffs: [],
 		left: 0,
 		wrap: false,
 		cursorAt: null,
@@ -219,17 +219,6 @@ describe('text pane', () => {
 				glyphs,
 			).map(spec => plain(spec)),
 		).toEqual(['    - spec.replicas: 2', '      or more']);
-	});
-
-	it('renders two texts side by side', () => {
-		const beside = {lines: [text('key: other'), text('字')], columns: 8};
-		expect(renderTextPane({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual([
-			'  key: a … │ key: ot…',
-			'  漢字 an… │ 字',
-		]);
-		expect(
-			renderTextPane({...pane, beside, wrap: true, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec)),
-		).toEqual(['  key: a   │ key:', '  value    │ other', '  that is  │ ', '  long     │ ', '  漢字 and │ 字']);
 	});
 });
 

@@ -1,18 +1,11 @@
 import {listActions} from '../../../actions/registry.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
-import {bindPaneKeys} from '../../state/text-pane.ts';
-import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
+import {getDriftBindings} from './drift.ts';
 import {getLiveBindings} from './live/update.ts';
 import {getComparedRevisions, getPreviousRevisionNumber} from './navigation.ts';
 import {getRecordBindings} from './record/update.ts';
-import {
-	getLoadedRevisions,
-	getSelectedRevision,
-	isWatchingLock,
-	type DriftTabName,
-	type ReleaseState,
-} from './state.ts';
+import {getLoadedRevisions, getSelectedRevision, isWatchingLock, type ReleaseState} from './state.ts';
 import {
 	findSuggestedAction,
 	getActiveOption,
@@ -189,46 +182,11 @@ const getRecordTabBindings = (state: ReleaseState): readonly Binding[] => {
 			];
 };
 
-const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Binding[] => {
-	const {server} = state.comparison;
-	const view = state.comparison[tab];
-	const block = getSelectedBlock(state, tab);
-	const noSelectionReason = block === null ? 'no resource is selected' : null;
-	const nothingHiddenReason = block?.hidden.length === 0 ? 'this resource has nothing to expand' : null;
-	const isExpanded = block !== null && isBlockExpanded(view, block);
-	const jumpTargetLabel = tab === 'drift' ? 'difference' : 'unhealthy resource';
-	const hiddenItemsLabel = tab === 'drift' ? 'ignored differences' : 'ready pods';
-	return [
-		bind('next', {hint: 'next', label: `next ${jumpTargetLabel}`}),
-		bind('previous', {label: `previous ${jumpTargetLabel}`}),
-		bind('fold', {
-			hint: isExpanded ? 'collapse' : true,
-			label: `${isExpanded ? 'collapse' : 'expand'} ${hiddenItemsLabel} in this resource`,
-			unavailable: noSelectionReason ?? nothingHiddenReason,
-		}),
-		bind('all', {
-			hint: view.all ? 'collapse all' : 'expand all',
-			label: `${view.all ? 'collapse' : 'expand'} ${hiddenItemsLabel} in all resources`,
-			unavailable: getResourceBlocks(state, tab).some(({hidden}) => hidden.length > 0)
-				? null
-				: 'there is nothing to expand',
-		}),
-		bind('yaml', {hint: true, unavailable: noSelectionReason}),
-		bind('open', {label: 'open the resource YAML', unavailable: noSelectionReason}),
-		...bindPaneKeys(view.pane).map(binding => (binding.verb === 'wrap' ? {...binding, hint: null} : binding)),
-		bind('server', {
-			hint: server ? 'local diff' : true,
-			label: server ? 'compare locally' : 'compare using a server-side dry run',
-		}),
-		bindRollback(state, false),
-	];
-};
-
 const bindingsByTab: Readonly<Record<ReleaseTab, (state: ReleaseState) => readonly Binding[]>> = {
 	decision: getTriageBindings,
 	history: getHistoryBindings,
 	live: getLiveBindings,
-	drift: state => getDriftBindings(state, 'drift'),
+	drift: state => [...getDriftBindings(state), bindRollback(state, false)],
 	record: getRecordTabBindings,
 };
 

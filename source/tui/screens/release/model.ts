@@ -50,7 +50,7 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 		}
 
 		case 'drift': {
-			return {kind: 'release', body: selectDrift(state, state.tab, context)};
+			return {kind: 'release', body: selectDrift(state, context)};
 		}
 
 		case 'record': {

@@ -1,14 +1,12 @@
 import type {AuditEntry} from '../../../audit/entries.ts';
-import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
-import type {StyledLine} from '../../../shared/styled-line.ts';
+import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
 import {lockWatchProgressPrefix} from '../../../triage/facts/locks/activity.ts';
-import type {DiffText, DriftText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
+import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
-import {emptyPane} from '../../state/text-pane.ts';
-import type {TextPane} from '../../state/text-rows.ts';
+import {emptyDriftState, type DriftState} from './drift-state.ts';
 import {initialLiveState, type LiveState} from './live/state.ts';
 import {initialRecordState, type RecordSource, type RecordState} from './record/state.ts';
 
@@ -42,50 +40,8 @@ export type ReleaseState = {
 	/** The diff that follows the cursor on the History tab. `key` names its two revisions. */
 	readonly diff: {readonly key: string; readonly text: LoadState<DiffText>};
 	readonly live: LiveState;
-	readonly comparison: DriftTabsState;
+	readonly comparison: DriftState;
 	readonly record: RecordState;
-};
-
-/** A line of the Drift or Live tab. `block` is the index of the resource it belongs to, if any. */
-export type ResourceBlockLine = StyledLine & {readonly block: number | null};
-
-export type ResourceListState = {
-	readonly pane: TextPane;
-	readonly lines: readonly ResourceBlockLine[];
-	/** Whether resources are expanded by default. */
-	readonly all: boolean;
-	/** The addresses of resources that the user expanded or collapsed individually. */
-	readonly toggled: readonly string[];
-};
-
-/** The Drift and Live tabs share one drift check but scroll independently. */
-type DriftTabsState = {
-	readonly text: LoadState<DriftText>;
-	/** Identifies the revision and method of the last request. Null before the first one. */
-	readonly of: string | null;
-	readonly server: boolean;
-	/** The history that the last request used. A newer one means that the result may be outdated. */
-	readonly history: History | null;
-	readonly drift: ResourceListState;
-	readonly live: ResourceListState;
-};
-
-const emptyWrappedPane: TextPane = {...emptyPane, wrap: true};
-
-const emptyResourceList: ResourceListState = {
-	pane: {...emptyWrappedPane, cursor: 0},
-	lines: [],
-	all: false,
-	toggled: [],
-};
-
-const emptyDriftTabs: DriftTabsState = {
-	text: notLoaded,
-	of: null,
-	server: false,
-	history: null,
-	drift: emptyResourceList,
-	live: emptyResourceList,
 };
 
 export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null, tab: ReleaseTab): ReleaseState => ({
@@ -107,11 +63,9 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	changesOf: null,
 	diff: {key: '', text: notLoaded},
 	live: initialLiveState,
-	comparison: emptyDriftTabs,
+	comparison: emptyDriftState,
 	record: initialRecordState,
 });
-
-export type DriftTabName = 'drift' | 'live';
 
 /** Whether a pending release is being watched. The preliminary diagnosis is displayed until the watch ends. */
 export const isWatchingLock = ({opened}: Pick<ReleaseState, 'opened'>): boolean =>

@@ -10,7 +10,7 @@ import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../..
 import {clampListPosition} from '../../state/scroll.ts';
 import {searchPane} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
-import {getSelectedBlock, handleDriftCommand, handleDriftEffect} from './drift.ts';
+import {getSelectedSection, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
 import {applyLiveEffect, filterLive, handleLiveCommand} from './live/update.ts';
 import {
@@ -112,8 +112,8 @@ const searchActiveTab = (state: ReleaseState, text: string, context: ScreenConte
 	}
 
 	const {comparison} = state;
-	const pane = searchPane(comparison.drift.pane, text, getTextViewport(context));
-	return nextState({...state, comparison: {...comparison, drift: {...comparison.drift, pane}}});
+	const pane = searchPane(comparison.pane, text, getTextViewport(context));
+	return nextState({...state, comparison: {...comparison, pane}});
 };
 
 const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
@@ -139,7 +139,7 @@ const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: Screen
 		}
 
 		case 'drift': {
-			return handleDriftCommand(state, state.tab, verb, context);
+			return handleDriftCommand(state, verb, context);
 		}
 
 		case 'record': {
@@ -155,9 +155,7 @@ const getFocusedResources = (state: ReleaseState): ReadonlyArray<{readonly kind:
 	}
 
 	const resource =
-		state.tab === 'drift'
-			? state.comparison.text.value?.objects[getSelectedBlock(state, state.tab)?.object ?? -1]
-			: getSelectedFinding(state)?.cause?.resource;
+		state.tab === 'drift' ? getSelectedSection(state)?.object : getSelectedFinding(state)?.cause?.resource;
 	return resource === undefined ? [] : [resource];
 };
 
@@ -208,7 +206,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: state.comparison.drift.pane.query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: state.comparison.pane.query, prompt: '/'});
 		}
 
 		case 'reload': {
