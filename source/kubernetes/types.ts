@@ -198,6 +198,8 @@ export type Cluster = {
  * `server-error` if the API server or a webhook rejects the write, and connection errors.
  */
 export type ResourceWriter = {
+	/** Creates a resource that does not exist, and returns it. Requires the `create` permission. */
+	readonly create: (resource: JsonValue) => Promise<Result<JsonValue>>;
 	/** Sends a JSON patch and returns the updated resource. Requires the `patch` permission. */
 	readonly patch: (live: JsonValue, content: ResourcePatchContent) => Promise<Result<JsonValue>>;
 	/** Deletes a resource without waiting for its finalizers. Requires the `delete` permission. */

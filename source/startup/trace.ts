@@ -100,6 +100,7 @@ const traceWriter = (writer: ReleaseRecordWriter, trace: Trace): ReleaseRecordWr
 });
 
 const traceObjectWriter = (objects: ResourceWriter, trace: Trace): ResourceWriter => ({
+	create: traced(trace, objects.create, ([resource]) => `create ${describeLiveObject(resource)}`),
 	patch: traced(
 		trace,
 		objects.patch,

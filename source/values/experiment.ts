@@ -36,6 +36,8 @@ type TrialOptions = {
 	readonly ignoresCopies?: boolean;
 	/** Validates the values against the chart's schema. */
 	readonly validates?: boolean;
+	/** The flags that gave these values. Those that set a large integer are passed on, or Helm would print a float. */
+	readonly flags?: readonly string[];
 };
 
 /** Fails with the reason why the chart cannot be rendered at all. */
@@ -87,7 +89,11 @@ const isSameUnstableField = (unstable: FieldChange, field: FieldChange): boolean
 		unstable.kind === field.kind &&
 		unstable.difference.source === field.difference.source);
 
-type Render = (values: Mapping, variant: 'plain' | 'later' | 'validated') => Promise<Result<string>>;
+type Render = (
+	values: Mapping,
+	variant: 'plain' | 'later' | 'validated',
+	integers?: readonly string[],
+) => Promise<Result<string>>;
 
 const readTemplates = (release: Release): string =>
 	readChartFiles(release, name => name.startsWith('templates/'))
@@ -122,7 +128,7 @@ function createRenderer(
 	const limit = pLimit(maxConcurrentRenders);
 	const files = complete ?? {...rebuildChart(release), ...stubSubcharts(readStoredChart(release).subcharts)};
 	const capabilities = listCapabilityFlags(cluster, release, signal);
-	return async (values, variant) => {
+	return async (values, variant, integers = []) => {
 		const chart = prepareForTemplate(variant === 'later' ? shiftChartClock(files) : files, variant === 'validated');
 		const run = async (flags: readonly string[]): Promise<Result<string>> =>
 			limit(async () =>
@@ -139,7 +145,7 @@ function createRenderer(
 							signal,
 						),
 			);
-		const rendered = await run([]);
+		const rendered = await run(integers);
 		if (rendered.ok || !floatErrorPattern.test(rendered.problem.message)) {
 			return rendered;
 		}
@@ -181,7 +187,7 @@ export function createExperiment(
 			.replaceAll(/^Helm failed: |\s*Use --debug.*/gu, '')
 			.replaceAll(/\s+/gu, ' ');
 
-	const run: Experiment = async (values, {ignoresCopies = false, validates = false} = {}) => {
+	const run: Experiment = async (values, {ignoresCopies = false, validates = false, flags = []} = {}) => {
 		const baseline = await renderOnce(stored, 'plain');
 		if (!baseline.ok) {
 			const {code, message} = baseline.problem;
@@ -194,7 +200,8 @@ export function createExperiment(
 			);
 		}
 
-		const changed = await renderer!(values, validates ? 'validated' : 'plain');
+		const integers = flags.filter(flag => /^--set=[^=]+=-?\d{7,}$/u.test(flag));
+		const changed = await renderer!(values, validates ? 'validated' : 'plain', integers);
 		if (!changed.ok) {
 			return changed.problem.code === 'usage'
 				? ok({fields: [], error: describeError(changed.problem.message, values), mayHideEffect: false})

@@ -60,7 +60,7 @@ async function tryFixes(
 			),
 		].map(async ([key, [flags]]) => {
 			const values = applyFlags(facts, release, flags!);
-			const outcome = values === null ? null : await experiment(values, {validates: true});
+			const outcome = values === null ? null : await experiment(values, {validates: true, flags: flags!});
 			if (outcome?.ok === true) {
 				trials.set(key, outcome.value);
 			} else {

@@ -49,7 +49,7 @@ describe('repair in the UI', () => {
 		await ui.see('1 Triage');
 		await ui.gone('are marked deployed');
 		ui.press('undo');
-		await ui.see('Backups of checkout', 'repair', 'yes: 1 write');
+		await ui.see('Backups of checkout', 'repair', '1 release record');
 		ui.press('open');
 		await ui.see('GO', 'Reverts the changes made by the repair');
 	});

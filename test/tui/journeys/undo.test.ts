@@ -69,7 +69,7 @@ describe('undo in the UI', () => {
 		ui.press('back');
 		await ui.see('1 Triage', '2 failed');
 		ui.press('undo');
-		await ui.see('Backups of api', 'unlock', 'succeeded', 'yes: 1 write', '2 records saved; then patch');
+		await ui.see('Backups of api', 'unlock', 'succeeded', '1 release record', '2 records saved; then patch');
 		await demo.clock.pass(1000);
 		ui.press('open');
 		await ui.see('GO', 'restore');

@@ -13,9 +13,11 @@ describe('uninstall in the UI', () => {
 		await openRelease(ui, 'shop/orders');
 		await ui.see('drifted from revision 1');
 		ui.press('uninstall');
-		await ui.see('GO', '4 deleted', '1 record deleted', 'helm uninstall orders', 'H keep history');
+		await ui.see('loses-values');
+		ui.press('acknowledge');
+		await ui.see('GO', '4 deleted', '1 record deleted', 'H keep history');
 		ui.press('keep-history');
-		await ui.see('uninstall, keep history', '--keep-history', 'H drop history');
+		await ui.see('uninstall, keep history', 'H drop history');
 		await ui.gone('1 record deleted');
 		ui.press('keep-history');
 		await ui.see('1 record deleted');
@@ -37,14 +39,14 @@ describe('uninstall in the UI', () => {
 		);
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.orders.v1')).toBe(false);
 		expect(ui.terminal.rows()).toHaveLength(rows);
-		// Undo restores only the release records, not the resources.
+		// Undo restores the release records, but not the workloads.
 		await clock.pass(1000);
 		ui.press('back', 'back');
 		await ui.see('No release matches');
 		ui.press('undo');
-		await ui.see('shop/orders', 'uninstall', 'release records only');
+		await ui.see('shop/orders', 'uninstall', 'release record');
 		ui.press('open');
-		await ui.see('GO', 'restore', 'Only the release records are restored');
+		await ui.see('GO', 'restore', 'ConfigMap/orders-config');
 		ui.press('run');
 		ui.type('orders\r');
 		await ui.see('Restored orders from backup', '1 deployed');

@@ -1,6 +1,6 @@
 import type {LocalBackup} from '../../../actions/plan/saved-plan.ts';
 import {formatAuditResult} from '../../../audit/entries.ts';
-import type {SavedPlan} from '../../../session/backups.ts';
+import {describeRestorable, type SavedPlan} from '../../../session/backups.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatAge} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
@@ -34,7 +34,11 @@ const getRestoreDisabledReason = ({plan}: LocalBackup): string | null => {
 		return 'the saved plan is unreadable, but the backup files still exist';
 	}
 
-	return plan.writes.length === 0 ? 'Helm applied this change; use an upgrade or rollback instead' : null;
+	const reason =
+		plan.writes.length === 0
+			? 'Helm applied this change; use an upgrade or rollback instead'
+			: 'a deletion cannot be undone';
+	return describeRestorable(plan) === null ? reason : null;
 };
 
 const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
@@ -107,12 +111,7 @@ const formatRestorability = (backup: LocalBackup): string => {
 		return 'manually: plan is unreadable';
 	}
 
-	if (plan.writes.length === 0) {
-		return 'no: applied by Helm';
-	}
-
-	// Undoing an uninstall restores the release records but not the resources.
-	return plan.action === 'uninstall' ? 'release records only' : `yes: ${formatCount(plan.writes.length, 'write')}`;
+	return describeRestorable(plan) ?? (plan.writes.length === 0 ? 'no: applied by Helm' : 'no: deleted');
 };
 
 const toBackupRow = (backup: LocalBackup, now: number, current: boolean): BackupRowModel => {

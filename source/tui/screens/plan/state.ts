@@ -1,5 +1,6 @@
 import type {ActionOutcome, ActionRequest, Toggle} from '../../../actions/action.ts';
 import type {GroupOutcome, GroupPlan} from '../../../actions/group/types.ts';
+import {describeLostValues} from '../../../actions/plan/backup.ts';
 import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
 import {describeRequest, getAction, getGroupSupport} from '../../../actions/registry.ts';
@@ -12,6 +13,7 @@ import {
 	type ListedBlocker,
 	type PlanSummary,
 } from '../../../actions/view/summary.ts';
+import {canUndo, listCompletedSteps} from '../../../actions/writes/outcome.ts';
 import type {Policy} from '../../../config/policy.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {LockOverride} from '../../state/intent.ts';
@@ -138,7 +140,9 @@ export function getUndoBackupId(state: FlowState): string | null {
 	const {plan, after, backupId} = outcome;
 	const isUndoable =
 		'written' in outcome
-			? outcome.written.length > 0
-			: plan.action === 'uninstall' && plan.prunes.length > 0 && after !== null;
+			? outcome.written.length > 0 && canUndo(listCompletedSteps(outcome))
+			: after !== null &&
+				((plan.action === 'uninstall' && plan.prunes.length > 0) ||
+					describeLostValues(plan, backupId).length > 0);
 	return isUndoable ? backupId : null;
 }
