@@ -339,6 +339,13 @@ describe('inferRejectionFromDryRun', () => {
 			true,
 			null,
 		],
+		[
+			'reports a failing webhook for client-side apply too',
+			refused('other', 'Internal error occurred: failed calling webhook "a": x509: expired'),
+			'csa',
+			true,
+			'refused',
+		],
 		['ignores a dry run that was not attempted', {kind: 'not-tried', why: 'no server'} as const, 'ssa', true, null],
 	] as const)('%s', (...[, dryRunResult, method, exists, code]) => {
 		expect(inferRejectionFromDryRun(dryRunResult, method, exists)?.code ?? null).toBe(code);
