@@ -1,5 +1,6 @@
 import {isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, visit, type Document, type Node} from 'yaml';
 import {formatCount} from '../shared/format.ts';
+import type {JsonValue} from '../shared/json.ts';
 import {fail} from '../shared/result.ts';
 import type {ConfigError} from './types.ts';
 
@@ -24,31 +25,26 @@ export const failWithConfigErrors = (file: string, errors: readonly ConfigError[
 	);
 };
 
-/** A node in the config file. `name` is its path, such as `drift.ignore[0].paths`, and is empty for the root. */
+export type ConfigPath = readonly PropertyKey[];
+
+/** A value in the config file. `name` is its path, such as `drift.ignore[0].paths`. */
 export type ConfigField = {
-	/** Null for a key without a value. */
 	readonly node: Node | null;
-	/** The offset that error messages point to. */
-	readonly at: number;
 	readonly name: string;
+	/** The offsets of the value and of its key, which error messages point to. */
+	readonly at: number;
+	readonly keyAt: number;
 };
 
 /** A parsed config file and the errors collected while validating it. */
 export type ConfigSource = {
-	readonly root: ConfigField;
-	/** False if parsing failed, in which case the error is already recorded. */
-	readonly isYaml: boolean;
-	/** The valid runbook rule IDs. */
-	readonly rows: readonly string[];
-	readonly fault: (at: number, message: string) => null;
+	/** Undefined if the file is empty, or has a syntax error, which is then already reported. */
+	readonly value: JsonValue | undefined;
+	readonly errors: readonly ConfigError[];
+	readonly locate: (path: ConfigPath) => ConfigField;
+	readonly report: (at: number, message: string) => void;
 	/** Converts an offset to a 1-based line number. */
 	readonly lineAt: (at: number) => number;
-	/** Resolves a YAML alias. Other nodes are returned unchanged. */
-	readonly resolved: (node: Node | null) => Node | null;
-	/** Returns the number of errors so far. */
-	readonly count: () => number;
-	/** Returns the errors in file order. */
-	readonly faults: () => readonly ConfigError[];
 };
 
 /** Guards against exponential alias expansion. */
@@ -90,7 +86,7 @@ const findInvalidAlias = (document: Document): ConfigSyntaxError | null => {
 };
 
 /** True for a key without a value, and for a file with only comments and separators. */
-export const isEmptyYamlNode = (node: Node | null): boolean =>
+const isEmptyYamlNode = (node: Node | null): boolean =>
 	isScalar(node) && node.value === null && (node.source ?? '') === '';
 
 type ParsedConfigYaml = {readonly document: Document | null; readonly broken: ConfigSyntaxError | null};
@@ -128,8 +124,72 @@ const parseConfigYaml = (text: string, lineCounter: LineCounter): ParsedConfigYa
 	}
 };
 
+/** An empty value has no position of its own, so the fallback (the offset of its key) is used. */
+const getOffset = (node: Node | null, fallback: number): number =>
+	isEmptyYamlNode(node) ? fallback : (node?.range?.[0] ?? fallback);
+
+const resolveAlias = (document: Document, node: Node | null): Node | null =>
+	isAlias(node) ? (node.resolve(document) ?? null) : node;
+
+function locateField(document: Document, path: ConfigPath): ConfigField {
+	let node = document.contents;
+	let [name, at, keyAt] = ['', getOffset(node, 0), 0];
+	for (const step of path) {
+		const pair = isMap<Node, Node | null>(node)
+			? node.items.find(({key}) => isScalar(key) && key.value === step)
+			: undefined;
+		const child = (isSeq<Node | null>(node) ? node.items[Number(step)] : pair?.value) ?? null;
+		name += typeof step === 'number' ? `[${step}]` : `${name === '' ? '' : '.'}${String(step)}`;
+		keyAt = getOffset(pair?.key ?? null, at);
+		at = getOffset(child, keyAt);
+		node = resolveAlias(document, child);
+	}
+
+	return {node, name: name === '' ? 'the file' : name, at, keyAt};
+}
+
+/** Reports and skips the keys that a schema cannot see. Each node is converted once, however many aliases it has. */
+function toValue(document: Document, {report, lineAt}: Pick<ConfigSource, 'report' | 'lineAt'>): JsonValue {
+	const converted = new Map<Node, JsonValue>();
+	const convert = (written: Node | null, path: ConfigPath): JsonValue => {
+		const node = resolveAlias(document, written);
+		if (node === null || converted.has(node) || isScalar(node)) {
+			return isScalar<JsonValue>(node) ? node.value : node && converted.get(node)!;
+		}
+
+		// An alias inside its own anchor reads as empty.
+		converted.set(node, null);
+		const entries = new Map<string, {readonly keyAt: number; readonly value: JsonValue}>();
+		for (const {key: keyNode, value} of isMap<Node, Node | null>(node) ? node.items : []) {
+			const key: unknown = isScalar(keyNode) ? keyNode.value : null;
+			const keyAt = getOffset(keyNode, getOffset(node, 0));
+			const getName = (): string => locateField(document, path).name;
+			if (typeof key !== 'string') {
+				report(keyAt, `a key in ${getName()} is ${describeYamlNode(keyNode)}; keys must be strings`);
+			} else if (key === '__proto__') {
+				report(keyAt, `unknown key "${key}" in ${getName()}`);
+			} else if (entries.has(key)) {
+				report(
+					keyAt,
+					`duplicate key ${key} in ${getName()}; first defined on line ${lineAt(entries.get(key)!.keyAt)}`,
+				);
+			} else {
+				entries.set(key, {keyAt, value: convert(value, [...path, key])});
+			}
+		}
+
+		const result = isSeq<Node | null>(node)
+			? node.items.map((item, index) => convert(item, [...path, index]))
+			: Object.fromEntries(entries.entries().map(([key, {value}]) => [key, value]));
+		converted.set(node, result);
+		return result;
+	};
+
+	return convert(document.contents, []);
+}
+
 /** Parses the config file as a single YAML 1.2 document. */
-export const createConfigSource = (text: string, ruleIds: readonly string[]): ConfigSource => {
+export const createConfigSource = (text: string): ConfigSource => {
 	const lineCounter = new LineCounter();
 	const {document, broken: syntaxError} = parseConfigYaml(text, lineCounter);
 	const end = Math.max(text.trimEnd().length - 1, 0);
@@ -146,30 +206,19 @@ export const createConfigSource = (text: string, ruleIds: readonly string[]): Co
 		return {line: Math.max(line, 1), column: Math.max(col, 1)};
 	};
 
-	const errors: Array<ConfigError & {readonly at: number}> = [];
-	const reportError = (at: number, message: string): null => {
-		errors.push({...getPosition(at), at, message});
-		return null;
+	const errors: ConfigError[] = [];
+	const lineAt = (at: number): number => getPosition(at).line;
+	const report = (at: number, message: string): void => {
+		errors.push({...getPosition(at), message});
 	};
 
 	if (syntaxError !== null) {
-		reportError(syntaxError.at, syntaxError.message);
+		report(syntaxError.at, syntaxError.message);
 	}
 
 	const contents = document?.contents ?? null;
-	return {
-		root: {node: isEmptyYamlNode(contents) ? null : contents, at: contents?.range?.[0] ?? 0, name: ''},
-		isYaml: syntaxError === null,
-		rows: ruleIds,
-		fault: reportError,
-		lineAt: at => getPosition(at).line,
-		resolved: node => (isAlias(node) ? (node.resolve(document!) ?? null) : node),
-		count: () => errors.length,
-		faults: () =>
-			errors
-				.toSorted((left, right) => left.at - right.at)
-				.map(({line, column, message}) => ({line, column, message})),
-	};
+	const value = contents === null || isEmptyYamlNode(contents) ? undefined : toValue(document!, {report, lineAt});
+	return {value, errors, locate: path => locateField(document!, path), report, lineAt};
 };
 
 /** Describes a node's type for error messages, such as `a list` or `the number 3`. */

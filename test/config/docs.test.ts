@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {configKeysBySection} from '../../source/config/read-values.ts';
+import {listConfigSections} from '../../source/config/report-issues.ts';
 import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 
 const page = readFileSync(path.join(import.meta.dirname, '../../docs/reference/configuration.md'), 'utf8');
@@ -35,7 +35,7 @@ describe('example config in the docs', () => {
 	});
 
 	it('documents every config key', () => {
-		const keys = new Set(Object.values(configKeysBySection).flat());
+		const keys = new Set([...listConfigSections().values()].flat());
 		expect([...keys].filter(key => !page.includes(key))).toEqual([]);
 	});
 });

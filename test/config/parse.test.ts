@@ -3,7 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {parseConfig} from '../../source/config/parse.ts';
 import {emptyReleasePolicies} from '../../source/config/policy.ts';
-import {configKeysBySection} from '../../source/config/read-values.ts';
+import {listConfigSections} from '../../source/config/report-issues.ts';
 import {defaultConfig} from '../../source/config/types.ts';
 
 const ruleIds = ['drift', 'values-lost', 'stale-upgrade-lock'];
@@ -255,7 +255,7 @@ describe('config errors', () => {
 	});
 });
 
-const anyKey = fc.constantFrom(...Object.values(configKeysBySection).flat(), ...ruleIds, '1', '<<', '__proto__', 'Ä');
+const anyKey = fc.constantFrom(...[...listConfigSections().values()].flat(), ...ruleIds, '1', '<<', '__proto__', 'Ä');
 const anyValue = fc.letrec(tie => ({
 	value: fc.oneof(
 		{depthSize: 'small'},
