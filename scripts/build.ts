@@ -3,7 +3,8 @@ import {globSync} from 'node:fs';
 import {cp, rm, writeFile} from 'node:fs/promises';
 import {build} from 'esbuild';
 import {bundleOptions} from './bundle-options.ts';
-import {collectBundledLicenses} from './bundled-licences.ts';
+import {collectLicenses, createBillOfMaterials, listBundledPackages} from './bundled-packages.ts';
+import {requireEveryHook} from './patches.ts';
 import {linkQuickBundle, quickBundleOptions} from './quick-bundle.ts';
 
 await rm('distribution', {recursive: true, force: true});
@@ -13,13 +14,15 @@ const {metafile} = await build({
 	entryPoints: globSync('source/{cli,worker}.ts'),
 	outdir: 'distribution',
 	chunkNames: 'chunks/[name]-[hash]',
-	plugins: [linkQuickBundle, ...bundleOptions.plugins],
+	plugins: [linkQuickBundle, ...bundleOptions.plugins].map(plugin => requireEveryHook(plugin)),
 	metafile: true,
 });
 const quick = await build(quickBundleOptions);
 Object.assign(metafile.outputs, quick.metafile.outputs);
 
-await writeFile('distribution/licences.txt', await collectBundledLicenses(metafile));
+const packages = listBundledPackages(metafile);
+await writeFile('distribution/licences.txt', await collectLicenses(packages));
+await writeFile('distribution/sbom.cdx.json', JSON.stringify(createBillOfMaterials(packages), null, '\t'));
 await cp('fixtures/demo/recording', 'distribution/demo', {recursive: true});
 
 // Tests read the module graph to check what each command loads. It is not packaged.

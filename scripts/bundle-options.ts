@@ -10,7 +10,12 @@ export const bundleOptions = {
 	format: 'esm',
 	platform: 'node',
 	target: 'node20',
+	// Dependencies use the `v` flag. Node 20 has it, but esbuild would turn each such literal into a `new RegExp` call.
+	supported: {'regexp-set-notation': true},
 	minify: true,
+	// Node reads the maps only with `--enable-source-maps`.
+	sourcemap: true,
+	sourcesContent: false,
 	jsx: 'automatic',
 	external: ['react-devtools-core', 'pg-native'],
 	legalComments: 'none',

@@ -2,6 +2,7 @@
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {Plugin} from 'esbuild';
+import {replaceRequired} from './patches.ts';
 
 const fastPaths = JSON.stringify(path.join(import.meta.dirname, '../source/tui/runtime/ink-fast-paths.ts'));
 
@@ -10,16 +11,18 @@ export const inkFastPaths: Plugin = {
 	name: 'ink-fast-paths',
 	setup({onResolve, onLoad}) {
 		onLoad({filter: /[\\/]ink[\\/]build[\\/]output\.js$/}, async ({path: file}) => ({
-			contents: `${await readFile(file, 'utf8')}
-				import {joinRows} from ${fastPaths};
-				const composeCells = Output.prototype.get;
-				Output.prototype.get = function () { return joinRows(this) ?? composeCells.call(this); };`,
+			contents: `import {joinRows} from ${fastPaths};
+				${replaceRequired(
+					await readFile(file, 'utf8'),
+					'    get() {',
+					'get() { return joinRows(this) ?? this.composeCells(); } composeCells() {',
+				)}`,
 		}));
 
 		onLoad({filter: /[\\/]ink[\\/]build[\\/]sanitize-ansi\.js$/}, async ({path: file}) => {
 			const source = await readFile(file, 'utf8');
 			return {
-				contents: `${source.replace('export default sanitizeAnsi;', '')}
+				contents: `${replaceRequired(source, 'export default sanitizeAnsi;', '')}
 					import {hasOnlyColors} from ${fastPaths};
 					export default text => hasOnlyColors(text) ? text : sanitizeAnsi(text);`,
 			};

@@ -1,6 +1,7 @@
 /* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
 import {readFile} from 'node:fs/promises';
 import type {Plugin} from 'esbuild';
+import {replaceRequired} from './patches.ts';
 
 /**
  * An esbuild plugin that keeps expensive modules from being evaluated at start-up. It saves about 100 ms of CPU time, a
@@ -18,7 +19,13 @@ export const lazyImports: Plugin = {
 		// meow builds tables of licence names for its `pkg` property, which we never read.
 		onLoad({filter: /[\\/]meow[\\/]build[\\/]dependencies\.js$/}, async ({path}) => {
 			const source = await readFile(path, 'utf8');
-			return {contents: source.replace('= requireNormalize();', '= (...args) => requireNormalize()(...args);')};
+			return {
+				contents: replaceRequired(
+					source,
+					'= requireNormalize();',
+					'= (...args) => requireNormalize()(...args);',
+				),
+			};
 		});
 
 		// Each exports one function and is slow to load.

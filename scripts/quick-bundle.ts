@@ -4,6 +4,7 @@ import path from 'node:path';
 import type {BuildOptions, Plugin} from 'esbuild';
 import {quickCommandFiles} from '../source/cli/quick-commands.ts';
 import {bundleOptions} from './bundle-options.ts';
+import {requireEveryHook} from './patches.ts';
 
 /** Makes the split build load the single file. */
 export const linkQuickBundle: Plugin = {
@@ -36,6 +37,6 @@ export const quickBundleOptions = {
 	splitting: false,
 	entryPoints: ['source/cli/quick-main.ts'],
 	outfile: 'distribution/chunks/quick.js',
-	plugins: [omitOtherCommands, ...bundleOptions.plugins],
+	plugins: [requireEveryHook(omitOtherCommands), ...bundleOptions.plugins],
 	metafile: true,
 } satisfies BuildOptions;

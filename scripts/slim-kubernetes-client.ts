@@ -1,3 +1,4 @@
+/* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
 import type {Plugin} from 'esbuild';
 
 const buildThrowingStub = (...names: readonly string[]): string => `
@@ -34,10 +35,6 @@ const lazyModules: Readonly<Record<string, string>> = {
 		"Object.defineProperty(exports, 'SocksProxyAgent', {enumerable: true, get: () => require('socks-proxy-agent').SocksProxyAgent});",
 };
 
-// Esbuild compiles this as a Go regular expression, which has no `v` flag.
-// eslint-disable-next-line require-unicode-regexp
-const matchAllPattern = /./;
-
 const isClientConfigModule = (importer: string): boolean =>
 	importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
 
@@ -48,19 +45,18 @@ const isClientConfigModule = (importer: string): boolean =>
 export const slimKubernetesClient: Plugin = {
 	name: 'slim-kubernetes-client',
 	setup({onResolve, onLoad}) {
-		onResolve({filter: matchAllPattern}, ({path, importer, namespace, resolveDir}) => {
-			if (namespace !== 'file' || !isClientConfigModule(importer)) {
-				return undefined;
-			}
+		// One callback for each import, so that the build reports the one that the client no longer has.
+		for (const name of Object.keys({...stubs, ...lazyModules})) {
+			const namespace = Object.hasOwn(stubs, name) ? 'left-out' : 'on-first-use';
+			onResolve({filter: new RegExp(`^${name}$`)}, ({path, importer, resolveDir}) =>
+				isClientConfigModule(importer)
+					? {path, namespace, sideEffects: false, pluginData: resolveDir}
+					: undefined,
+			);
+		}
 
-			if (Object.hasOwn(lazyModules, path)) {
-				return {path, namespace: 'on-first-use', sideEffects: false, pluginData: resolveDir};
-			}
-
-			return Object.hasOwn(stubs, path) ? {path, namespace: 'left-out', sideEffects: false} : undefined;
-		});
-		onLoad({filter: matchAllPattern, namespace: 'left-out'}, ({path}) => ({contents: stubs[path]!, loader: 'js'}));
-		onLoad({filter: matchAllPattern, namespace: 'on-first-use'}, ({path, pluginData}) => ({
+		onLoad({filter: /./, namespace: 'left-out'}, ({path}) => ({contents: stubs[path]!, loader: 'js'}));
+		onLoad({filter: /./, namespace: 'on-first-use'}, ({path, pluginData}) => ({
 			contents: lazyModules[path]!,
 			loader: 'js',
 			resolveDir: pluginData as string,

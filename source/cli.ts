@@ -22,6 +22,11 @@ if (major < 20 || (major === 20 && minor < 18)) {
 		module.enableCompileCache(getXdgDirectory(process.env, 'XDG_CACHE_HOME', '.cache'));
 	}
 
+	// Stack traces for bug reports then name source files and lines.
+	if ((process.env['HELM_TRIAGE_DEBUG'] ?? '') !== '') {
+		process.setSourceMapsEnabled(true);
+	}
+
 	const {quickCommandFiles} = await import('./cli/quick-commands.ts');
 	const isQuick = Object.hasOwn(quickCommandFiles, process.argv[2] ?? '');
 	const {main} = await (isQuick ? import('./cli/quick-main.ts') : import('./cli/main.ts'));
