@@ -6,11 +6,10 @@ import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {parse, stringify} from 'yaml';
-import {copyProject, installTarball, runAsUser} from './harness/package.ts';
+import {copyProject, installOldestNode, installTarball, runAsUser} from './harness/package.ts';
 import {inTrial} from './harness/start-trial.ts';
 import {chart, majors} from './harness/trial.ts';
 
-const oldestNode = '20.18.0';
 const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-install-'));
 const repository = path.join(root, 'helm-triage.git');
 const gitUrl = `git+${pathToFileURL(repository).href}`;
@@ -52,14 +51,7 @@ describe.concurrent('installation', {timeout: 900_000}, () => {
 			const command = await installTarball(await clone(), createFolder());
 			await expectWorkingCommand(command);
 
-			const folder = createFolder();
-			await writeFile(
-				path.join(folder, 'package.json'),
-				JSON.stringify({dependencies: {node: oldestNode}, allowScripts: {node: true}}),
-			);
-			await run('npm', ['install'], {cwd: folder});
-			const node = path.join(folder, 'node_modules/.bin/node');
-			expect(await run(node, ['--version'])).toMatchObject({stdout: `v${oldestNode}`});
+			const node = await installOldestNode(createFolder());
 			await expectWorkingCommand(node, command);
 
 			await trial.helm(4, ['install', 'web', chart('web')]);

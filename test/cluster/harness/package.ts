@@ -1,5 +1,5 @@
 /** Packs and installs the project as a user would, always below a temporary folder. */
-import {cp, readdir, rm, symlink} from 'node:fs/promises';
+import {cp, readdir, readFile, rm, symlink, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
@@ -36,4 +36,22 @@ export const installWorkingTree = async (folder: string): Promise<string> => {
 	const command = await installTarball(project, path.join(folder, 'prefix'));
 	await rm(project, {recursive: true});
 	return command;
+};
+
+/** Installs the oldest Node that `engines` allows below a folder, and returns the path of its binary. */
+export const installOldestNode = async (folder: string): Promise<string> => {
+	const {engines} = JSON.parse(await readFile('package.json', 'utf8')) as {engines: {node: string}};
+	const version = `${engines.node.replace('>=', '')}.0`;
+	await writeFile(
+		path.join(folder, 'package.json'),
+		JSON.stringify({dependencies: {node: version}, allowScripts: {node: true}}),
+	);
+	await runAsUser('npm', ['install'], {cwd: folder});
+	const node = path.join(folder, 'node_modules/.bin/node');
+	const {stdout} = await runAsUser(node, ['--version']);
+	if (stdout !== `v${version}`) {
+		throw new Error(`Expected Node v${version}, but ${node} is ${stdout}.`);
+	}
+
+	return node;
 };
