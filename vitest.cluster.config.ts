@@ -1,12 +1,12 @@
 import {defineConfig} from 'vitest/config';
 
-/** Left out of `npm run test:cluster`: checks of Helm's own behavior, incident matrices and fault injection. */
+/** Left out of `npm run test:cluster`: checks of Helm's own behavior, incident matrices and infrastructure faults. */
 const exhaustiveTests = [
 	'facts/**',
-	'{helm-parity,cluster-incidents,drift-outcomes,hook-objects,locks,policy,rollback-preflight}.test.ts',
-	'{*-crashes,*-races,api-server-restart,disk,harness}.test.ts',
-	// CI runs this one as `npm run test:install`.
-	'installation.test.ts',
+	'{helm-parity,cluster-incidents,drift-outcomes,hook-objects,locks,policy}.test.ts',
+	'{api-server-restart,disk,harness}.test.ts',
+	// CI runs these as `npm run test:install`.
+	'installation*.test.ts',
 ];
 
 /** Tests that need a real API server and Helm. `--mode quick` keeps every action on both Helm majors, with fewer cases. */

@@ -1,12 +1,12 @@
 /**
  * `npm run cluster` starts the test cluster, prints its environment variables and runs until Ctrl-C. `--build` only
- * builds missing binaries, and exits with code 4 if Go is not installed. `--build k9s` also builds k9s for the
- * benchmarks. `--node` starts the node with real containers instead.
+ * builds missing binaries, and exits with code 4 if Go is not installed. `--build k9s` and `--build helm-controller`
+ * also build those. `--node` starts the node with real containers instead.
  */
 import process from 'node:process';
 import {MissingGoError} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
-import {k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
+import {helmController, k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
 import {clientTools, ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
 import {openNode} from '../test/node/harness/start.ts';
 
@@ -39,8 +39,8 @@ const runUntilInterrupted = async (programs: Programs): Promise<void> => {
 
 try {
 	const programs = await ensureTools(log, hasRealNode ? clientTools : undefined);
-	if (process.argv.includes(k9s.id)) {
-		await ensureTool(k9s);
+	for (const tool of [k9s, helmController].filter(({id}) => process.argv.includes(id))) {
+		await ensureTool(tool);
 	}
 
 	if (!process.argv.includes('--build')) {

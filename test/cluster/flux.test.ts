@@ -64,7 +64,7 @@ async function startSlowPods({kubectl}: Trial): Promise<void> {
 	});
 }
 
-describe.runIf(isFullRun())('Flux', () => {
+describe('Flux', () => {
 	beforeAll(inTrial(installFlux), 1_800_000);
 
 	it.for(majors)('suspends and rolls back with Helm %i, then resumes after the fix', async major =>
@@ -100,7 +100,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		})(),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'stops a retry loop',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -118,7 +118,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'names the change to revert once the retries are exhausted',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -133,7 +133,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'resets an upgrade that became ready after its timeout',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -147,7 +147,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'leaves the lock of a killed controller to its successor',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -168,7 +168,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'rolls back in a target namespace only if the manifest states it',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -205,7 +205,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'has Flux restore a deleted resource, and honors its ignore rules',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
@@ -224,7 +224,7 @@ describe.runIf(isFullRun())('Flux', () => {
 		}),
 	);
 
-	it(
+	it.runIf(isFullRun())(
 		'reports failures that write no revision, until they are fixed',
 		inTrial(async trial => {
 			const flux = await openFlux(trial);
