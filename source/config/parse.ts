@@ -1,3 +1,4 @@
+import {chainComparisons} from '../shared/format.ts';
 import {findGraphCycles, formatGraphCycle} from '../shared/graph.ts';
 import {isMapping} from '../shared/json.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
@@ -116,6 +117,6 @@ export function parseConfig(
 	const source = createConfigSource(text);
 	const config = source.value === undefined ? {...defaultConfig, file} : readConfig(file, source, ruleIds);
 	return config === null || source.errors.length > 0
-		? {ok: false, faults: source.errors.toSorted((a, b) => a.line - b.line || a.column - b.column)}
+		? {ok: false, faults: source.errors.toSorted((a, b) => chainComparisons(a.line - b.line, a.column - b.column))}
 		: {ok: true, value: config};
 }

@@ -69,10 +69,12 @@ const duration = convert<string | number, number>(z.union([z.string(), z.number(
 });
 
 /** The upper bound matches that of the command-line flag. */
-const count = convert<number, number>(z.union([z.number(), z.literal([Infinity, -Infinity]), z.nan()], 'a number'), value =>
-	Number.isSafeInteger(value) && value >= 0 && value <= 999_999
-		? {value}
-		: {why: `is ${value}; expected an integer from 0 to 999999`},
+const count = convert<number, number>(
+	z.union([z.number(), z.literal([Infinity, -Infinity]), z.nan()], 'a number'),
+	value =>
+		Number.isSafeInteger(value) && value >= 0 && value <= 999_999
+			? {value}
+			: {why: `is ${value}; expected an integer from 0 to 999999`},
 );
 
 const hookSettings = {timeout: duration, chart_hooks: z.boolean()};
