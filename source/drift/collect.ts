@@ -6,6 +6,7 @@ import type {ManifestObject} from '../manifest/objects.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
+import {getLastModifiedTime} from '../release/history/writers.ts';
 import {findHelmReleaseLabels} from '../release/record/flux-origin.ts';
 import {readSequence} from '../sequence/collect.ts';
 import {createCachedSession} from '../session/cache.ts';
@@ -34,7 +35,7 @@ import {
 import {createFluxNormalizer} from './flux-ignore.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
-import {readDriftRelatedResources} from './related-objects.ts';
+import {indexAutoscalers, readDriftRelatedResources} from './related-objects.ts';
 import {markWaitingResources, toObservations} from './sequence.ts';
 import type {DriftReport, ObjectDrift} from './types.ts';
 
@@ -83,6 +84,11 @@ type CompareReleaseOptions = {
 
 const toResourceReadErrors = (object: ManifestObject, result: Result<ResourceLookup>): readonly ReadFailure[] =>
 	result.ok ? [] : [toVerbatimReadFailure(object.address, `get ${object.kind}`, result.problem)];
+
+const getDeployTime = (history: History, {revision}: ReadableRevision): number | null =>
+	revision === getLastRevision(history) && revision.status === 'deployed'
+		? getLastModifiedTime(revision.record.object)
+		: null;
 
 /** Returns null if a folder has no discovery data. For other backends, failed discovery is an error. */
 const discoverApis = async (
@@ -156,7 +162,13 @@ async function* compareRelease(
 	const context: DriftCheckContext = {
 		release,
 		namespace,
-		clusterContext: related.clusterContext,
+		clusterContext: {
+			...indexAutoscalers([
+				...related.autoscalers,
+				...liveResults.map(result => (result.ok && result.value.found === 'here' ? result.value.value : null)),
+			]),
+			deployedAt: getDeployTime(history, chosen),
+		},
 		evaluate: createPredictor,
 		ignore: [
 			...(ignoreRules.rules.length === 0 ? [] : [createIgnoreNormalizer(ignoreRules)]),

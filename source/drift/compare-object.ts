@@ -22,11 +22,10 @@ import {buildDesiredObject, readHelmOwnership} from './desired.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {builtInNormalizers} from './normalize/registry.ts';
-import type {Normalizer} from './normalize/types.ts';
+import type {DriftClusterContext, Normalizer} from './normalize/types.ts';
 import {describeForeignOwner, getDriftState, normalizeOwnership, type UnlistedResource} from './object-state.ts';
 import {isInHelmScheme, predictApplyMethods} from './predict/apply-method.ts';
 import {createApplyPredictor, type ApplyPredictions} from './predict/next-operation.ts';
-import type {DriftRelatedResources} from './related-objects.ts';
 import {compareWithDryRun, findOwnerInConflicts} from './server-diff.ts';
 import type {DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
 
@@ -225,7 +224,8 @@ export async function* runDriftDryRuns(
 }
 
 /** The context shared by all resources in one drift check. */
-export type DriftCheckContext = Pick<DriftRelatedResources, 'clusterContext'> & {
+export type DriftCheckContext = {
+	readonly clusterContext: DriftClusterContext;
 	readonly release: string;
 	readonly namespace: string;
 	readonly evaluate: ApplyPredictorFactory;

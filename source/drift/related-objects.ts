@@ -1,3 +1,5 @@
+import {buildGraph} from '../graph/graph.ts';
+import {findFieldController} from '../graph/queries.ts';
 import {getName, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {buildListQuery} from '../kubernetes/selectors.ts';
@@ -10,7 +12,7 @@ import {managedByLabel, readHelmOwnership} from './desired.ts';
 import type {DriftClusterContext} from './normalize/types.ts';
 
 export type DriftRelatedResources = {
-	readonly clusterContext: DriftClusterContext;
+	readonly autoscalers: readonly JsonValue[];
 	/** Resources that have this release's ownership metadata. */
 	readonly marked: readonly JsonValue[];
 	readonly readErrors: readonly ReadFailure[];
@@ -41,17 +43,16 @@ export const commonChartKinds: readonly ApiVersionKind[] = [
 const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] =>
 	new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
 
-/** Indexes HorizontalPodAutoscalers by their scale target. */
+/** Relates autoscalers and other controllers to the resources that they target. */
 export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterContext => {
-	const autoscalersByTarget = new Map(
-		objects
-			.filter(object => isMapping(object))
-			.map(object => [
-				`${textAt(object, 'spec.scaleTargetRef.kind')}/${textAt(object, 'spec.scaleTargetRef.name')}`,
-				`HorizontalPodAutoscaler ${getName(object)}`,
-			]),
-	);
-	return {scaledByAutoscaler: (kind, name) => autoscalersByTarget.get(`${kind}/${name}`) ?? null};
+	const graph = buildGraph(objects.filter(object => isMapping(object)));
+	return {
+		graph,
+		scaledByAutoscaler(kind, name) {
+			const controller = findFieldController(graph, {kind, namespace: null, name}, ['spec', 'replicas']);
+			return controller === undefined ? null : `${textAt(controller, 'kind')} ${getName(controller)}`;
+		},
+	};
 };
 
 /**
@@ -96,7 +97,7 @@ export const readDriftRelatedResources = async (
 		...kinds.map(async kind => list(kind, `${managedByLabel}=Helm`)),
 	]);
 	return {
-		clusterContext: indexAutoscalers(autoscalers ?? []),
+		autoscalers: autoscalers ?? [],
 		marked: helmManaged.flat().filter(object => {
 			const ownership = readHelmOwnership(object);
 			return ownership.release === release && ownership.namespace === namespace;

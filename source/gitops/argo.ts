@@ -7,6 +7,12 @@ import type {ArgoApplication} from './types.ts';
 
 const instanceLabel = 'app.kubernetes.io/instance';
 
+const workloadTypes = [
+	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
+	{apiVersion: 'batch/v1', kind: 'CronJob'},
+	{apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout'},
+];
+
 /**
  * Returns `NAME`, or `NAMESPACE_NAME` for an Application outside Argo CD's own namespace. Most charts set the instance
  * label too, so it counts only together with Argo CD's field manager.
@@ -29,11 +35,7 @@ export async function readArgoApplications(
 	namespace: string | null,
 	name: string | null,
 ): Promise<readonly ArgoApplication[]> {
-	const lists = await Promise.all(
-		['Deployment', 'StatefulSet', 'DaemonSet'].map(async kind =>
-			reader.list({apiVersion: 'apps/v1', kind}, [namespace]),
-		),
-	);
+	const lists = await Promise.all(workloadTypes.map(async type => reader.list(type, [namespace])));
 	const groups = Map.groupBy(
 		lists.flat().filter(workload => findTrackingName(workload) !== undefined),
 		workload => `${textAt(workload, 'metadata.namespace')}/${findTrackingName(workload)}`,

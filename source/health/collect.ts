@@ -12,7 +12,7 @@ import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInput
 import {parseWarningEvents} from './events.ts';
 import {readLogs, type LogScope} from './logs/collect.ts';
 import {maxListedPods, toPodSummaries} from './owned-pods.ts';
-import {listRelated} from './related.ts';
+import {listRelated, ownerTypes} from './related.ts';
 import type {ContainerLog, Health} from './types.ts';
 
 export type HealthTarget = ObjectName & {
@@ -21,7 +21,7 @@ export type HealthTarget = ObjectName & {
 	readonly live: JsonValue;
 };
 
-const healthInputs = ['classes', 'pods', 'replicaSets', 'jobs', 'warnings'] as const;
+const healthInputs = ['classes', 'pods', ...ownerTypes, 'warnings', 'scaleUps'] as const;
 
 /** Starts the lists that `inspectHealth` will need for these resources. Pass a cluster that caches its reads. */
 export const prefetchHealthInputs = (cluster: Cluster, objects: readonly ObjectName[], signal: AbortSignal): void => {
@@ -67,7 +67,7 @@ const withLiveNamespace = (target: HealthTarget): HealthTarget => ({
 /**
  * Evaluates the health of each live resource, with its pods, warning events and log tails from the least healthy
  * containers.
- * Pods, ReplicaSets, Jobs and events are listed at most once per namespace. If they are unavailable, that is reported
+ * Pods, their owners and events are listed at most once per namespace. If they are unavailable, that is reported
  * and health is based on the resource alone. Text is returned unredacted, with its secrets registered with the
  * redactor. Errors: `interrupted`.
  */
@@ -83,8 +83,11 @@ export async function* inspectHealth(
 	const related = await listRelated(cluster, located, cluster === null ? [] : healthInputs, signal);
 	const getRelated = (namespace: string | null): NamespaceHealthInputs => ({
 		pods: namespace === null ? [] : related.get('pods', namespace),
-		between: [...(related.get('replicaSets', namespace) ?? []), ...(related.get('jobs', namespace) ?? [])],
-		warnings: parseWarningEvents((related.get('warnings', namespace) ?? []) as readonly JsonValue[]),
+		between: related.getOwners(namespace),
+		warnings: parseWarningEvents([
+			...(related.get('warnings', namespace) ?? []),
+			...(related.get('scaleUps', namespace) ?? []).filter(({type}) => type === 'Normal'),
+		] as readonly JsonValue[]),
 		classes: related.get('classes', null),
 		now,
 	});

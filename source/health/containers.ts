@@ -205,8 +205,12 @@ function isBetweenCrashes(
 		return !isReady && restarts >= 3;
 	}
 
+	// A probe that stopped a short run will stop the next one too, unless that becomes ready.
+	const minRestarts = code.endsWith('-probe') && !isReady ? 1 : 2;
 	const isRepeated =
-		run.durationMs <= stableRunMs ? restarts >= 2 : restarts >= 3 && run.durationMs <= recentCrashWindowMs;
+		run.durationMs <= stableRunMs
+			? restarts >= minRestarts
+			: restarts >= 3 && run.durationMs <= recentCrashWindowMs;
 	// Many programs exit at once until their database is up. Passing a readiness probe shows that they got further.
 	const exitMarginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
 	const marginMs = code === 'crash-loop' ? exitMarginMs : 30_000;
@@ -301,9 +305,22 @@ function parseRun(terminated: ApiObject): ContainerRun {
 	};
 }
 
-/** An init container that succeeded is never restarted, and a sidecar always is, whatever the pod's policy. */
-function resolveRestartPolicy(pod: ApiObject, role: ContainerContext['role']): string {
-	const policy = role === 'sidecar' ? 'Always' : (textAt(pod, 'spec.restartPolicy') ?? 'Always');
+/** Whether one of a container's `restartPolicyRules` restarts it after this exit code. */
+const matchesRestartRule = (spec: ApiObject, exitCode: number | null): boolean =>
+	exitCode !== null &&
+	listAt(spec, 'restartPolicyRules').some(rule => {
+		const {operator, values} = objectAt(rule, 'exitCodes');
+		return (Array.isArray(values) && values.includes(exitCode)) === (operator === 'In');
+	});
+
+/** A container's own policy overrides that of its pod. An init container that succeeded is never restarted. */
+function resolveRestartPolicy(
+	pod: ApiObject,
+	{spec, role, lastRun}: Pick<ContainerContext, 'spec' | 'role' | 'lastRun'>,
+): string {
+	const policy = matchesRestartRule(spec, lastRun?.exitCode ?? null)
+		? 'Always'
+		: (textAt(spec, 'restartPolicy') ?? textAt(pod, 'spec.restartPolicy') ?? 'Always');
 	return role === 'init container' && policy === 'Always' ? 'OnFailure' : policy;
 }
 
@@ -321,6 +338,7 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 			const terminated = [objectAt(status, 'state.terminated'), objectAt(status, 'lastState.terminated')].find(
 				state => Object.keys(state).length > 0,
 			);
+			const lastRun = terminated === undefined ? null : parseRun(terminated);
 			return {
 				name,
 				role,
@@ -328,11 +346,15 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 				spec,
 				status,
 				events: events.filter(({container}) => (container ?? name) === name),
-				restartPolicy: resolveRestartPolicy(pod, role),
+				restartPolicy: resolveRestartPolicy(pod, {spec, role, lastRun}),
 				restarts: getIntegerField(status, 'restartCount') ?? 0,
-				lastRun: terminated === undefined ? null : parseRun(terminated),
+				lastRun,
 				startedAt: timeAt(status, 'state.running.startedAt'),
-				memoryLimit: textAt(spec, 'resources.limits.memory') ?? textAt(pod, 'spec.resources.limits.memory'),
+				// The status has the limit in effect, which differs from the spec during a resize.
+				memoryLimit:
+					textAt(status, 'resources.limits.memory') ??
+					textAt(spec, 'resources.limits.memory') ??
+					textAt(pod, 'spec.resources.limits.memory'),
 				terminationGraceMs: (getIntegerField(getSpec(pod), 'terminationGracePeriodSeconds') ?? 30) * 1000,
 			};
 		});

@@ -1,4 +1,4 @@
-import {getName, isTerminating, listAt, textAt} from '../kubernetes/fields.ts';
+import {getName, isTerminating} from '../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getResourceStatus, getSpec} from '../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
@@ -11,6 +11,7 @@ import {
 	evaluatePods,
 	isObsoletePod,
 	isPvcKind,
+	listClaimUsers,
 	mayHavePods,
 	toEventTarget,
 	type WorkloadDependents,
@@ -75,8 +76,9 @@ const explainUnboundPvc = (
 	}
 
 	const [newest] = warnings;
+	const isUnused = pvc.binding === 'WaitForFirstConsumer' && pvc.users?.length === 0;
 	return {
-		...baseHealth,
+		status: isUnused ? 'ready' : baseHealth.status,
 		reason: joinReasons(
 			baseHealth.reason,
 			describePendingBinding(pvc),
@@ -122,7 +124,8 @@ const findPodRejection = (object: ApiObject, {pods, warnings}: RelatedHealth): s
 
 const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: readonly EvaluatedPod[]): HealthResult => {
 	const activePods = pods.filter(pod => !isObsoletePod(pod));
-	const worst = [...activePods, ...pods].find(({reason}) => reason !== null) ?? null;
+	const worst =
+		[...activePods, ...pods].find(({reason, aftermath}) => reason !== null && aftermath !== 'replaced') ?? null;
 	if (
 		worst === null ||
 		(baseHealth.status === 'ready' && findConditionWithStatus(object, 'Complete', 'True') !== null)
@@ -214,7 +217,7 @@ const combineHealth = (object: ApiObject, baseHealth: HealthResult, related: Rel
 export type NamespaceHealthInputs = {
 	/** Null if pods could not be listed. */
 	readonly pods: readonly ApiObject[] | null;
-	/** The ReplicaSets and Jobs that link workloads to their pods. */
+	/** The resources that link workloads to their pods. */
 	readonly between: readonly ApiObject[];
 	readonly warnings: readonly EventRecord[];
 	/** StorageClasses, or null if they were not needed or could not be listed. */
@@ -233,21 +236,13 @@ export type EvaluatedResource = HealthResult & {
 const noDependents: WorkloadDependents = {pods: [], between: []};
 
 const buildPvcContext = (pvc: ApiObject, {pods, classes}: NamespaceHealthInputs): PvcContext => {
-	const name = getName(pvc);
 	const className = getStringField(getSpec(pvc), 'storageClassName');
 	const storageClass = classes?.find(candidate => getName(candidate) === className) ?? null;
 	return {
 		className,
 		binding: storageClass === null ? null : (getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate'),
 		classesKnown: classes !== null,
-		users:
-			pods
-				?.filter(pod =>
-					listAt(pod, 'spec.volumes').some(
-						volume => textAt(volume, 'persistentVolumeClaim.claimName') === name,
-					),
-				)
-				.map(pod => getName(pod)) ?? null,
+		users: pods && listClaimUsers(pods, pvc).map(pod => getName(pod)),
 	};
 };
 

@@ -59,21 +59,32 @@ export const parseEvent = (event: ApiObject): EventRecord => {
 		...getLatestEventTime(event),
 		about: target,
 		container:
-			/^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/u.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
+			/^spec\.[A-Za-z]*ontainers\{([^}]*)\}$/u.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
 			null,
 	};
 };
 
 const compareNewestFirst = (a: EventRecord, b: EventRecord): number => b.at - a.at;
 
+/** A field selector cannot list several reasons, so this one excludes the routine events of a pod. */
+export const scaleUpEventSelector = [
+	'type=Normal',
+	'involvedObject.kind=Pod',
+	...['Scheduled', 'Pulling', 'Pulled', 'Created', 'Started', 'Killing'].map(reason => `reason!=${reason}`),
+].join(',');
+
+/** The cluster autoscaler and Karpenter say in Normal events whether they add a node for a pod. */
+export const isScaleUpReason = (reason: string): boolean =>
+	/^(?:TriggeredScaleUp|NotTriggerScaleUp|FailedScaleUp|Nominated)$/u.test(reason);
+
 /**
- * Parses the Warning events in a list, newest first. Accepts both `v1` (`involvedObject`, `message`, `count`) and
+ * Parses the Warning and scale-up events in a list, newest first. Accepts both `v1` (`involvedObject`, `message`, `count`) and
  * `events.k8s.io` (`regarding`, `note`, `series`).
  */
 export const parseWarningEvents = (events: readonly JsonValue[]): readonly EventRecord[] =>
 	events
 		.filter(event => isApiObject(event))
-		.filter(event => getStringField(event, 'type') === 'Warning')
+		.filter(event => event['type'] === 'Warning' || isScaleUpReason(getStringField(event, 'reason') ?? ''))
 		.map(event => parseEvent(event))
 		.toSorted(compareNewestFirst);
 

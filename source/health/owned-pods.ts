@@ -1,163 +1,130 @@
-import {getUid, listAt, objectAt} from '../kubernetes/fields.ts';
+import {buildGraph} from '../graph/graph.ts';
+import {findOwnerEdge, listDependents, listOwners} from '../graph/queries.ts';
+import type {ResourceGraph} from '../graph/types.ts';
+import {getLabels, getName, getNamespace, getUid, isPodActive, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField} from '../kubernetes/object-fields.ts';
-import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {matchesWorkloadSelector} from '../kubernetes/selectors.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	getStringMapField,
-	type ApiObject,
-} from '../shared/json.ts';
+import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
 import {getPodSeverity} from './containers.ts';
+import {applyEvictions} from './evictions.ts';
 import {findDecisiveJob} from './jobs.ts';
 import {evaluatePod, type EvaluatedPod} from './pods.ts';
 import type {EventRecord, EventTarget, HealthStatus, PodHealth} from './types.ts';
 
-/** The pods of a workload, and in `between` the ReplicaSets or Jobs through which it owns them. */
+/** The pods of a workload, and in `between` the resources through which it owns them, such as ReplicaSets. */
 export type WorkloadDependents = {readonly pods: readonly ApiObject[]; readonly between: readonly ApiObject[]};
 
-type DependentsFinder = (owner: ApiObject) => WorkloadDependents;
-
-/** Deep enough for custom resource → CronJob → Job → Pod. */
-const maxOwnerDepth = 4;
-
-const buildOwnerKey = (namespace: string | null, kind: string | null, name: string | null): string =>
-	JSON.stringify([namespace ?? '', kind ?? '', name ?? '']);
-const getOwnerReferences = (object: ApiObject): readonly ApiObject[] => listAt(object, 'metadata.ownerReferences');
-
-type OwnerIndex = {
-	readonly byUid: ReadonlyMap<string, readonly ApiObject[]>;
-	readonly byName: ReadonlyMap<string, readonly ApiObject[]>;
-};
-
-const buildOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
-	const references = objects.flatMap(object => getOwnerReferences(object).map(owner => ({object, owner})));
-	const toObjectIndex = (groups: ReadonlyMap<string, typeof references>): OwnerIndex['byUid'] =>
-		new Map([...groups].map(([key, found]) => [key, found.map(({object}) => object)]));
-	return {
-		byUid: toObjectIndex(Map.groupBy(references, ({owner}) => getStringField(owner, 'uid') ?? '')),
-		byName: toObjectIndex(
-			Map.groupBy(references, ({object, owner}) =>
-				buildOwnerKey(
-					getStringField(objectAt(object, 'metadata'), 'namespace'),
-					getStringField(owner, 'kind'),
-					getStringField(owner, 'name'),
-				),
-			),
-		),
-	};
-};
-
 /** Keyed by the first object. A scan passes the same objects for every release in a namespace. */
-const ownerIndexes = new WeakMap<ApiObject, {readonly objects: readonly ApiObject[]; readonly index: OwnerIndex}>();
+const graphs = new WeakMap<ApiObject, {readonly objects: readonly ApiObject[]; readonly graph: ResourceGraph}>();
 
-const getOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
+function getGraph(objects: readonly ApiObject[]): ResourceGraph {
 	const [key = {}] = objects;
-	const cached = ownerIndexes.get(key);
+	const cached = graphs.get(key);
 	const isSame =
 		cached?.objects.length === objects.length &&
 		cached.objects.every((object, position) => object === objects[position]);
-	const index = isSame ? cached.index : buildOwnerIndex(objects);
-	ownerIndexes.set(key, {objects, index});
-	return index;
-};
+	const graph = isSame ? cached.graph : buildGraph(objects);
+	graphs.set(key, {objects, graph});
+	return graph;
+}
 
-/**
- * Matches owner references by UID, because names can be reused. Falls back to kind and name if either UID is missing.
- */
-const isOwnedBy = (object: ApiObject, owner: ApiObject): boolean => {
-	const metadata = objectAt(owner, 'metadata');
-	const uid = getNonEmptyStringField(metadata, 'uid');
-	return getOwnerReferences(object).some(reference => {
-		const named = getNonEmptyStringField(reference, 'uid');
-		return uid === null || named === null
-			? getStringField(reference, 'kind') === getStringField(owner, 'kind') &&
-					getStringField(reference, 'name') === getStringField(metadata, 'name')
-			: uid === named;
-	});
-};
-
-const findDirectDependents = (owner: ApiObject, {byUid, byName}: OwnerIndex): readonly ApiObject[] => {
-	const metadata = objectAt(owner, 'metadata');
-	const named =
-		byName.get(
-			buildOwnerKey(
-				getStringField(metadata, 'namespace'),
-				getStringField(owner, 'kind'),
-				getStringField(metadata, 'name'),
-			),
-		) ?? [];
-	return [
-		...new Set([
-			...(byUid.get(getNonEmptyStringField(metadata, 'uid') ?? 'none') ?? []),
-			...named.filter(child => isOwnedBy(child, owner)),
-		]),
-	];
-};
+/** The owner need not be in the graph. Its name may have been reused, so UIDs must agree if both are known. */
+const listChildren = (graph: ResourceGraph, owner: ApiObject): readonly ApiObject[] =>
+	graph
+		.edgesTo(getLiveObjectName(owner), 'owner')
+		.filter(({source}) => (textAt(source, 'uid') ?? getUid(owner)) === (getUid(owner) ?? textAt(source, 'uid')))
+		.map(({from}) => from);
 
 /** Whether the workload's selector matches a pod that has no owner, or whose ReplicaSet could not be read. */
-const isLikelyOwnedPod = (owner: ApiObject, pod: ApiObject, listedUids: ReadonlySet<string>): boolean => {
-	const [metadata, ownerMetadata] = [objectAt(pod, 'metadata'), objectAt(owner, 'metadata')];
-	const owners = getOwnerReferences(pod);
-	const hasUnlistedReplicaSet = owners.some(
-		reference =>
-			getStringField(owner, 'kind') === 'Deployment' &&
-			getStringField(reference, 'kind') === 'ReplicaSet' &&
-			(getStringField(reference, 'name') ?? '').startsWith(`${getStringField(ownerMetadata, 'name') ?? ''}-`) &&
-			!listedUids.has(getStringField(reference, 'uid') ?? ''),
-	);
+function isLikelyOwnedPod(graph: ResourceGraph, owner: ApiObject, pod: ApiObject): boolean {
+	if (getNamespace(pod) !== getNamespace(owner) || !matchesWorkloadSelector(owner, getLabels(pod))) {
+		return false;
+	}
+
+	const edge = findOwnerEdge(graph, pod);
 	return (
-		(getStringField(metadata, 'namespace') ?? '') === (getStringField(ownerMetadata, 'namespace') ?? '') &&
-		(owners.length === 0 || hasUnlistedReplicaSet) &&
-		matchesWorkloadSelector(owner, getStringMapField(metadata, 'labels'))
+		edge === undefined ||
+		(edge.state === 'unknown' &&
+			edge.to.kind === 'ReplicaSet' &&
+			edge.to.name.startsWith(`${getName(owner)}-`) &&
+			['Deployment', 'Rollout'].includes(String(owner['kind'])))
 	);
-};
+}
+
+/** An operator's past Jobs, such as backups, say nothing about its resource now. */
+const isFinishedTask = (owner: ApiObject, pod: ApiObject): boolean =>
+	owner['kind'] !== 'Job' &&
+	owner['kind'] !== 'CronJob' &&
+	!isPodActive(pod) &&
+	listAt(pod, 'metadata.ownerReferences').some(({kind}) => kind === 'Job');
 
 /**
- * Indexes pods, ReplicaSets and Jobs by `ownerReferences`. If a lookup finds no pods it falls back to the selector,
- * which covers dumps without owner references and users who cannot list ReplicaSets.
+ * If owner references lead to no pods, the lookup falls back to the selector. That covers dumps without owner
+ * references and users who cannot list ReplicaSets.
  */
-export const createDependentsFinder = (
+export function createDependentsFinder(
 	pods: readonly ApiObject[],
-	intermediateOwners: readonly ApiObject[],
-): DependentsFinder => {
-	const index = getOwnerIndex([...pods, ...intermediateOwners]);
+	owners: readonly ApiObject[],
+): (owner: ApiObject) => WorkloadDependents {
+	const graph = getGraph([...pods, ...owners]);
 	const podSet = new Set(pods);
-	const listedUids = new Set(intermediateOwners.map(object => getUid(object) ?? ''));
 	return owner => {
-		const found = new Set<ApiObject>();
-		const visit = (object: ApiObject, depth: number): void => {
-			for (const child of depth < maxOwnerDepth ? findDirectDependents(object, index) : []) {
-				if (found.has(child)) {
-					continue;
-				}
-
-				found.add(child);
-				visit(child, depth + 1);
-			}
-		};
-
-		visit(owner, 0);
-		const all = [...found];
-		const owned = all.filter(object => podSet.has(object));
+		const all = [...new Set(listChildren(graph, owner).flatMap(child => [child, ...listDependents(graph, child)]))];
+		const owned = all.filter(object => podSet.has(object) && !isFinishedTask(owner, object));
 		return {
-			pods: owned.length > 0 ? owned : pods.filter(pod => isLikelyOwnedPod(owner, pod, listedUids)),
+			pods: owned.length > 0 ? owned : pods.filter(pod => isLikelyOwnedPod(graph, owner, pod)),
 			between: all.filter(object => !podSet.has(object)),
 		};
 	};
-};
+}
+
+/** Follows each pod upwards, and names the owners at which the known objects end. */
+export function listMissingOwners(pods: readonly ApiObject[], owners: readonly ApiObject[]): readonly ObjectName[] {
+	const graph = getGraph([...pods, ...owners]);
+	const missing = pods
+		.flatMap(pod => findOwnerEdge(graph, listOwners(graph, pod).at(-1) ?? pod) ?? [])
+		.filter(({state}) => state === 'unknown')
+		.map(({to}) => to);
+	return [...new Map(missing.map(name => [`${name.kind}/${name.namespace}/${name.name}`, name])).values()];
+}
+
+export const listClaimUsers = (pods: readonly ApiObject[], claim: ApiObject): readonly ApiObject[] =>
+	buildGraph(pods)
+		.edgesTo(getLiveObjectName(claim), 'claim')
+		.map(({from}) => from);
 
 /** Picks the ReplicaSet with the highest `deployment.kubernetes.io/revision` annotation. */
-export const findLatestReplicaSet = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
+export function findLatestReplicaSet(objects: readonly ApiObject[]): ApiObject | null {
 	const getRevision = (set: ApiObject): number =>
 		getIntegerField(objectAt(set, 'metadata.annotations'), 'deployment.kubernetes.io/revision') ?? 0;
 	return (
-		intermediateOwners
-			.filter(object => getStringField(object, 'kind') === 'ReplicaSet')
-			.toSorted((a, b) => getRevision(b) - getRevision(a))[0] ?? null
+		objects.filter(({kind}) => kind === 'ReplicaSet').toSorted((a, b) => getRevision(b) - getRevision(a))[0] ?? null
 	);
-};
+}
+
+/**
+ * Returns a function that tells whether a pod belongs to the latest ReplicaSet of its Deployment, or the decisive Job
+ * of its CronJob. The answer is null for other pods.
+ */
+function createCurrentPodTest(owner: ApiObject, {between}: WorkloadDependents): (pod: ApiObject) => boolean | null {
+	const graph = buildGraph([owner, ...between]);
+	const findCurrent = (controller: ApiObject): ApiObject | null => {
+		const children = controller === owner ? between : listChildren(graph, controller);
+		if (controller['kind'] === 'CronJob') {
+			return findDecisiveJob(controller, children);
+		}
+
+		return controller['kind'] === 'Deployment' ? findLatestReplicaSet(children) : null;
+	};
+
+	const current = new Map(graph.objects.map(object => [object, findCurrent(object)]));
+	return pod => {
+		const [parent, controller = owner] = listOwners(graph, pod);
+		const latest = current.get(controller) ?? null;
+		return latest === null ? null : latest === parent;
+	};
+}
 
 type TypeMeta = Pick<ObjectName, 'apiVersion' | 'kind'>;
 
@@ -175,6 +142,9 @@ const workloadKinds = new Set([
 	'CronJob',
 	'Pod',
 ]);
+
+export const isCustomResource = ({apiVersion}: Pick<TypeMeta, 'apiVersion'>): boolean =>
+	!isBuiltInGroup(getApiGroup(apiVersion));
 
 /** True for workloads, and for custom resources because their operators may create pods. */
 export const mayHavePods = ({apiVersion, kind}: TypeMeta): boolean =>
@@ -200,22 +170,13 @@ export const toEventTarget = (object: ApiObject): EventTarget => {
 /** On equal severity, pods of the latest revision come first, because the rollout is waiting for them. */
 const comparePodsBySeverity = (a: EvaluatedPod, b: EvaluatedPod): number =>
 	[
+		Number(a.aftermath === 'replaced') - Number(b.aftermath === 'replaced'),
 		getPodSeverity(b) - getPodSeverity(a),
 		Number(a.current === false) - Number(b.current === false),
 		Number(a.leftOver) - Number(b.leftOver),
 		b.restarts - a.restarts,
 		a.name < b.name ? -1 : 1,
 	].find(difference => difference !== 0) ?? 0;
-
-/** The latest ReplicaSet of a Deployment, or the decisive Job of a CronJob. Null for other kinds. */
-const findCurrentPodOwner = (owner: ApiObject, {between: intermediateOwners}: WorkloadDependents): ApiObject | null => {
-	const kind = getStringField(owner, 'kind');
-	return kind === 'Deployment'
-		? findLatestReplicaSet(intermediateOwners)
-		: kind === 'CronJob'
-			? findDecisiveJob(owner, intermediateOwners)
-			: null;
-};
 
 /**
  * Evaluates the pods of a workload, least healthy first. Pods of an older ReplicaSet or Job are not `current`.
@@ -227,13 +188,15 @@ export const evaluatePods = (
 	findWarnings: (target: EventTarget) => readonly EventRecord[],
 	now: number | null,
 ): readonly EvaluatedPod[] => {
-	const currentOwner = findCurrentPodOwner(owner, dependents);
-	return dependents.pods
-		.map(pod => ({
-			...evaluatePod(pod, findWarnings(toEventTarget(pod)), now),
-			current: currentOwner === null ? null : isOwnedBy(pod, currentOwner),
-		}))
-		.toSorted(comparePodsBySeverity);
+	const isCurrent = createCurrentPodTest(owner, dependents);
+	const pods = dependents.pods.map(pod => ({
+		...evaluatePod(pod, findWarnings(toEventTarget(pod)), now),
+		current: isCurrent(pod),
+	}));
+	const findPredecessorEvents = ({live}: EvaluatedPod) => findWarnings({...toEventTarget(live), uid: null});
+	return (isBatchKind(String(owner['kind'])) ? pods : applyEvictions(pods, findPredecessorEvents, now)).toSorted(
+		comparePodsBySeverity,
+	);
 };
 
 /** Limits the list for output and drops the fields that only evaluation needs. */
@@ -254,7 +217,8 @@ export const toPodSummaries = (pods: readonly EvaluatedPod[]): readonly PodHealt
 		}));
 
 /** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
-export const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
+export const isObsoletePod = ({leftOver, current, aftermath}: EvaluatedPod): boolean =>
+	(leftOver && aftermath !== 'repeated') || current === false;
 
 /**
  * Whether a pod's problem is one for its workload. A Job retries failed pods, and other controllers replace pods that
@@ -266,6 +230,10 @@ export function isWorkloadFailure(
 	hasTimedOut = false,
 ): boolean {
 	const {problem, isFailing, current, leftOver, phase} = pod;
+	if (pod.aftermath !== undefined) {
+		return pod.aftermath === 'repeated';
+	}
+
 	const isBatch = isBatchKind(kind);
 	const isReplaced =
 		(status === 'ready' && (leftOver || phase === 'Failed')) || (kind === 'CronJob' && current === false);
@@ -273,7 +241,11 @@ export function isWorkloadFailure(
 		return false;
 	}
 
-	if (pod.status === 'ready' || problem.code === 'pod-terminating' || isWithinStartupProbe(pod)) {
+	if (
+		pod.status === 'ready' ||
+		['pod-terminating', 'awaiting-node'].includes(problem.code) ||
+		isWithinStartupProbe(pod)
+	) {
 		return isFailing;
 	}
 

@@ -10,6 +10,7 @@ import {
 	listContainers,
 	type PodDiagnosis,
 } from './containers.ts';
+import {isScaleUpReason} from './events.ts';
 import {formatStatusReason, joinReasons} from './messages.ts';
 import type {ContainerContext, EventRecord, KindEvaluator, PodHealth, PodProblem} from './types.ts';
 
@@ -33,6 +34,8 @@ export type EvaluatedPod = PodHealth &
 		readonly survivedMs: number | null;
 		/** The pod is terminating or was disrupted by its node, so its controller will replace it. */
 		readonly leftOver: boolean;
+		/** Whether an evicted pod was replaced for good, or its replacements are evicted too. */
+		readonly aftermath?: 'replaced' | 'repeated';
 		/** Whether the pod belongs to the latest revision, or null if unknown. */
 		readonly current: boolean | null;
 		/** Creation time in milliseconds since the epoch, or null if missing. */
@@ -54,8 +57,28 @@ export const getTransitionTime = (object: ApiObject, conditionType: string): num
 		'lastTransitionTime',
 	);
 
+/** The cluster autoscaler's default `--max-node-provision-time`. */
+const nodeProvisioningMs = 15 * 60_000;
+
+/** Reports a node that the cluster autoscaler or Karpenter has announced for the pod, unless it has given up since. */
+function evaluateScaleUp({events, created, now}: PodContext): PodDiagnosis | null {
+	const event = events.find(({reason}) => isScaleUpReason(reason));
+	const graceEndsAt = (created ?? 0) + nodeProvisioningMs;
+	return event === undefined ||
+		!/^(?:TriggeredScaleUp|Nominated)$/u.test(event.reason) ||
+		(now ?? Infinity) >= graceEndsAt
+		? null
+		: createPodDiagnosis('progressing', `it is waiting for a new node: ${event.message}`, {
+				code: 'awaiting-node',
+				reason: event.reason,
+				detail: event.message,
+				graceEndsAt,
+			});
+}
+
 /** Returns null for a scheduled pod. The failure is never permanent, because a cluster autoscaler may add a node. */
-function evaluateScheduling({pod, created, now}: PodContext): PodDiagnosis | null {
+function evaluateScheduling(context: PodContext): PodDiagnosis | null {
+	const {pod, created, now} = context;
 	const isScheduled =
 		textAt(pod, 'spec.nodeName') !== null ||
 		(textAt(pod, 'status.phase') ?? 'Pending') !== 'Pending' ||
@@ -86,10 +109,13 @@ function evaluateScheduling({pod, created, now}: PodContext): PodDiagnosis | nul
 	const isNew = now !== null && created !== null && now - created < schedulingGracePeriodMs;
 	// Every pod with a new claim is unschedulable until its volume has been provisioned.
 	const isImmediate = isRejected && !message.includes('unbound immediate');
-	return createPodDiagnosis(
-		isRejected && !isNew ? 'failed' : 'progressing',
-		formatStatusReason('it cannot be scheduled', {reason: isRejected ? '' : reason, message}),
-		{code: 'unschedulable', reason, detail: message, ...(isImmediate && {graceEndsAt: 0})},
+	return (
+		evaluateScaleUp(context) ??
+		createPodDiagnosis(
+			isRejected && !isNew ? 'failed' : 'progressing',
+			formatStatusReason('it cannot be scheduled', {reason: isRejected ? '' : reason, message}),
+			{code: 'unschedulable', reason, detail: message, ...(isImmediate && {graceEndsAt: 0})},
+		)
 	);
 }
 

@@ -34,6 +34,8 @@ type ProbePort = {
 	readonly port: string;
 	/** The container's first port, if it declares ports but not the probed one. */
 	readonly declaredInstead: string | null;
+	/** Istio redirects probes to its sidecar, which answers 500 while the application is not listening. */
+	readonly isProxied: boolean;
 };
 
 export function getProbePort(container: ApiObject, type: ProbeType): ProbePort | null {
@@ -46,10 +48,12 @@ export function getProbePort(container: ApiObject, type: ProbeType): ProbePort |
 	const port = textAt(probe, `${handler}.port`) ?? '';
 	const ports = listAt(container, 'ports');
 	const declared = ports.find(item => item['name'] === port || textAt(item, 'containerPort') === port);
+	const isProxied = textAt(probe, 'httpGet.path')?.startsWith('/app-health/') ?? false;
 	return {
 		handler,
+		isProxied,
 		port: textAt(declared, 'containerPort') ?? port,
-		declaredInstead: declared === undefined ? textAt(ports[0], 'containerPort') : null,
+		declaredInstead: declared === undefined && !isProxied ? textAt(ports[0], 'containerPort') : null,
 	};
 }
 
@@ -117,8 +121,10 @@ export function findFatalProbe(container: ContainerContext, run: ContainerRun): 
 
 /** Whether waiting cannot help, because the application answers and rejects the probe, or the probe cannot work. */
 export function isProbeMisconfigured({spec}: ContainerContext, {type, message, count}: ProbeFailure): boolean {
-	const isRejected = /statuscode: (?:40\d|500)|HTTPS client|malformed HTTP|not found|strconv/u.test(message);
-	const isUndeclaredPort =
-		message.includes('refused') && (getProbePort(spec, type)?.declaredInstead ?? null) !== null;
+	const {isProxied = false, declaredInstead = null} = getProbePort(spec, type) ?? {};
+	const isRejected =
+		/statuscode: 40\d|HTTPS client|malformed HTTP|not found|strconv/u.test(message) ||
+		(message.includes('statuscode: 500') && !isProxied);
+	const isUndeclaredPort = message.includes('refused') && declaredInstead !== null;
 	return (isRejected || isUndeclaredPort) && count >= getProbeTiming(spec, type).threshold;
 }

@@ -23,7 +23,7 @@ import {
 	type WorkloadDependents,
 } from './owned-pods.ts';
 import type {EvaluatedPod} from './pods.ts';
-import {listRelated} from './related.ts';
+import {listRelated, ownerTypes} from './related.ts';
 import type {EventRecord, EventTarget, LogSource} from './types.ts';
 
 /** `previous` is set if the log that explains a failure is that of the container's previous run. */
@@ -81,9 +81,9 @@ async function* readReleaseResources(
 	const stored = [
 		...new Map([...manifests.flatMap(({objects}) => objects), ...hooks].map(item => [item.address, item])).values(),
 	];
-	const related = await listRelated(session.cluster, stored, ['pods', 'replicaSets', 'jobs'], signal);
+	const related = await listRelated(session.cluster, stored, ['pods', ...ownerTypes], signal);
 	const pods = related.getAll('pods');
-	const findDependents = createDependentsFinder(pods, related.getAll('replicaSets', 'jobs'));
+	const findDependents = createDependentsFinder(pods, related.getOwners());
 	const items = stored.map((resource): ReleaseResource => {
 		const {kind, namespace, name, document} = resource;
 		const object = {...(isApiObject(document.value) && document.value), metadata: {namespace, name}};

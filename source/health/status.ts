@@ -9,6 +9,7 @@ import {
 	getSpec,
 	getStringList,
 	hasStatus,
+	type Condition,
 } from '../kubernetes/object-fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
@@ -121,6 +122,10 @@ const failureConditionTypes = new Set(['Failed', 'Degraded']);
 /** Conditions that operators, Crossplane and the Gateway API set to True on healthy resources. */
 const healthyConditionTypes = new Set(['Available', 'Healthy', 'Synced', 'Programmed', 'Accepted']);
 
+/** `Progressing=False` alone means that nothing is left to do. */
+export const isAbandonedRollout = ({reason}: Condition): boolean =>
+	reason === 'ProgressDeadlineExceeded' || reason === 'RolloutAborted';
+
 /**
  * Evaluates a kind that has no specific rule. Returns null if no known condition applies.
  * As in kstatus, `Ready` takes precedence, and False or Unknown means progressing because the controller may still be
@@ -143,7 +148,7 @@ const evaluateConditions = (object: ApiObject): HealthResult | null => {
 	const failureCondition = conditions.find(
 		condition =>
 			(failureConditionTypes.has(condition.type) && hasStatus(condition, 'True')) ||
-			condition.reason === 'ProgressDeadlineExceeded',
+			isAbandonedRollout(condition),
 	);
 	if (failureCondition !== undefined) {
 		return reportFailed(

@@ -103,6 +103,7 @@ export type PodProblem = {
 	readonly code:
 		| 'scheduling-gated'
 		| 'unschedulable'
+		| 'awaiting-node'
 		| 'pod-sandbox'
 		| 'multi-attach'
 		| 'mount-failed'

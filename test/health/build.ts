@@ -35,8 +35,14 @@ export const condition = (
 	message = '',
 ): JsonObject => ({type, status, reason, message, lastTransitionTime: at(0)});
 
+const ownerVersions: Readonly<Record<string, string>> = {
+	Job: 'batch/v1',
+	CronJob: 'batch/v1',
+	Cluster: 'db.example.test/v1',
+};
+
 export const ownedBy = (kind: string, name: string, uid: string): JsonObject => ({
-	ownerReferences: [{apiVersion: 'apps/v1', kind, name, uid, controller: true}],
+	ownerReferences: [{apiVersion: ownerVersions[kind] ?? 'apps/v1', kind, name, uid, controller: true}],
 });
 
 /** Builds a fully rolled out Deployment with two replicas. */

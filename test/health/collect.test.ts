@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {inspectHealth, type HealthInspection, type HealthTarget} from '../../source/health/collect.ts';
+import {scaleUpEventSelector} from '../../source/health/events.ts';
 import type {Cluster, ListQuery, LogQuery} from '../../source/kubernetes/types.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 import type {Redactor} from '../../source/redact/types.ts';
@@ -212,8 +213,10 @@ describe('inspectHealth', () => {
 		const {lists, most: maxConcurrent, steps} = await inspectOrThrow(targets);
 		expect(lists.toSorted()).toEqual([
 			'Event data type=Warning',
+			`Event jobs ${scaleUpEventSelector}`,
 			'Event jobs type=Warning',
 			'Event other type=Warning',
+			`Event shop ${scaleUpEventSelector}`,
 			'Event shop type=Warning',
 			'Job jobs',
 			'Pod data',
@@ -222,7 +225,7 @@ describe('inspectHealth', () => {
 			'ReplicaSet shop',
 			'StorageClass',
 		]);
-		expect(maxConcurrent).toBe(10);
+		expect(maxConcurrent).toBe(12);
 		expect(steps.at(-1)).toBe('reading logs');
 	});
 
@@ -378,7 +381,7 @@ describe('read errors', () => {
 			'ReplicaSets (needed to find Deployment pods) in shop: The folder holds no ReplicaSet',
 			'warning events in shop: The folder holds no Event',
 		]);
-		expect(lists.filter(list => list.startsWith('Event'))).toHaveLength(2);
+		expect(lists.filter(list => list.endsWith('type=Warning'))).toHaveLength(2);
 	});
 
 	it('reports a missing cluster connection', async () => {

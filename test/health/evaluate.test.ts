@@ -356,7 +356,7 @@ describe('PersistentVolumeClaim', () => {
 			createPvc({storageClassName: 'late'}),
 			{classes: [waitForConsumerClass]},
 			{
-				status: 'progressing',
+				status: 'ready',
 				reason: `${unbound}; StorageClass late uses WaitForFirstConsumer, and no pod mounts the PVC yet, so this is expected`,
 			},
 		],

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
-import {createDependentsFinder, findLatestJob, findLatestReplicaSet} from '../../source/health/owned-pods.ts';
+import {findLatestJob} from '../../source/health/jobs.ts';
+import {createDependentsFinder, findLatestReplicaSet} from '../../source/health/owned-pods.ts';
 import {matchesWorkloadSelector} from '../../source/kubernetes/selectors.ts';
 import {at, liveResource, ownedBy, pod, type JsonObject} from './build.ts';
 

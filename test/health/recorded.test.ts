@@ -141,7 +141,7 @@ describe('health of recorded resources', () => {
 		],
 		[
 			'PersistentVolumeClaim/claim-late',
-			'progressing',
+			'ready',
 			'not bound to a PersistentVolume yet; StorageClass late uses WaitForFirstConsumer, and no pod mounts the PVC yet, so this is expected',
 		],
 		[

@@ -135,7 +135,7 @@ describe('release health', () => {
 	it('reads all releases with one list for each kind of workload and one for pods', async () => {
 		const {session} = await demoSession();
 		const {workloads, pods} = await collectHealthFacts(session, null, new AbortController().signal);
-		expect([workloads.length, pods.length]).toEqual([5, 1]);
+		expect([workloads.length, pods.length]).toEqual([6, 1]);
 	});
 });
 

@@ -1,6 +1,10 @@
-import {listAt, objectAt} from '../../kubernetes/fields.ts';
+import {findFieldController, listControllers} from '../../graph/queries.ts';
+import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {lookupField} from '../../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isJsonEqual, isList, isMapping, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {parseTimestamp} from '../../shared/time.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {FieldDifference} from '../types.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from './types.ts';
@@ -28,12 +32,28 @@ export const aggregatedRulesNormalizer: Normalizer = {
  * The HorizontalPodAutoscaler is matched separately: it writes to the scale subresource as `kube-controller-manager`
  * (verified on Kubernetes 1.37.2).
  */
-const autoscalerManagerPattern = /^(?:keda|kube-downscaler|.*autoscaler)/u;
+const autoscalerManagerPattern = /^(?:keda|kube-downscaler|flagger|(?:argo-)?rollouts|.*autoscaler)/u;
 
 const isAutoscaler = ({manager, subresource}: ManagedFieldsEntry): boolean =>
 	(manager === 'kube-controller-manager' && subresource === 'scale') || autoscalerManagerPattern.test(manager);
 
-const mayScaleToZero = ({manager}: ManagedFieldsEntry): boolean => /^(?:keda|kube-downscaler)/u.test(manager);
+/** Zero replicas disable a HorizontalPodAutoscaler, unless it or KEDA, which then owns it, scaled down by itself. */
+function mayScaleToZero(controller: ApiObject): boolean {
+	if (controller['kind'] === 'Rollout') {
+		return (textAt(controller, 'spec.workloadRef.scaleDown') ?? 'never') !== 'never';
+	}
+
+	return (
+		controller['kind'] !== 'HorizontalPodAutoscaler' ||
+		findConditionWithStatus(controller, 'ScaledToZero', 'True') !== null ||
+		listAt(controller, 'metadata.ownerReferences').some(({kind}) => kind === 'ScaledObject')
+	);
+}
+
+const listTargetingControllers = ({clusterContext: {graph}, live}: NormalizerContext): readonly ApiObject[] =>
+	graph === undefined || !isMapping(live)
+		? []
+		: listControllers(graph, getLiveObjectName(live)).map(({from}) => from);
 
 /**
  * Ignores the replica count if an autoscaler targets the workload or owns the field.
@@ -54,8 +74,61 @@ export const autoscaledReplicasNormalizer: Normalizer = {
 		const scaler = typeof name === 'string' ? clusterContext.scaledByAutoscaler(kind, name) : null;
 		const otherOwners = findOwningManagers(context, path).filter(({manager}) => manager !== releaseManager);
 		const isScaled = otherOwners.length === 0 ? scaler !== null : otherOwners.every(entry => isAutoscaler(entry));
-		return isScaled && (live > 0 || otherOwners.some(entry => mayScaleToZero(entry)))
-			? `${scaler ?? 'an autoscaler'} sets the number of replicas`
+		// A count of zero is omitted from the request, so it often has no field manager.
+		const isExpected =
+			live > 0 ||
+			otherOwners.some(({manager}) => /^(?:keda|kube-downscaler)/u.test(manager)) ||
+			listTargetingControllers(context).some(controller => mayScaleToZero(controller));
+		return isScaled && isExpected ? `${scaler ?? 'an autoscaler'} sets the number of replicas` : null;
+	},
+};
+
+/** Ignores a field that a controller targeting the resource may change, unless someone set it with kubectl. */
+export const controlledFieldNormalizer: Normalizer = {
+	code: 'controlled-field',
+	kind: 'owner',
+	reason({path}, context) {
+		const {clusterContext, live, shape} = context;
+		const controller =
+			clusterContext.graph !== undefined && isMapping(live) && shape.join('.') !== 'spec.replicas'
+				? findFieldController(clusterContext.graph, getLiveObjectName(live), path)
+				: undefined;
+		return controller === undefined ||
+			findOwningManagers(context, path).some(({manager}) => manager.startsWith('kubectl'))
+			? null
+			: `${textAt(controller, 'kind')} ${getName(controller)} manages this field`;
+	},
+};
+
+const containerFieldPattern = /^spec\..*[cC]ontainers\.\[\]\.(resources\..+|image)$/u;
+
+const stripRegistryAndDigest = (image: JsonValue): JsonValue =>
+	typeof image === 'string' ? image.replaceAll(/^.*\/|@.*$/gu, '') : image;
+
+/**
+ * Ignores requests and limits that an admission webhook adjusts, as GKE Autopilot does, and images that it redirects to
+ * a mirror. Any later writer would have become the field's manager. If that is still Helm, which sets every field of a
+ * built-in workload, the value was changed during Helm's own request and will be changed again.
+ */
+export const admissionMutationNormalizer: Normalizer = {
+	code: 'admission-mutation',
+	kind: 'owner',
+	reason({path, stored, live}, context) {
+		const {group, shape, releaseManager, clusterContext} = context;
+		const field = containerFieldPattern.exec(shape.join('.'))?.[1];
+		if (field === undefined || !['apps', 'batch'].includes(group) || stored === null || live === null) {
+			return null;
+		}
+
+		const owners = findOwningManagers(context, path);
+		const isLastWrittenByHelm = owners.every(
+			({manager, time}) =>
+				manager === releaseManager && (parseTimestamp(time) ?? Infinity) <= (clusterContext.deployedAt ?? 0),
+		);
+		return owners.length > 0 &&
+			isLastWrittenByHelm &&
+			(field !== 'image' || stripRegistryAndDigest(stored) === stripRegistryAndDigest(live))
+			? 'an admission controller changed this when Helm applied it'
 			: null;
 	},
 };

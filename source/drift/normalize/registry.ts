@@ -1,7 +1,9 @@
 import {
+	admissionMutationNormalizer,
 	aggregatedRulesNormalizer,
 	autoscaledReplicasNormalizer,
 	caBundleNormalizer,
+	controlledFieldNormalizer,
 	controllerAnnotationsNormalizer,
 	lastAppliedNormalizer,
 	podAdmissionNormalizer,
@@ -47,8 +49,10 @@ export const builtInNormalizers: readonly Normalizer[] = [
 	apiDefaultNormalizer,
 	quantityNormalizer,
 	intOrStringNormalizer,
-	// Runs last, so that it applies only if nothing else explains the replica count.
+	// These run last, so that they apply only if nothing else explains the difference.
 	autoscaledReplicasNormalizer,
+	controlledFieldNormalizer,
+	admissionMutationNormalizer,
 ];
 
 /** The normalizers for values that the API server treats as equal. */

@@ -1,3 +1,4 @@
+import type {ResourceGraph} from '../../graph/types.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
@@ -30,6 +31,10 @@ export type DriftClusterContext = {
 	 * Returns the autoscaler in the same namespace that targets a workload (`HorizontalPodAutoscaler web`), or null.
 	 */
 	readonly scaledByAutoscaler: (kind: string, name: string) => string | null;
+	/** The live resources of the release and the autoscalers of its namespace. */
+	readonly graph?: ResourceGraph;
+	/** When Helm finished, in milliseconds since the epoch. Set only for a latest revision that is deployed. */
+	readonly deployedAt?: number | null;
 };
 
 export const emptyDriftClusterContext: DriftClusterContext = {scaledByAutoscaler: () => null};

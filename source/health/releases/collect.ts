@@ -13,13 +13,15 @@ import {compareText} from '../../shared/format.ts';
 import {getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {isBatchKind} from '../owned-pods.ts';
+import {scaleUpEventSelector} from '../events.ts';
+import {isCustomResource} from '../owned-pods.ts';
 import {buildHealthIndex, hasGracePeriod, type HealthFacts, type HealthIndex, type SummaryList} from './evaluate.ts';
 import {
 	summarizeEvent,
 	summarizePod,
 	summarizeResource,
 	summarizeWorkload,
+	workloadVersions,
 	type EventSummary,
 	type PodSummary,
 	type ResourceSummary,
@@ -32,16 +34,12 @@ const getWorkloadSources = (
 	{backend, clock}: Session,
 	namespace: string | null,
 ): ReadonlyArray<Source<WorkloadSummary>> =>
-	['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'].map(kind => ({
+	Object.entries(workloadVersions).map(([kind, apiVersion]) => ({
 		query: {
-			served: {
-				apiVersion: isBatchKind(kind) ? 'batch/v1' : 'apps/v1',
-				kind,
-				plural: `${kind.toLowerCase()}s`,
-				namespaced: true,
-			},
+			served: {apiVersion, kind, plural: `${kind.toLowerCase()}s`, namespaced: true},
 			namespace,
 			labelSelector: 'app.kubernetes.io/managed-by=Helm',
+			...(isCustomResource({apiVersion}) && {isOptional: true}),
 		},
 		// In saved files, every change counts as recent.
 		parse: object => summarizeWorkload(object, kind, backend === 'folder' ? 0 : clock.now()),
@@ -90,12 +88,16 @@ const getEventSources = (lists: HealthFacts['workloads']): ReadonlyArray<Source<
 		.toSorted((a, b) => b.changedAt - a.changedAt)
 		.map(({namespace}) => namespace);
 	const served = {apiVersion: 'v1', kind: 'Event', plural: 'events', namespaced: true};
-	return [...new Set(namespaces)]
-		.slice(0, maxEventNamespaces)
-		.map(namespace => ({
-			query: {served, namespace, labelSelector: '', fieldSelector: 'type=Warning'},
+	return [...new Set(namespaces)].slice(0, maxEventNamespaces).flatMap(namespace => {
+		// Only a workload that lacks pods can be waiting for a node.
+		const isRollingOut = lists.some(({items}) =>
+			items.some(item => item.namespace === namespace && item.status === 'progressing'),
+		);
+		return ['type=Warning', ...(isRollingOut ? [scaleUpEventSelector] : [])].map(fieldSelector => ({
+			query: {served, namespace, labelSelector: '', fieldSelector},
 			parse: summarizeEvent,
 		}));
+	});
 };
 
 const listSource = async <T>(
@@ -136,7 +138,10 @@ const readHealthFacts = async (
 	namespace: string | null,
 	read: SourceReader,
 ): Promise<HealthFacts> => {
-	const workloads = await Promise.all(getWorkloadSources(session, namespace).map(read));
+	const sources = getWorkloadSources(session, namespace);
+	const lists = await Promise.all(sources.map(read));
+	// A cluster without an optional kind also denies the request for it.
+	const workloads = lists.filter(({problem}, index) => problem === null || !sources[index]!.query.isOptional);
 	const [pods, events] = await Promise.all([
 		Promise.all(getPodSources(workloads, namespace).map(read)),
 		Promise.all(getEventSources(workloads).map(read)),
@@ -188,6 +193,10 @@ const startInformer = <T extends ResourceSummary>(
 				synced.resolve();
 				feed.notify();
 				if (!listed.ok) {
+					if (source.query.isOptional && ['not-found', 'forbidden'].includes(listed.problem.code)) {
+						controller.abort();
+					}
+
 					return listed;
 				}
 

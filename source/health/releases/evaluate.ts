@@ -9,6 +9,7 @@ import {isApiObject} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import {getPodSeverity, readinessGracePeriodMs} from '../containers.ts';
 import {indexWarnings} from '../events.ts';
+import {applyEvictions, getEndTime, isStoppedByNode} from '../evictions.ts';
 import {isBatchKind, isWorkloadFailure, toEventTarget} from '../owned-pods.ts';
 import {evaluatePod, type EvaluatedPod} from '../pods.ts';
 import type {EventSummary, PodSummary, WorkloadSummary} from './summaries.ts';
@@ -94,7 +95,11 @@ function evaluateWorkload(
 		return {status: isBatchKind(kind) ? 'none' : status, problem};
 	}
 
-	return {status: 'progressing', problem: isStalled ? 'rollout stalled' : 'rollout in progress'};
+	const progress = isStalled ? 'rollout stalled' : 'rollout in progress';
+	return {
+		status: 'progressing',
+		problem: pods.some(pod => pod.problem?.code === 'awaiting-node') ? 'waiting for a new node' : progress,
+	};
 }
 
 const combineHealth = (a: ReleaseHealth, b: ReleaseHealth): ReleaseHealth => ({
@@ -150,7 +155,14 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 							isJobPod === isBatchKind(kind) && labelSelectorMatches(selector, labels),
 					)) ??
 			[];
-		const evaluated = selected.map(({live}) => evaluatePod(live, findWarnings(toEventTarget(live)), now));
+		// Without ReplicaSets, an evicted pod is known to have the current template only if it outlasted the rollout.
+		const evaluated = applyEvictions(
+			selected
+				.map(({live}) => evaluatePod(live, findWarnings(toEventTarget(live)), now))
+				.filter(pod => !isStoppedByNode(pod) || (!isBatchKind(kind) && getEndTime(pod) > workload.settledAt)),
+			({live}) => findWarnings({...toEventTarget(live), uid: null}),
+			now,
+		).filter(pod => !isStoppedByNode(pod) || pod.aftermath === 'repeated');
 		const version = [workload, ...selected].map(resource => resource.version).join(',');
 		const health = {
 			...evaluateWorkload(workload, evaluated, now),

@@ -11,12 +11,22 @@ import {
 } from '../../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
-import type {ApiObject} from '../../shared/json.ts';
-import {parseEvent} from '../events.ts';
+import type {ApiObject, JsonValue} from '../../shared/json.ts';
+import {parseWarningEvents} from '../events.ts';
 import {isBatchKind} from '../owned-pods.ts';
 import {evaluatePod} from '../pods.ts';
 import {evaluateResourceHealth} from '../status.ts';
 import type {EventRecord, HealthStatus} from '../types.ts';
+
+/** The list cannot afford to read every pod, so it starts from these kinds. Triage finds the pods of any kind. */
+export const workloadVersions: Readonly<Record<string, string>> = {
+	Deployment: 'apps/v1',
+	StatefulSet: 'apps/v1',
+	DaemonSet: 'apps/v1',
+	Job: 'batch/v1',
+	CronJob: 'batch/v1',
+	Rollout: 'argoproj.io/v1alpha1',
+};
 
 export type ResourceSummary = {readonly namespace: string | null; readonly name: string; readonly version: string};
 
@@ -32,6 +42,8 @@ export type WorkloadSummary = ResourceSummary & {
 	/** Null if the workload's pods cannot tell more than its status. */
 	readonly selector: ApiObject | null;
 	readonly changedAt: number;
+	/** When the latest rollout last made progress. */
+	readonly settledAt: number;
 };
 
 export type PodSummary = ResourceSummary & {
@@ -52,11 +64,18 @@ export const summarizeResource = (object: ApiObject): ResourceSummary => ({
 const minCrashLoopMs = 10_000;
 const maxCrashIntervalMs = 60 * 60_000;
 
+const getSettleTime = (object: ApiObject): number =>
+	timeAt(
+		listAt(object, 'status.conditions').find(({type}) => type === 'Progressing'),
+		'lastUpdateTime',
+	) ??
+	timeAt(object, 'metadata.creationTimestamp') ??
+	0;
+
 /** Every crash changes a workload's status, so one that is unchanged since its rollout is not between crashes. */
 function mayBeBetweenCrashes(object: ApiObject, changedAt: number, now: number): boolean {
 	const writes = listAt(object, 'metadata.managedFields');
-	const progress = listAt(object, 'status.conditions').find(({type}) => type === 'Progressing');
-	const settledAt = timeAt(progress, 'lastUpdateTime') ?? timeAt(object, 'metadata.creationTimestamp') ?? 0;
+	const settledAt = getSettleTime(object);
 	return writes.length === 0 || (changedAt >= settledAt + minCrashLoopMs && now - changedAt < maxCrashIntervalMs);
 }
 
@@ -90,19 +109,19 @@ function getBatchState(object: ApiObject, kind: string): WorkloadState {
 function getRolloutState(object: ApiObject, kind: string, changedAt: number, now: number): WorkloadState {
 	const counts = getResourceStatus(object);
 	// The items of a list have no kind.
-	const workload = {apiVersion: 'apps/v1', kind, ...object};
+	const workload = {apiVersion: workloadVersions[kind]!, kind, ...object};
 	const {status} = evaluateResourceHealth(workload);
 	const needsPods = status === 'ready' ? mayBeBetweenCrashes(object, changedAt, now) : status !== 'unknown';
 	const findFailure = (): string | null =>
 		findConditionWithStatus(object, 'ReplicaFailure', 'True')?.reason ??
 		findConditionWithStatus(object, 'Progressing', 'False')?.reason ??
-		(getSpec(object)['paused'] === true ? 'rollout paused' : null);
+		(kind === 'Deployment' && getSpec(object)['paused'] === true ? 'rollout paused' : null);
 	return {
 		ready: getIntegerField(counts, kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas') ?? 0,
 		desired: getDesiredPods(workload),
 		status,
 		failure: status === 'ready' ? null : findFailure(),
-		selector: needsPods ? objectAt(object, 'spec.selector') : null,
+		selector: needsPods && 'selector' in getSpec(object) ? objectAt(object, 'spec.selector') : null,
 	};
 }
 
@@ -127,12 +146,13 @@ export function summarizeWorkload(object: ApiObject, kind: string, now: number):
 				: `${annotations['meta.helm.sh/release-namespace'] ?? resource.namespace}/${name}`,
 		selector: name === undefined ? null : selector,
 		changedAt,
+		settledAt: getSettleTime(object),
 	};
 }
 
-/** Returns null for a pod that has no problem or has been replaced. Time alone does not give a pod a problem. */
+/** Returns null for a pod that has no problem, or has ended without being evicted. Time alone does not give a pod a problem. */
 export function summarizePod(pod: ApiObject): PodSummary | null {
-	if (!isPodActive(pod) || evaluatePod(pod, [], 0).problem === null) {
+	if (!(isPodActive(pod) || textAt(pod, 'status.reason') === 'Evicted') || evaluatePod(pod, [], 0).problem === null) {
 		return null;
 	}
 
@@ -144,4 +164,7 @@ export function summarizePod(pod: ApiObject): PodSummary | null {
 	};
 }
 
-export const summarizeEvent = (event: ApiObject): EventSummary => ({...summarizeResource(event), ...parseEvent(event)});
+export function summarizeEvent(event: ApiObject): EventSummary | null {
+	const [record] = parseWarningEvents([event as JsonValue]);
+	return record === undefined ? null : {...summarizeResource(event), ...record};
+}

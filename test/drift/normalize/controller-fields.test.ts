@@ -1,13 +1,16 @@
 import {expect, it} from 'vitest';
 import {
+	admissionMutationNormalizer,
 	aggregatedRulesNormalizer,
 	autoscaledReplicasNormalizer,
 	caBundleNormalizer,
+	controlledFieldNormalizer,
 	controllerAnnotationsNormalizer,
 	lastAppliedNormalizer,
 	podAdmissionNormalizer,
 	tokenSecretsNormalizer,
 } from '../../../source/drift/normalize/controller-fields.ts';
+import {indexAutoscalers} from '../../../source/drift/related-objects.ts';
 import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const of = 'rbac.authorization.k8s.io/v1 ClusterRole';
@@ -124,6 +127,44 @@ it.each<[string, NormalizerCase]>([
 	],
 ])('does not ignore replicas %s', (_, testCase) => {
 	expect(runNormalizer(autoscaledReplicasNormalizer, testCase)).toBeNull();
+});
+
+const rollout = {
+	apiVersion: 'argoproj.io/v1alpha1',
+	kind: 'Rollout',
+	metadata: {name: 'web', namespace: 'shop'},
+	spec: {strategy: {blueGreen: {activeService: 'one'}}},
+};
+
+it.each([
+	['rollouts-controller', 'Rollout web manages this field'],
+	['kubectl-edit', null],
+])('decides whether a selector that %s switched is expected', (heldBy, reason) => {
+	const testCase = {of: 'v1 Service', at: ['spec', 'selector', 'rollouts-pod-template-hash'], live: 'b7d4', heldBy};
+	expect(runNormalizer(controlledFieldNormalizer, {...testCase, cluster: indexAutoscalers([rollout])})).toBe(reason);
+});
+
+const containerPath = ['spec', 'template', 'spec', 'containers', 0];
+const raisedRequest: NormalizerCase = {
+	of: deploymentType,
+	at: [...containerPath, 'resources', 'requests', 'cpu'],
+	stored: '10m',
+	live: '250m',
+	heldBy: 'helm/Apply',
+	time: '2026-01-01T00:00:00Z',
+	cluster: {deployedAt: Date.parse('2026-01-01T00:00:05Z')},
+};
+const image = {at: [...containerPath, 'image'], stored: 'nginx:1'};
+
+it.each<[string, Partial<NormalizerCase>, boolean]>([
+	['a request that Helm wrote', {}, true],
+	['a mirrored image', {...image, live: 'mirror.test/library/nginx:1@sha256:00'}, true],
+	['another tag', {...image, live: 'nginx:2'}, false],
+	['a request that kubectl wrote', {heldBy: 'kubectl-set'}, false],
+	['a later write as Helm', {time: '2026-01-01T00:01:00Z'}, false],
+	['a revision that is not the latest', {cluster: {deployedAt: null}}, false],
+])('decides whether admission explains %s', (_, changes, isIgnored) => {
+	expect(runNormalizer(admissionMutationNormalizer, {...raisedRequest, ...changes}) !== null).toBe(isIgnored);
 });
 
 const webhookType = 'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration';

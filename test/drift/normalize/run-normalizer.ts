@@ -1,5 +1,5 @@
 /** Runs one normalizer on a single differing field of a generated resource. */
-import type {Normalizer} from '../../../source/drift/normalize/types.ts';
+import type {DriftClusterContext, Normalizer} from '../../../source/drift/normalize/types.ts';
 import type {FieldPath} from '../../../source/shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import {buildNormalizerContext} from './differences.ts';
@@ -21,6 +21,9 @@ export type NormalizerCase = {
 	/** The field's owner: `manager`, `manager/Apply` or `manager/Update/scale`. */
 	readonly heldBy?: string;
 	readonly autoscaler?: string;
+	/** When the owner wrote the field. */
+	readonly time?: string;
+	readonly cluster?: Partial<DriftClusterContext>;
 };
 
 const setField = (parent: JsonValue | undefined, [step, ...rest]: FieldPath, value: JsonValue): JsonValue => {
@@ -64,13 +67,14 @@ const toFieldsV1 = ([step, ...rest]: FieldPath): JsonValue =>
 		? {}
 		: {[typeof step === 'string' ? `f:${step}` : `i:${JSON.stringify(step)}`]: toFieldsV1(rest)};
 
-const buildManagedFieldsEntry = (heldBy: string, path: FieldPath): JsonValue => {
+const buildManagedFieldsEntry = (heldBy: string, path: FieldPath, time?: string): JsonValue => {
 	const [manager = '', operation = 'Update', subresource] = heldBy.split('/');
 	return {
 		manager,
 		operation,
 		fieldsType: 'FieldsV1',
 		fieldsV1: toFieldsV1(path),
+		...(time !== undefined && {time}),
 		...(subresource !== undefined && {subresource}),
 	};
 };
@@ -81,7 +85,7 @@ const setIfDefined = (base: Mapping, path: FieldPath, value: JsonValue | undefin
 /** Returns the reason for ignoring the difference, or null if it is not ignored. */
 export const runNormalizer = (
 	normalizer: Normalizer,
-	{of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: NormalizerCase,
+	{of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler, time, cluster}: NormalizerCase,
 ): string | null => {
 	const [apiVersion = '', kind = ''] = of.split(' ');
 	const head = {apiVersion, kind, metadata: {name: 'one', namespace: 'shop'}};
@@ -93,7 +97,7 @@ export const runNormalizer = (
 					metadata: {
 						managedFields: [
 							{manager: 'helm', operation: 'Apply', fieldsType: 'FieldsV1', fieldsV1: {}},
-							buildManagedFieldsEntry(heldBy, at),
+							buildManagedFieldsEntry(heldBy, at, time),
 						],
 					},
 				};
@@ -109,6 +113,7 @@ export const runNormalizer = (
 			live: live ?? null,
 		},
 		buildNormalizerContext(pair, at, {
+			...cluster,
 			scaledByAutoscaler: (askedKind, name) =>
 				autoscaler !== undefined && askedKind === kind && name === 'one' ? autoscaler : null,
 		}),

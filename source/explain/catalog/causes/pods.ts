@@ -67,7 +67,7 @@ export const podCauses: CauseEntries = {
 	},
 	evicted: {
 		title: 'A pod was evicted',
-		meaning: 'Its node ran short of memory or disk space.',
+		meaning: 'Its node ran short of memory or disk space, or it exceeded its own storage limit.',
 		fix: 'Set requests that match its usage, or free capacity on the node',
 		rules: ['not-ready'],
 		pattern: /low on resource/iu,
@@ -101,6 +101,7 @@ export const podCauses: CauseEntries = {
 	'init-waiting': {title: 'An init container does not finish', fix: 'Provide what it waits for'},
 	'container-failed': {title: 'A container exited with an error', fix: 'Resolve the quoted error'},
 	'job-failed': {title: 'A Job reached its deadline or backoff limit', fix: 'Fix the Job, or raise the limit'},
+	'schedule-skipped': {title: 'A CronJob skips its scheduled runs', fix: 'End the stuck Job, or fix the schedule'},
 	'startup-probe': {title: 'The startup probe fails', fix: 'Correct the probe or the application'},
 	'liveness-probe': {title: 'The liveness probe fails', fix: 'Correct the probe or the application'},
 	'readiness-probe': {title: 'The readiness probe fails', fix: 'Correct the probe or the application'},

@@ -19,8 +19,16 @@ export function isWithinFluxTimeout(facts: Facts, {helmRelease: {live, action}}:
 	return isLockedByFlux(facts) && clientDead === null && (now ?? 0) < since + seconds * 1000;
 }
 
+/** With this strategy, helm-controller ignores the `remediation` settings and retries without limit. */
+export const retriesOnFailure = ({helmRelease: {live, action}}: FluxFacts): boolean =>
+	textAt(live, `spec.${action}.strategy.name`) === 'RetryOnFailure';
+
 /** Whether Flux uninstalls the release if the attempt fails. Only the next retry installs it again. */
-export const remediatesByUninstalling = ({helmRelease: {live, action}}: FluxFacts): boolean =>
-	action === 'install'
-		? (textAt(live, 'spec.install.remediation.retries') ?? '0') !== '0'
-		: textAt(live, 'spec.upgrade.remediation.strategy') === 'uninstall';
+export function remediatesByUninstalling(flux: FluxFacts): boolean {
+	const {live, action} = flux.helmRelease;
+	const uninstalls =
+		action === 'install'
+			? (textAt(live, 'spec.install.remediation.retries') ?? '0') !== '0'
+			: textAt(live, 'spec.upgrade.remediation.strategy') === 'uninstall';
+	return uninstalls && !retriesOnFailure(flux);
+}

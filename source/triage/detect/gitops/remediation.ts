@@ -10,7 +10,7 @@ import type {Facts, Option} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {getMatchScore} from '../live-state.ts';
 import type {Cause} from '../../causes/types.ts';
-import {isWithinFluxTimeout, remediatesByUninstalling} from './attempt.ts';
+import {isWithinFluxTimeout, remediatesByUninstalling, retriesOnFailure} from './attempt.ts';
 import {createFluxCause, shortenFluxError} from './helm-release.ts';
 import {buildFluxOption, buildRevertOption} from './options.ts';
 import {formatSpecChanges, listSpecChanges} from './spec-changes.ts';
@@ -22,7 +22,9 @@ export function hasRecoveredSinceTimeout(facts: Facts): boolean {
 	const error = last?.description ?? '';
 	return (
 		last?.status === 'failed' &&
-		/deadline exceeded|timed out|timeout waiting|context canceled|unlocked from stale/u.test(error) &&
+		/deadline exceeded|timed out|timeout waiting|stalled resources|context canceled|unlocked from stale/u.test(
+			error,
+		) &&
 		!/(?:pre|post)-(?:install|upgrade|rollback)/u.test(error) &&
 		score?.differs === 0 &&
 		score.ready === score.objects
@@ -72,7 +74,9 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 	const attempts = formatCount(Math.max(failedAttempts, 1), `failed ${action}`);
 	const retries = Number(textAt(live, `spec.${action}.remediation.retries`) ?? -1);
 	const outlook =
-		retries < 0 ? 'Flux retries without limit.' : `Flux gives up after ${formatCount(retries + 1, 'attempt')}.`;
+		retries < 0 || retriesOnFailure(flux)
+			? 'Flux retries without limit.'
+			: `Flux gives up after ${formatCount(retries + 1, 'attempt')}.`;
 	const meaning =
 		state === 'stalled'
 			? 'Flux does not try again until the spec, chart or values change.'

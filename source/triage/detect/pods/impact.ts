@@ -1,6 +1,7 @@
+import {selects} from '../../../graph/graph.ts';
 import {isBatchKind} from '../../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
-import {getLabels, isPodReady, mapAt} from '../../../kubernetes/fields.ts';
+import {isPodActive, isPodReady} from '../../../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isUninstallStatus} from '../../../release/history/status.ts';
@@ -19,11 +20,7 @@ function listDependentServices(facts: Facts, {pods}: Workload): readonly string[
 	const allPods = getWorkloads(facts).flatMap(other => other.pods ?? []);
 	return listLiveResources(facts)
 		.filter(({kind, live}) => {
-			const selector =
-				kind === 'Service' && isApiObject(live) ? Object.entries(mapAt(live, 'spec.selector')) : [];
-			const selected = allPods.filter(
-				pod => selector.length > 0 && selector.every(([key, value]) => getLabels(pod)[key] === value),
-			);
+			const selected = kind === 'Service' && isApiObject(live) ? allPods.filter(pod => selects(live, pod)) : [];
 			return selected.length > 0 && selected.every(pod => pods?.includes(pod));
 		})
 		.map(({name}) => name);
@@ -55,10 +52,15 @@ export function describeImpact(facts: Facts, workload: Workload, failing: readon
 		1,
 		getIntegerField(getSpec(live), 'replicas') ??
 			getIntegerField(status, 'desiredNumberScheduled') ??
-			pods?.length ??
+			pods?.filter(pod => isPodActive(pod)).length ??
 			1,
 	);
 	const count = `${ready}/${desired} pods ${unstable > 0 ? 'stay ready' : 'ready'}`;
+	// The replacement is ready most of the time, and the impact must not depend on when it is sampled.
+	if (failing[0]?.aftermath === 'repeated') {
+		return {level: 'degraded', summary: `${name} keeps losing its pods: their replacements are evicted too.`};
+	}
+
 	if (ready >= desired) {
 		return unstable === 0 && failing[0]?.ready === true
 			? {level: 'risk', summary: `${count}, but they keep restarting.`}

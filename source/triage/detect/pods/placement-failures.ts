@@ -25,7 +25,7 @@ const missingResourcePatterns: ReadonlyArray<readonly [kind: string, pattern: Re
 
 export function classifyMissingReference(reason: string | null, text: string): PodFailure | null {
 	const [, key, owner, ownerName] =
-		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s\/]+\/([\w.\-]+)/u.exec(text) ?? [];
+		/couldn't find key (\S+) in (Secret|ConfigMap) [^\s/]+\/([\w.-]+)/u.exec(text) ?? [];
 	if (owner !== undefined && ownerName !== undefined) {
 		return {
 			...referenceFields,
@@ -83,7 +83,7 @@ export function classifyCreationFailure(text: string): PodFailure {
 		};
 	}
 
-	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.\-]+)/u.exec(text) ?? [];
+	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.-]+)/u.exec(text) ?? [];
 	if (quota !== undefined) {
 		return {
 			...(outcome === 'exceeded'
@@ -239,7 +239,7 @@ const schedulerReasons: ReadonlyArray<
 		podFields: ['volumes', 'replicas', 'strategy'],
 	},
 	{
-		pattern: /Insufficient [\w.\/\-]*\w|Too many pods/gu,
+		pattern: /Insufficient [\w./-]*\w|Too many pods/gu,
 		describe: describeRequests,
 		fix: 'Lower the resource requests or replicas, or add node capacity',
 		containerFields: ['resources'],
@@ -267,7 +267,18 @@ const schedulerReasons: ReadonlyArray<
 		podFields: ['nodeSelector', 'affinity', 'tolerations'],
 	},
 	{
-		pattern: /(?:untolerated )?taint(?: \{[^\}]*\})?/gu,
+		pattern: /(?:untolerated )?taint \{node\.kubernetes\.io\/(?:unreachable|not-ready|\w+-pressure)[^}]*\}/gu,
+		fix: 'Restore the nodes: Kubernetes taints those that are not ready or under pressure',
+	},
+	{
+		// Newer schedulers do not name the taint.
+		pattern: /untolerated taint\(s\)/gu,
+		fix: "Check the nodes' taints. Restore nodes that are not ready, and tolerate only a taint that is meant for the pod",
+		podFields: ['tolerations', 'nodeSelector', 'affinity'],
+	},
+	{
+		pattern:
+			/(?:untolerated )?taint(?!\(s\)| \{node\.kubernetes\.io\/(?:unreachable|not-ready|\w+-pressure))(?: \{[^}]*\})?/gu,
 		fix: 'Add a toleration, or remove the taint',
 		podFields: ['tolerations', 'nodeSelector', 'affinity'],
 	},

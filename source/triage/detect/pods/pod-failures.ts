@@ -2,7 +2,7 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import type {ContainerContext, PodProblem} from '../../../health/types.ts';
-import {getContainerStatuses, getName, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {getAnnotations, getContainerStatuses, getName, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {PodFailure} from '../../causes/types.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
@@ -51,7 +51,7 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 		label === 'not found'
 			? null
 			: capture(
-					/\(([\w.\-]+)/u,
+					/\(([\w.-]+)/u,
 					events.find(event => event.reason === 'FailedToRetrieveImagePullSecret')?.message ?? '',
 				);
 	const why = secret === null ? label : `pull Secret ${secret} is missing`;
@@ -122,7 +122,12 @@ function describeStartError({reason, detail = ''}: FailureContext): Description 
 	);
 }
 
-function describeOomKill({container: {memoryLimit: limit}}: FailureContext): Description {
+/** A VerticalPodAutoscaler annotates the pods that it changes, and an in-place resize has its own subresource. */
+const wasResized = (pod: ApiObject): boolean =>
+	'vpaUpdates' in getAnnotations(pod) ||
+	listAt(pod, 'metadata.managedFields').some(({subresource}) => subresource === 'resize');
+
+function describeOomKill({pod, container: {memoryLimit: limit}}: FailureContext): Description {
 	const fields = [String.raw`resources(?:\.limits(?:\.memory)?)?$`];
 	const common = {containerFields: fields, podFields: fields, isApplicationError: true};
 	if (limit === null) {
@@ -130,6 +135,14 @@ function describeOomKill({container: {memoryLimit: limit}}: FailureContext): Des
 			...common,
 			message: 'is OOMKilled without a memory limit',
 			fix: 'Set a memory request that covers its usage',
+		};
+	}
+
+	if (wasResized(pod)) {
+		return {
+			isApplicationError: true,
+			message: `is OOMKilled at a ${limit} memory limit in a resized pod`,
+			fix: "Check the VerticalPodAutoscaler or whatever resized the pod, because its limit may not be the chart's",
 		};
 	}
 
@@ -162,13 +175,14 @@ function describeExit({code, container: {lastRun, title}}: FailureContext): Desc
 }
 
 function describeEviction({node, detail = ''}: FailureContext): Description {
-	const shortage = capture(/(?:low on resource: |had condition: \[)([\w\-]+)/u, detail);
+	const shortage = capture(/(?:low on resource: |had condition: \[)([\w-]+)/u, detail);
 	return shortage === null
 		? {
 				message: `has Evicted pods: ${detail}`,
 				fix: 'Raise the storage limit that the pods exceed',
-				containerFields: ['resources'],
-				podFields: ['volumes'],
+				...(detail.includes('EmptyDir')
+					? {podFields: ['volumes']}
+					: {containerFields: [String.raw`resources(?:\.limits(?:\.ephemeral-storage)?)?$`]}),
 			}
 		: {
 				message: `has Evicted pods: node ${node} is under pressure (${shortage})`,
@@ -192,6 +206,12 @@ const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext
 	'readiness-probe': describeProbe,
 	evicted: describeEviction,
 	unschedulable: context => describeSchedulingFailure(context, context.pod),
+	'awaiting-node': ({detail = ''}) => ({
+		code: 'unschedulable',
+		message: 'is waiting for a new node from the autoscaler',
+		detail,
+		fix: 'Check the node group that is scaling up',
+	}),
 	'scheduling-gated': ({detail}) => ({
 		message: `is waiting for ${detail}`,
 		fix: 'Check the controller that removes the gate',

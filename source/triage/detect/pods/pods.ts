@@ -79,8 +79,18 @@ function awaitsReplacement({now, history}: Facts, {kind, live, health}: Workload
 	return kind === 'Deployment' && health.status === 'progressing' && isRecent && (current === false || isUnobserved);
 }
 
-const hasHelmStopped = ({history, lock}: Facts): boolean =>
-	getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
+/** Helm also fails without waiting, as when a resource is rejected. That says nothing about a pod. */
+const failedWaitPattern = /timed out|timeout|deadline|not ready|cancel|stalled|Marked failed/iu;
+
+/** Whether Helm has waited for the pod in vain. */
+function hasHelmStopped({history, lock}: Facts, {created}: EvaluatedPod): boolean {
+	const last = getLastRevision(history);
+	if (last?.status !== 'failed') {
+		return last?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
+	}
+
+	return failedWaitPattern.test(last.description ?? '') || (created ?? 0) < (parseTimestamp(last.created) ?? 0);
+}
 
 function listSuspects(workload: Workload, {failure, pod}: Observation): readonly Suspect[] {
 	const {containerFields = [], podFields = [], dependency} = failure;
@@ -296,10 +306,13 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 		code: 'pod-starting',
 		rule: 'not-ready',
 		resource: workload,
-		summary: `${formatResource(workload)} is still starting after ${formatShortDuration(elapsedMs / 1000)}${status}`,
+		summary:
+			pod.problem?.code === 'awaiting-node'
+				? `${formatResource(workload)} ${failure.message}`
+				: `${formatResource(workload)} is still starting after ${formatShortDuration(elapsedMs / 1000)}${status}`,
 		confidence: 'likely',
-		impact: hasHelmStopped(facts)
-			? {level: 'blocked', summary: "Helm stopped waiting, but the pod is within its startup probe's budget."}
+		impact: hasHelmStopped(facts, pod)
+			? {level: 'blocked', summary: 'Helm stopped waiting, but the pod still has time to start.'}
 			: {level: 'info', summary: 'The pod is not ready yet, and may only be slow to start.'},
 		evidence,
 		fixes: [
@@ -338,7 +351,9 @@ function diagnoseWorkload(facts: Facts, workload: Workload): ReadonlyArray<Cause
 	const pods = evaluateWorkloadPods(facts, workload)
 		.filter(pod => pod.problem !== null && !awaitsReplacement(facts, workload, pod))
 		.toSorted((a, b) => Number(isObsoletePod(a)) - Number(isObsoletePod(b)));
-	const failing = pods.filter(pod => isWorkloadFailure({kind, status: health.status}, pod, hasHelmStopped(facts)));
+	const failing = pods.filter(pod =>
+		isWorkloadFailure({kind, status: health.status}, pod, hasHelmStopped(facts, pod)),
+	);
 	const observation =
 		observeController(facts, workload, failing.length > 0) ??
 		(failing[0] && observePod(facts, workload, failing[0]));

@@ -30,7 +30,7 @@ export function suggestPort(
 	const probed = getProbePort(container, type);
 	const logged = log.flatMap(({message}) => capture(listeningPattern, message) ?? []);
 	const actual = logged[0] ?? probed?.declaredInstead ?? null;
-	if (probed === null || actual === null || logged.includes(probed.port)) {
+	if (probed === null || probed.isProxied || actual === null || logged.includes(probed.port)) {
 		return null;
 	}
 

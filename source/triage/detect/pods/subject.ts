@@ -3,6 +3,7 @@ import type {Facts} from '../../types.ts';
 import type {Subject} from '../../causes/types.ts';
 import {detectPodFailures} from './pods.ts';
 import {getWorkloadReadErrors, getWorkloads} from '../../facts/workloads.ts';
+import {detectSkippedSchedules} from './schedules.ts';
 
 function listChecked(facts: Facts): readonly string[] {
 	const workloads = getWorkloads(facts);
@@ -16,4 +17,8 @@ function listChecked(facts: Facts): readonly string[] {
 			];
 }
 
-export const pods: Subject = {detectors: [detectPodFailures], listChecked, listUnchecked: getWorkloadReadErrors};
+export const pods: Subject = {
+	detectors: [detectPodFailures, detectSkippedSchedules],
+	listChecked,
+	listUnchecked: getWorkloadReadErrors,
+};

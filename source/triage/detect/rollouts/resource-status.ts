@@ -2,6 +2,7 @@ import {isResourceIgnored} from '../../../drift/ignore.ts';
 import type {ObjectDrift} from '../../../drift/types.ts';
 import {formatStatusReason} from '../../../health/messages.ts';
 import {isBuiltInGroup} from '../../../health/owned-pods.ts';
+import {isAbandonedRollout} from '../../../health/status.ts';
 import {isTerminating} from '../../../kubernetes/fields.ts';
 import {getConditions, hasStatus, type Condition} from '../../../kubernetes/object-fields.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
@@ -61,8 +62,9 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 		: null;
 }
 
-const isError = ({type, reason}: Condition): boolean =>
-	/Err|Fail|Invalid|NotFound|Degraded|Stalled|Denied/u.test(type + reason);
+const isError = (condition: Condition): boolean =>
+	/Err|Fail|Invalid|NotFound|Degraded|Stalled|Denied/u.test(condition.type + condition.reason) ||
+	isAbandonedRollout(condition);
 
 /** Lists the conditions that report a problem. Errors come first, and `Ready` last, because it sums up the others. */
 function listFailingConditions(live: ApiObject): readonly Condition[] {
