@@ -1,0 +1,51 @@
+import {globSync} from 'node:fs';
+import path from 'node:path';
+import type {Scenario} from '../../../source/offline/scenario.ts';
+import {triageRelease} from '../../../source/triage/pipeline.ts';
+import type {ReleaseAddress, Triage} from '../../../source/triage/types.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import {valueOf} from '../value-of.ts';
+
+export const recordings = globSync('fixtures/{demo,flux,real,scenarios}/*/scenario.json')
+	.map(file => path.dirname(file))
+	.toSorted();
+
+export const toScenarioName = (folder: string) => path.relative('fixtures/scenarios', folder);
+
+export async function loadRecording(folder: string): Promise<{scenario: Scenario; releases: ReleaseAddress[]}> {
+	let loaded!: Scenario;
+	await demoSession(
+		{},
+		scenario => {
+			loaded = scenario;
+			return scenario;
+		},
+		toScenarioName(folder),
+	);
+	const addresses = loaded.records
+		.filter(({object}) => object.labels['owner'] === 'helm')
+		.map(({object}) => `${object.namespace}/${object.labels['name']}`);
+	return {
+		scenario: loaded,
+		releases: Array.from(new Set(addresses), address => {
+			const [namespace = '', name = ''] = address.split('/');
+			return {namespace, name};
+		}),
+	};
+}
+
+export async function diagnose(folder: string, scenario: Scenario, release: ReleaseAddress): Promise<Triage> {
+	const {session} = await demoSession({}, () => scenario, toScenarioName(folder));
+	const {triage} = await valueOf(triageRelease(session, {...release, live: true}, new AbortController().signal));
+	return triage;
+}
+
+/** The cause and the blame of the first finding. A mere candidate is not blamed. */
+export function summarize({findings}: Pick<Triage, 'findings'>) {
+	const finding = findings.find(({severity}) => severity !== 'info');
+	const change = finding?.changes?.find(({confidence}) => confidence !== 'cannot-tell');
+	return {
+		kinds: {rule: finding?.row, cause: finding?.cause?.code, revision: change?.revision},
+		names: {resource: finding?.cause?.resource.name, changed: change?.resource.name, path: change?.path},
+	};
+}
