@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {groupByTemplate, parseLogEntries} from '../../source/health/logs/entries.ts';
 import {explainExit} from '../../source/health/logs/errors.ts';
+import {findSupport} from '../../source/health/logs/support.ts';
 import {continuesTrend, findErrorTrend} from '../../source/health/logs/trends.ts';
 
 const parse = (lines: readonly string[], intervalMs = 1000) =>
@@ -25,6 +26,62 @@ describe('log entries', () => {
 		'INFO request done method=GET path=/cart status=503',
 	])('finds the request in %s', line => {
 		expect(parse([line])[0]?.request).toEqual({path: '/cart', status: 503});
+	});
+
+	it.each([
+		['error', '2026-01-02T03:04:05.678Z ERROR 1 --- [           main] o.h.e.jdbc.SqlHelper   : %'],
+		['error', '2026-01-02 03:04:05,678 ERROR [org.shop.Handler] (main) ERROR: %'],
+		['error', '03:04:05.678 [worker-1] ERROR com.shop.Store - %'],
+		['error', '2026-01-02 03:04:05,678 - shop.store - ERROR - %'],
+		['error', '2026-01-02 03:04:05.678 | ERROR    | shop.store:open:7 - %'],
+		['error', 'ERROR:shop.store:%'],
+		['error', '[2026-01-02 03:04:05 +0000] [7] [ERROR] %'],
+		['error', '[2026-01-02 03:04:05,678: ERROR/MainProcess] %'],
+		['error', '[03:04:05 ERR] %'],
+		['error', '2026/01/02 03:04:05 [error] 9#9: *80 %'],
+		['error', '2026-01-02T03:04:05Z  ERROR  setup  app/main.go:14  %'],
+		['error', '2026-01-02T03:04:05Z ERROR shop::store: %'],
+		['error', 'shop 03:04:05.12 ERROR ==> %'],
+		['error', 'E0102 03:04:05.000001       1 store.go:9] %'],
+		['fatal', 'F, [2026-01-02T03:04:05.678 #27] FATAL -- worker: %'],
+		['fatal', '2026-01-02 03:04:05.678000 C | %'],
+		['fatal', '3:04AM FTL app/main.go:16 > %'],
+		['warning', '2026-01-02 03:04:05.678+00:00 [warning] <0.153.0> %'],
+		[null, "/gems/shop-1.0/lib/store.rb:5:in `open': %"],
+		[null, '  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0%'],
+	])('finds the level %s and the message in %s', (level, template) => {
+		expect(parse([template.replace('%', 'the store is locked')])).toMatchObject([
+			{level, message: 'the store is locked'},
+		]);
+	});
+
+	it.each(['[Errno 2] No such file', 'Query returned ERROR 5 twice', 'config.yaml: no such file'])(
+		'keeps all of the message %s',
+		message => {
+			expect(parse([`2026-01-02 03:04:05 ERROR ${message}`, message]).map(entry => entry.message)).toEqual([
+				message,
+				message,
+			]);
+		},
+	);
+
+	it.each([
+		String.raw`{"level":"ERROR","message":"no start","stack_trace":"a.OuterException: x\n\tat a.B.c(B.java:1)${'\\n\\tat a.B.d(B.java:2)'.repeat(300)}\nCaused by: disk full\n\t... 57 common frames omitted"}`,
+		'{"s":"F","msg":"no start","attr":{"error":{"code":30,"errmsg":"disk full"}}}',
+		'{"level":50,"msg":"no start","err":{"message":"fetch failed","cause":{"message":"disk full"}}}',
+		'E0102 03:04:05.000001 1 run.go:9] "no start" err="disk full" logger="setup"',
+		'2026-01-02T03:04:05Z ERROR no start {"controller": "basket", "error": "disk full"}',
+	])('takes the innermost error from the fields of line %#', line => {
+		expect(parse([line])[0]?.message).toBe('no start: disk full');
+	});
+
+	it('does not take a request that the pod sent through its mesh sidecar for one that it answered', () => {
+		const line = (cluster: string) =>
+			`[2026-01-02T03:04:05.000Z] "POST /pay HTTP/1.1" 503 UH "-" ${cluster} - default`;
+		expect(parse([line('outbound|80||bank.shop'), line('inbound|8080||')])).toMatchObject([
+			{request: null, level: 'error', message: 'its request to bank.shop:80/pay got HTTP 503'},
+			{request: {status: 503}},
+		]);
 	});
 
 	it('drops the frames of a stack trace whose start was cut off', () => {
@@ -187,6 +244,61 @@ describe('the reason for an exit', () => {
 			'Format 9',
 			['Format 9 is newer than this program.', 'Upgrade, or', 'bring back a copy.', 'The handbook has both.'],
 		],
+		['P3005 The schema is not empty', ['Error: P3005', '', 'The schema is not empty']],
+		[
+			'Key material not provided',
+			['ERROR Failed to start server in (production) mode', 'ERROR Key material not provided'],
+		],
+		[
+			'permissions are too open',
+			[
+				'INFO Reading the keyfile failed: permissions are too open',
+				'INFO stop requested',
+				'FATAL Unable to acquire the keyfile',
+			],
+		],
+		[
+			'refused (Connection to db:5432 refused)',
+			[
+				'a.SqlException: Connection to db:5432 refused. Check it.',
+				'  at a.B.c(B.java:1)',
+				'Caused by: a.ConnectException: Connection refused',
+			],
+		],
+		[
+			'Connection refused',
+			[
+				"app.rb:2:in `main': Boot failed (RuntimeError)",
+				"  from app.rb:2:in `main'",
+				"app.rb:1:in `open': Connection refused (Errno::ECONNREFUSED)",
+			],
+		],
+		['SyntaxError', ['  File "/app.py", line 1', '    def f(:', '          ^', 'SyntaxError: invalid syntax']],
+		[
+			'KeyError: 7',
+			[
+				'ERROR:    Traceback (most recent call last):',
+				traceback[1]!,
+				'KeyError: 7',
+				'ERROR:    Application startup failed.',
+			],
+		],
+		[
+			'PermissionError',
+			[
+				'  + Exception Group Traceback (most recent call last):',
+				`  | ${traceback[1]}`,
+				'  | ExceptionGroup: unhandled errors',
+				'  +-+------ 1 ------',
+				...[...traceback, 'PermissionError: /data'].map(line => `    | ${line}`),
+			],
+		],
+		[
+			'bad_cookie',
+			['crasher:', '  initial call: app:init/3', '  exception exit: {shutdown,', '     bad_cookie}'].map(
+				line => `2026-01-02 03:04:05.678 [error] <0.1.0>   ${line}`,
+			),
+		],
 		['REGION', ['{"level":"fatal","msg":"missing setting","name":"REGION"}']],
 	])('is %s', (expected, lines) => {
 		expect(explainExit(parse(lines, 1))?.entry.message).toContain(expected);
@@ -194,7 +306,7 @@ describe('the reason for an exit', () => {
 
 	it('is not an error that the program outlived', () => {
 		const exit = explainExit(parse(['ERROR slow disk', ...times(20, 'INFO job done'), 'INFO queue is empty']));
-		expect(exit).toMatchObject({isError: false, entry: {message: 'INFO queue is empty'}});
+		expect(exit).toMatchObject({isError: false, entry: {message: 'queue is empty'}});
 	});
 });
 
@@ -235,6 +347,40 @@ describe('errors of a running container', () => {
 			findErrorTrend(log, {now: 100_000, startedAt: 0, earlier: parse(lines)}),
 		);
 		expect(trends.map(trend => trend?.isSustained)).toEqual([true, false, false]);
+	});
+
+	it.each([
+		['requests-fail', times(8, request(500)), []],
+		[
+			'requests-fail',
+			times(8, 'ERROR Request processing failed', 'a.CartException: no price', '  at a.B.c(B.java:1)', success),
+			[],
+		],
+		['new', times(8, error, success), times(50, success)],
+		['new', [...times(50, success), ...times(8, error, success)], []],
+		['calls-fail', times(15, 'WARN will retry: dial tcp 10.0.0.9:80: no route to host'), []],
+		['calls-fail', times(8, 'ERROR relation "baskets" does not exist', success), []],
+		['nothing-succeeds', times(8, 'INFO taking a job', 'ERROR job failed: no price'), []],
+		[null, times(8, error, success), []],
+		[null, times(8, error, success), [success]],
+		[null, times(15, 'ERROR platform name is empty'), []],
+		[null, times(8, 'ERROR cache: connection refused', request(200)), []],
+	])('have the support %s in log %#', (support, lines, earlier) => {
+		const log = parse(lines);
+		const trend = findErrorTrend(log, {now: lines.length * 1000, startedAt: 0})!;
+		expect(trend.isSustained).toBe(true);
+		expect(findSupport(trend, log, [parse(earlier)])).toBe(support);
+	});
+
+	it.each(['context canceled', 'the object has been modified', 'traces export: connection refused'])(
+		'are routine if they say %s',
+		text => {
+			expect(findTrend(times(20, `ERROR ${text}`))?.isSustained).toBe(false);
+		},
+	);
+
+	it('are sustained if a few long stack traces fill the sample', () => {
+		expect(findTrend(times(3, error, ...times(60, '  at a.B.c(B.java:1)')))?.isSustained).toBe(true);
 	});
 
 	it('are ignored after 15 minutes', () => {

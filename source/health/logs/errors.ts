@@ -1,53 +1,26 @@
 /** Finds the entry of a log that explains a failure. */
 import type {LogEntry} from './entries.ts';
-
-/** Wording that reports a failure in an entry without a level. */
-const errorPattern =
-	/(?:errors?|exception)\b|\b(?:fatal|segmentation fault|panic(?:ked)?|fail(?:ed|ure|s)?|denied|refused|cannot|unable|invalid|forbidden|unauthorized|unreachable|unavailable|unrecognized|unsupported|unexpected|illegal|could ?n.t|can't|timed out|no (?:such|space|route)|not (?:found|defined|supported|allowed|valid|permitted)|does not exist|read-only file|already in use|out of memory|bad address|ECONN\w+|ENOTFOUND|EACCES)\b/iu;
+import {errorPattern, isGeneric, isWrapper, listSpecificWords, mentionsError, statesReason} from './wording.ts';
 
 /** Wording that is common in healthy logs too, but explains an exit. */
 const complaintPattern =
 	/\b(?:unknown|missing|required?s?|must|not set|no longer|incompatible|corrupt\w*|expired|bad)\b/iu;
 
-/** Counters, settings and file names, such as `0 failed`, `error=nil` or `/var/log/error.log`. */
-const harmlessMentionPattern =
-	/\b(?:0|no|without) (?:error|fail|exception)\w*|\b(?:error|fail)\w*"?[=:] ?"?(?:0|null|<?nil|none|false|")(?![\w.])|[\/_=\-](?:error|fail)\w*|\berror[ .\-_](?:log|rate|page|report|handl|track)/giu;
-
 const systemErrorPattern = /permission denied|no such file|read-only file|no space left|already in use|not permitted/iu;
 const toleratedPattern = /\b(?:ignor(?:ed|ing)|continuing|skipping|falling back|using defaults?|non-?fatal)\b/iu;
 const refersToLogPattern = /contains errors|(?:see|check) (?:the )?(?:above|previous|logs? for)/iu;
 const retryPattern = /\b(?:retrying|will retry|trying again)\b/iu;
-const usagePattern =
+export const usagePattern =
 	/^(?:usage\b|options\b|flags:|--|-\w+(?: |$))|^(?:try|run|see|use) .*--help|^for more (?:info|details)/iu;
 const successPattern =
 	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iu;
 
-/** Words that say that something failed, but not what or why. */
-const genericWords = new Set(
-	(
-		'a abort aborted aborting above after alert all an and app application are at attempts be below boot bye cache caches ' +
-		'can cannot check child code command complete config configuration container continue could crit critical details down ' +
-		'due during emerg encountered err error errors exception exit exited exiting fail failed failure fatal file for found ' +
-		'giving goodbye has in info init initialization initialize internal is load log logs main master more not now ' +
-		'occurred of on panic pid previous proceed process program quitting request root run running s see server service shut shutdown shutting ' +
-		'some something start starting startup status stopped stopping sync system terminated terminating test the there to ' +
-		'unable uncaught unexpected unhandled unrecoverable up wait was went were while will with worker wrong'
-	).split(' '),
-);
-
-const listSpecificWords = ({message}: LogEntry): readonly string[] =>
-	(message.toLowerCase().match(/\p{Letter}+/gu) ?? []).filter(word => !genericWords.has(word));
-
-/** False for messages such as `Aborting` or `Fatal errors found in configuration`. */
-export const isSpecific = (entry: LogEntry): boolean => listSpecificWords(entry).length > 0;
+export const isSpecific = ({message}: LogEntry): boolean => !isGeneric(message);
 
 export const reportsSuccess = (entry: LogEntry): boolean =>
 	entry.request === null
-		? successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry)
+		? successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry.message)
 		: entry.request.status < 400;
-
-const mentionsError = ({message}: LogEntry): boolean =>
-	errorPattern.test(message.replaceAll(harmlessMentionPattern, ''));
 
 /** Whether the application says that it carries on without what failed. */
 export const isTolerated = ({message, level}: LogEntry): boolean => level !== 'fatal' && toleratedPattern.test(message);
@@ -59,16 +32,16 @@ export function isError(entry: LogEntry): boolean {
 	}
 
 	return level === null
-		? mentionsError(entry) && !/\bwarn|Warning\b/iu.test(message)
+		? mentionsError(entry.message) && !/\bwarn|Warning\b/iu.test(message)
 		: level === 'error' || level === 'fatal';
 }
 
 const maxEntriesBetweenErrors = 8;
 const maxPauseBetweenErrorsMs = 5000;
 
-function haveSameSubject(a: LogEntry, b: LogEntry): boolean {
-	const words = new Set(listSpecificWords(b));
-	return listSpecificWords(a).some(word => word.length > 4 && words.has(word) && !errorPattern.test(word));
+export function haveSameSubject(a: LogEntry, b: LogEntry): boolean {
+	const words = new Set(listSpecificWords(b.message));
+	return listSpecificWords(a.message).some(word => word.length > 4 && words.has(word) && !errorPattern.test(word));
 }
 
 /**
@@ -81,12 +54,12 @@ function leadsTo(entry: LogEntry, next: LogEntry | undefined, isAdjacent: boolea
 	}
 
 	if (isAdjacent && refersToLogPattern.test(next.message)) {
-		return mentionsError(entry) || !progressPattern.test(entry.message);
+		return mentionsError(entry.message) || !progressPattern.test(entry.message);
 	}
 
 	return isError(entry)
 		? isAdjacent || haveSameSubject(entry, next)
-		: isAdjacent && mentionsError(entry) && haveSameSubject(entry, next);
+		: isAdjacent && mentionsError(entry.message) && haveSameSubject(entry, next);
 }
 
 /** Returns the errors with which a log ends. */
@@ -161,19 +134,61 @@ export function explainExit(log: readonly LogEntry[]): ExitExplanation | null {
 	// Some programs log the cause as a warning or notice, and only the exit as an error.
 	const understated = meaningful
 		.slice(-3)
-		.find(item => errors.length > 0 && mentionsError(item) && !isTolerated(item));
-	const error = chooseError(specific) ?? understated;
+		.find(item => errors.length > 0 && mentionsError(item.message) && !isTolerated(item));
+	const chosen = chooseError(specific) ?? understated;
+	const error = findReason(entries, chosen ?? errors[0]) ?? chosen;
 	const entry = error ?? findLastParagraph(meaningful) ?? errors[0] ?? log.at(-1);
 	return entry === undefined
 		? null
 		: {
 				entry,
-				isError: error !== undefined || mentionsError(entry),
+				isError: error !== undefined || mentionsError(entry.message),
 				related: errors.filter(other => other !== entry),
 			};
 }
 
 const maxConsequenceDelayMs = 1000;
+const maxReasonDistance = 30;
+const maxReasonDelayMs = 10_000;
+
+/** If an error does not say why, another close to it may, even at a lower level. */
+function findReason(entries: readonly LogEntry[], error: LogEntry | undefined): LogEntry | undefined {
+	if (error === undefined || statesReason(error.message)) {
+		return undefined;
+	}
+
+	const index = entries.indexOf(error);
+	const lastSuccess = entries.slice(0, index).findLastIndex(entry => reportsSuccess(entry));
+	const isWrapping = isWrapper(error.message);
+	// What follows a specific error is its consequence.
+	const candidates = entries
+		.slice(0, isWrapping ? undefined : index)
+		.filter((entry, position) => {
+			const delayMs = (error.time ?? 0) - (entry.time ?? 0);
+			// A supervisor can report its own progress while a worker crashes.
+			const isOutlived = position < lastSuccess && !(entry.hasStackTrace && delayMs <= maxConsequenceDelayMs);
+			return (
+				position >= index - maxReasonDistance &&
+				delayMs <= maxReasonDelayMs &&
+				!isOutlived &&
+				!isTolerated(entry)
+			);
+		})
+		.filter(entry => entry !== error && (isError(entry) || mentionsError(entry.message)))
+		.filter(entry =>
+			isWrapping
+				? !isWrapper(entry.message) && (isError(entry) || statesReason(entry.message))
+				: !error.hasStackTrace &&
+					entry.level !== 'warning' &&
+					haveSameSubject(entry, error) &&
+					statesReason([entry.message, ...entry.context].join(' ')),
+		);
+	return (
+		candidates.find(entry => isError(entry) && statesReason(entry.message)) ??
+		candidates.find(entry => isError(entry)) ??
+		candidates.at(-1)
+	);
+}
 
 /** The first error, unless another about the same thing adds the operating system's reason. */
 const findMostSpecific = (errors: readonly LogEntry[]): LogEntry | undefined =>

@@ -1,10 +1,13 @@
 /** Decides whether the errors of a running container are a trend or noise. */
 import {getTemplate, groupByTemplate, type LogEntry} from './entries.ts';
 import {isError, isSpecific, isTolerated, reportsSuccess} from './errors.ts';
+import {unreachablePattern} from './wording.ts';
 
 const windowMs = 15 * 60_000;
 const maxRecentErrors = 20;
 const minErrors = 5;
+/** A sample has room for only a few long stack traces. */
+const minErrorLines = 100;
 const minFailedRequestsInARow = 3;
 const minErrorShare = 0.15;
 const minDurationMs = 10_000;
@@ -16,15 +19,20 @@ const clockToleranceMs = 10_000;
 
 /** Servers log the mistakes of their clients, including probes and port scanners, as errors. */
 const clientErrorPattern =
-	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:closed|disconnected)|^FATAL: (?:role|database) "|^ERROR: duplicate key/iu;
-const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[\/?]|$)/u;
+	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:has )?(?:closed|disconnected)|^(?:role|database) "|^duplicate key|Invalid HTTP_HOST|DisallowedHost|ClientAbort/iu;
 
-const isRoutine = ({level, request, lines}: LogEntry): boolean =>
-	level === 'debug' ||
-	(request !== null && (probePathPattern.test(request.path) || lines[0]!.includes('kube-probe')));
+/** Errors that programs expect and retry or ignore, and those of telemetry and update checks, which users never see. */
+const expectedErrorPattern =
+	/context cancell?ed|object has been modified|too old resource version|OptimisticLock|\b(?:otel|otlp|opentelemetry|telemetry|jaeger|zipkin|tracing|statsd|sentry|profiler|usage (?:report|stats))|export\w* (?:\w+ )?(?:traces?|spans?)|traces? export|for updates?\b|update check/iu;
+const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[/?]|$)/u;
 
-const isApplicationError = (entry: LogEntry): boolean =>
-	isError(entry) && (entry.request !== null || !clientErrorPattern.test(entry.message));
+export const isRoutine = ({level, request, lines}: LogEntry): boolean =>
+	request === null ? level === 'debug' : probePathPattern.test(request.path) || lines[0]!.includes('kube-probe');
+
+/** Clients that retry forever often log each attempt only as a warning. */
+export const isApplicationError = (entry: LogEntry): boolean =>
+	(isError(entry) || (entry.level === 'warning' && unreachablePattern.test(entry.message))) &&
+	(entry.request !== null || ![entry.message, entry.lines[0]!].some(text => clientErrorPattern.test(text)));
 
 export type ErrorTrend = {
 	/** Whether errors are frequent and still occur. */
@@ -90,7 +98,11 @@ function areErrorsSustained(
 	errors: readonly LogEntry[],
 	{now, startedAt, earlier}: LogWindow,
 ): boolean {
-	if (errors.length < minErrors) {
+	const required =
+		errors.flatMap(({lines}) => lines).length >= minErrorLines
+			? Math.min(minErrors, Math.max(2, errors.length))
+			: minErrors;
+	if (errors.length < required) {
 		return false;
 	}
 
@@ -120,7 +132,7 @@ function areErrorsSustained(
 		.slice(1)
 		.map((time, index) => time - times[index]!)
 		.slice(-maxRecentErrors);
-	const isRegular = times.at(-1)! - times.at(-minErrors)! <= (minErrors - 1) * maxMeanIntervalMs;
+	const isRegular = times.at(-1)! - times.at(-required)! <= (required - 1) * maxMeanIntervalMs;
 	const longestMs = Math.max(...intervals);
 	return isRegular && silenceMs <= (hasPaused ? 2 * longestMs : 3 * longestMs + clockToleranceMs);
 }
@@ -147,7 +159,11 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const failedRequests = requests.filter(request => isError(request));
 	const isLoggedError = (entry: LogEntry): boolean => entry.request === null && isApplicationError(entry);
 	const logged = entries.filter(entry => isLoggedError(entry));
-	const cause = logged.length === 0 ? null : findCause(relevant.filter(entry => isLoggedError(entry)));
+	const causes = relevant.filter(entry => isLoggedError(entry));
+	const cause =
+		logged.length === 0
+			? null
+			: (findCause(causes.filter(({message}) => !expectedErrorPattern.test(message))) ?? findCause(causes));
 	const isFailing = areRequestsFailing(requests, failedRequests, window);
 	const [series, errors] = isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, logged];
 	if (errors.length === 0) {
@@ -159,7 +175,7 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 			isFailing ||
 			areErrorsSustained(
 				entries,
-				logged.filter(entry => !isTolerated(entry)),
+				logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message)),
 				window,
 			),
 		errors,

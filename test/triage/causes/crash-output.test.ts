@@ -1,6 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {explainFailure, parseOutput} from '../../../source/triage/detect/pods/crash-output.ts';
+import {
+	explainFailure,
+	getLogEntries,
+	parseOutput,
+	quoteEntries,
+} from '../../../source/triage/detect/pods/crash-output.ts';
 import type {PodFailure} from '../../../source/triage/causes/types.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
@@ -18,8 +23,8 @@ describe('the error behind a crash', () => {
 		['no start: bad port', '{"level":"error","ts":1,"msg":"no start","error":"bad port"}'],
 		['mkdir /run: Read-only file system', 'mkdir /run: Read-only file system\nfatal: startup failed'],
 		['API_URL must be set', 'API_URL must be set\nWARN cannot flush metrics'],
-		['fatal: bad schema', 'error: connection refused\nfatal: bad schema'],
-		['FATAL disk full', '2026-01-02T03:04:05Z FATAL disk full.\nINFO closed the error reporter'],
+		['bad schema', 'error: connection refused\nfatal: bad schema'],
+		['disk full', '2026-01-02T03:04:05Z FATAL disk full.\nINFO closed the error reporter'],
 		[
 			'RBAC forbids ServiceAccount/web to list pods',
 			'User "system:serviceaccount:shop:web" cannot list resource "pods"\nERROR failed to wait for caches to sync',
@@ -45,6 +50,25 @@ describe('the error behind a crash', () => {
 
 	it('quotes the last entry if the log has no error', () => {
 		expect(explainCrash(crash, 'listening on port 80').message).toBe('crashes after logging: listening on port 80');
+	});
+
+	it('also quotes the best other entries, but no repetition, progress or farewell', () => {
+		const lines = [
+			'WARN no pool section, using an empty pool',
+			...Array.from({length: 30}, (_, index) => `INFO route ${index}`),
+			'ERROR cannot size the pool: division by zero',
+			'ERROR error: cannot size the pool: division by zero!',
+			'ERROR worker 3 lost its queue',
+			'ERROR Aborting',
+		];
+		const source = {namespace: 'shop', pod: 'web-0', container: 'web', previous: true};
+		const log = {source, purpose: 'failure', lines} as const;
+		const {entries} = explainFailure({redactor}, crash, getLogEntries({redactor}, log));
+		expect(quoteEntries({redactor}, log, entries).map(({what}) => what)).toEqual([
+			'log: cannot size the pool: division by zero',
+			'log: worker 3 lost its queue',
+			'log: no pool section, using an empty pool',
+		]);
 	});
 
 	it('does not blame the log for an OOM kill', () => {

@@ -1,7 +1,9 @@
 /** Adds what a container logged to the description of its failure. */
 import {getTemplate, groupByTemplate, parseLogEntries, type LogEntry} from '../../../health/logs/entries.ts';
-import {explainExit} from '../../../health/logs/errors.ts';
+import {explainExit, isError} from '../../../health/logs/errors.ts';
+import {dropRepetitions, rankSupportingEntries} from '../../../health/logs/supporting.ts';
 import {findErrorTrend} from '../../../health/logs/trends.ts';
+import {isWrapper} from '../../../health/logs/wording.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {parseLogLine, redactLogLines} from '../../../kubernetes/log-lines.ts';
 import {connectionErrorPattern, nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
@@ -10,11 +12,11 @@ import {createEvidence} from '../../causes/evidence.ts';
 import type {PodFailure} from '../../causes/types.ts';
 
 const maxErrorLength = 180;
-const maxQuotedEntries = 3;
+const maxSupportingEntries = 3;
 
 const kubeletPrefixPattern =
 	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/u;
-const rbacPattern = /system:serviceaccount:[\w\-]+:([\w.\-]+)\W+cannot (\w+) resource \W+([\w.\/\-]+)/u;
+const rbacPattern = /system:serviceaccount:[\w-]+:([\w.-]+)\W+cannot (\w+) resource \W+([\w./-]+)/u;
 
 /** Errors that read alike in most applications. The first match gives the fix. */
 const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
@@ -86,14 +88,25 @@ export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog)
 	return entries;
 }
 
-/** Quotes each template once, with how often the log has it. */
-export function quoteEntries(facts: Facts, log: ContainerLog, entries: readonly LogEntry[]): readonly Evidence[] {
-	const templates = Map.groupBy(getLogEntries(facts, log), getTemplate);
-	return groupByTemplate(entries)
-		.slice(0, maxQuotedEntries)
-		.map(([entry]) => {
-			const count = templates.get(getTemplate(entry!))?.length ?? 1;
-			const text = `log: ${shortenError(entry!.message, 2 * maxErrorLength)}${count > 1 ? ` (${count} times)` : ''}`;
+/** Quotes the first of `entries`, which a headline may quote too, and the best others that add something to it. */
+export function quoteEntries(
+	facts: Pick<Facts, 'redactor'>,
+	log: ContainerLog,
+	entries: readonly LogEntry[],
+): readonly Evidence[] {
+	const all = getLogEntries(facts, log);
+	const templates = Map.groupBy(all, getTemplate);
+	const [best] = entries;
+	const supporting = best !== undefined && log.purpose === 'failure' ? rankSupportingEntries(all, best) : [];
+	const others = entries.slice(1).filter(({message}) => !isWrapper(message));
+	const ranked =
+		best === undefined ? [] : [best, ...supporting.filter(entry => isError(entry)), ...others, ...supporting];
+	return dropRepetitions(groupByTemplate(ranked).map(([entry]) => entry!))
+		.slice(0, 1 + maxSupportingEntries)
+		.map(entry => {
+			const count = templates.get(getTemplate(entry))?.length ?? 1;
+			const message = shortenError(entry.message, entry === best ? 2 * maxErrorLength : maxErrorLength);
+			const text = `log: ${message}${count > 1 ? ` (${count} times)` : ''}`;
 			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log'};
 		});
 }
@@ -144,13 +157,13 @@ export function explainFailure(
 		const exits = [parseOutput(facts, terminationMessage.split('\n')), log].flatMap(
 			output => explainExit(output) ?? [],
 		);
-		const exit = exits.find(({isError}) => isError) ?? exits[0];
+		const exit = exits.find(item => item.isError) ?? exits[0];
 		if (exit !== undefined) {
-			const {entry, isError, related} = exit;
+			const {entry, related} = exit;
 			const fix = findCommonFix(entry.message) ?? failure.fix;
 			return {
-				failure: addError(failure, isError ? ':' : ' after logging:', entry, fix),
-				entries: [entry, ...(isError ? related : log.slice(0, Math.max(0, log.indexOf(entry))).slice(-1))],
+				failure: addError(failure, exit.isError ? ':' : ' after logging:', entry, fix),
+				entries: [entry, ...(exit.isError ? related : log.slice(0, Math.max(0, log.indexOf(entry))).slice(-1))],
 			};
 		}
 	}

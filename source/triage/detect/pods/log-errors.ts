@@ -1,15 +1,16 @@
 /** Finds workloads whose pods are ready but do not work. */
 import {groupByTemplate, parseLogEntries, type LogEntry} from '../../../health/logs/entries.ts';
-import {isError} from '../../../health/logs/errors.ts';
-import {continuesTrend, findErrorTrend, type ErrorTrend} from '../../../health/logs/trends.ts';
+import {findSupport, listSuccesses, type Support} from '../../../health/logs/support.ts';
+import {continuesTrend, findErrorTrend, isApplicationError, type ErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
-import {getContainerStartTime, getName} from '../../../kubernetes/fields.ts';
+import {getContainerStartTime, getName, isPodReady} from '../../../kubernetes/fields.ts';
 import {parseLogLine} from '../../../kubernetes/log-lines.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {stripControlCharacters} from '../../../shared/safe-text.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
+import {findDependencies} from '../../resources/dependencies.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
@@ -19,7 +20,14 @@ import {findCommonFix, getLogEntries, joinEntries, quoteEntries, shortenError} f
 
 const longStandingMs = 24 * 60 * 60_000;
 
-type Sample = {readonly log: ContainerLog; readonly trend: ErrorTrend; readonly isLongStanding: boolean};
+type Sample = {
+	readonly log: ContainerLog;
+	readonly trend: ErrorTrend;
+	/** Null if nothing in the logs shows that the errors do harm. */
+	readonly support: Support | null;
+	/** The time of the first of the same errors before the latest revision, if there were any. */
+	readonly earlierSince: number | null;
+};
 
 /** What each log of a container had before the latest upgrade, or a day ago if that is later. */
 function listEarlierLogs(facts: Facts, {logs = []}: Workload, container: string): ReadonlyArray<readonly LogEntry[]> {
@@ -36,13 +44,23 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 	const {pod, container} = log.source;
 	const startedAt = getContainerStartTime(workload.pods?.find(item => getName(item) === pod) ?? {}, container);
 	const earlierLogs = listEarlierLogs(facts, workload, container);
-	const trend = findErrorTrend(getLogEntries(facts, log), {now: facts.now, startedAt, earlier: earlierLogs.flat()});
+	const entries = getLogEntries(facts, log);
+	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat()});
 	if (trend === null) {
 		return null;
 	}
 
-	const isOutage = trend.errors[0]!.request !== null && trend.errors.length > trend.total / 2;
-	return {log, trend, isLongStanding: !isOutage && earlierLogs.some(earlier => continuesTrend(trend, earlier))};
+	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
+	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
+	const support = trend.isSustained ? findSupport(trend, entries, earlierLogs) : null;
+	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
+	const isOutage =
+		trend.errors.length > trend.total / 2 &&
+		(trend.errors[0]!.request !== null ||
+			(support !== 'nothing-succeeds' &&
+				listSuccesses(trend, entries).length === 0 &&
+				(facts.now ?? 0) - (earlierSince ?? 0) < longStandingMs));
+	return {log, trend, earlierSince, support: earlierSince === null || isOutage ? support : null};
 }
 
 const logsWithErrors = new WeakMap<ContainerLog, boolean>();
@@ -52,7 +70,7 @@ function hasErrors(log: ContainerLog): boolean {
 	const result =
 		logsWithErrors.get(log) ??
 		parseLogEntries(log.lines.map(line => parseLogLine(stripControlCharacters(line)))).some(entry =>
-			isError(entry),
+			isApplicationError(entry),
 		);
 	logsWithErrors.set(log, result);
 	return result;
@@ -63,43 +81,58 @@ function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
 		.filter(log => log.purpose === 'sample' && hasErrors(log))
 		.flatMap(log => evaluateSample(facts, workload, log) ?? []);
 	const sustained = samples.filter(({trend}) => trend.isSustained);
-	return sustained.find(sample => !sample.isLongStanding) ?? sustained[0] ?? samples[0];
+	return sustained.find(({support}) => support !== null) ?? sustained[0] ?? samples[0];
 }
 
-function describeSample({trend: {errors, isSustained, total}, isLongStanding}: Sample): {
-	readonly symptom: string;
-	readonly impact: Cause['impact'];
-} {
+function describeSample(
+	{trend: {errors, isSustained, total}, support, earlierSince}: Sample,
+	isDependencyBroken: boolean,
+): {readonly symptom: string; readonly impact: Cause['impact']} {
 	const {request} = errors.at(-1)!;
+	const noun = errors.every(({level}) => level === 'warning') ? 'warning' : 'error';
 	const rate =
 		request === null
-			? `${errors.length} of its last ${total} log entries are errors`
+			? `${errors.length} of its last ${total} log entries are ${noun}s`
 			: `${errors.length} of its last ${total} requests failed`;
 	if (!isSustained) {
 		return {
-			symptom: `logged ${formatCount(errors.length, request === null ? 'error' : 'failed request')}`,
-			impact: {level: 'info', summary: 'The errors have stopped, or are too few to be a trend.'},
+			symptom: `logged ${formatCount(errors.length, request === null ? noun : 'failed request')}`,
+			impact: {
+				level: 'info',
+				summary: `The ${noun}s have stopped, are too few to be a trend, or are of a routine kind.`,
+			},
 		};
 	}
 
-	const symptom = request === null ? 'keeps logging errors' : `answers HTTP ${request.status}`;
-	return isLongStanding
-		? {
-				symptom: `${symptom}, as it did before`,
-				impact: {level: 'info', summary: `${rate}. They predate the latest revision or the last 24 hours.`},
-			}
-		: {symptom: `is ready but ${symptom}`, impact: {level: 'degraded', summary: `The pod is ready, but ${rate}.`}};
-}
-
-export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | null {
-	const sample = findWorstSample(facts, workload);
-	if (sample === undefined) {
-		return null;
+	const symptom = request === null ? `keeps logging ${noun}s` : `answers HTTP ${request.status}`;
+	if (support !== null || isDependencyBroken) {
+		const age = support === 'new' ? ' An earlier log has none of them.' : '';
+		return {
+			symptom: `is ready but ${symptom}`,
+			impact: {level: 'degraded', summary: `The pod is ready, but ${rate}.${age}`},
+		};
 	}
 
+	const doubt =
+		'It is unknown whether they are new or affect users: no failed request was seen, and there is too little earlier log to compare with.';
+	return earlierSince === null
+		? {symptom, impact: {level: 'info', summary: `${rate}. ${doubt}`}}
+		: {
+				symptom: `${symptom}, as it did before`,
+				impact: {level: 'info', summary: `${rate}. They predate the latest revision or the last 24 hours.`},
+			};
+}
+
+/** Whether the errors name a Service that is missing or has no ready pods. */
+const hasBrokenDependency = (facts: Facts, client: Cause): boolean =>
+	findDependencies(facts, client).some(({live, pods, isConfirmed}) =>
+		live === null ? isConfirmed === true : pods?.every(pod => !isPodReady(pod)) === true,
+	);
+
+function reportSample(facts: Facts, workload: Workload, sample: Sample, isDependencyBroken: boolean): Cause {
 	const {pod, container, namespace} = sample.log.source;
 	const {errors, cause, isSustained} = sample.trend;
-	const {symptom, impact} = describeSample(sample);
+	const {symptom, impact} = describeSample(sample, isDependencyBroken);
 	const entries = [...(cause === null ? [] : [cause]), ...errors];
 	const detail =
 		cause === null ? ` on ${shortenError(errors.at(-1)!.request?.path ?? '')}` : `: ${shortenError(cause.message)}`;
@@ -109,7 +142,10 @@ export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | nul
 		times.length === 0 ? '' : ` from ${formatAgo(Math.min(...times))} to ${formatAgo(Math.max(...times))} ago`;
 	// In a full sample, the errors may have begun before its first line.
 	const log = getLogEntries(facts, sample.log);
-	const isOnsetKnown = times.length > 0 && log.indexOf(errors[0]!) > (3 * sample.trend.total) / errors.length;
+	const isOnsetKnown =
+		sample.earlierSince === null &&
+		times.length > 0 &&
+		log.indexOf(errors[0]!) > (3 * sample.trend.total) / errors.length;
 	const inspection = buildInspection(
 		findCommonFix(cause?.message ?? '') ?? `Fix the error in the log of container ${container}`,
 		buildKubectlCommand(facts, ['logs', pod, `--container=${container}`, '--tail=100'], namespace),
@@ -136,8 +172,21 @@ export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | nul
 						container,
 						isApplication: true,
 					},
-					since: isOnsetKnown ? Math.min(...times) : null,
+					since: isOnsetKnown ? Math.min(...times) : sample.earlierSince,
 					wasHealthy: isOnsetKnown,
 				}),
 	});
+}
+
+export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | null {
+	const sample = findWorstSample(facts, workload);
+	if (sample === undefined) {
+		return null;
+	}
+
+	const isUnsupported = sample.trend.isSustained && sample.support === null;
+	const asFailure = isUnsupported ? reportSample(facts, workload, sample, true) : null;
+	return asFailure !== null && hasBrokenDependency(facts, asFailure)
+		? asFailure
+		: reportSample(facts, workload, sample, false);
 }
