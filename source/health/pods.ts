@@ -17,6 +17,8 @@ import type {ContainerContext, EventRecord, KindEvaluator, PodHealth, PodProblem
 /** How long a new pod may be unschedulable before it counts as failed. Same value as kstatus. */
 const schedulingGracePeriodMs = 15_000;
 
+const schedulerResponseMs = 60_000;
+
 /** Helm's default timeout. A pod that reports no error may take this long to start its containers, or to stop. */
 export const podGracePeriodMs = 300_000;
 
@@ -101,7 +103,12 @@ function evaluateScheduling(context: PodContext): PodDiagnosis | null {
 	if (condition === null) {
 		const scheduler = textAt(pod, 'spec.schedulerName') ?? 'default-scheduler';
 		const text = `waiting to be scheduled${scheduler === 'default-scheduler' ? '' : ` by ${scheduler}`}`;
-		return createPodDiagnosis('progressing', text, {code: 'unschedulable', reason: 'Pending'});
+		// A running default scheduler answers within seconds, unless it waits for a volume to be provisioned.
+		const mayWait =
+			scheduler !== 'default-scheduler' ||
+			listAt(pod, 'spec.volumes').some(volume => 'persistentVolumeClaim' in volume || 'ephemeral' in volume);
+		const grace = mayWait || created === null ? {} : {graceEndsAt: created + schedulerResponseMs};
+		return createPodDiagnosis('progressing', text, {code: 'unschedulable', reason: 'Pending', ...grace});
 	}
 
 	const {reason, message} = condition;

@@ -119,12 +119,15 @@ export function findFatalProbe(container: ContainerContext, run: ContainerRun): 
 	);
 }
 
+/** A gRPC probe reports a closed port as a timeout. */
+export const isConnectionFailure = (message: string): boolean => /refused|failed to connect service/u.test(message);
+
 /** Whether waiting cannot help, because the application answers and rejects the probe, or the probe cannot work. */
 export function isProbeMisconfigured({spec}: ContainerContext, {type, message, count}: ProbeFailure): boolean {
 	const {isProxied = false, declaredInstead = null} = getProbePort(spec, type) ?? {};
 	const isRejected =
 		/statuscode: 40\d|HTTPS client|malformed HTTP|not found|strconv/u.test(message) ||
 		(message.includes('statuscode: 500') && !isProxied);
-	const isUndeclaredPort = message.includes('refused') && declaredInstead !== null;
+	const isUndeclaredPort = isConnectionFailure(message) && declaredInstead !== null;
 	return (isRejected || isUndeclaredPort) && count >= getProbeTiming(spec, type).threshold;
 }

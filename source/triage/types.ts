@@ -274,6 +274,12 @@ export type Triage = {
 	readonly workloads: ReadonlyArray<ResourceReference & Verdict>;
 	readonly findings: readonly Finding[];
 	readonly recommended: Option | null;
+	/** Set if nothing visible fails. The changes are riskiest first, and the rollback is offered but not recommended. */
+	readonly lastUpgrade: {
+		readonly revision: number;
+		readonly changes: readonly Change[];
+		readonly rollback: Option | null;
+	} | null;
 	readonly target: Recommendation;
 	/** How closely the live resources match each compared revision, newest first. Empty if they were not read. */
 	readonly match: readonly RevisionMatch[];

@@ -148,6 +148,7 @@ describe('triage', () => {
 				'match',
 				'checked',
 				'unproven',
+				'lastUpgrade',
 				'resolved',
 			]);
 			expectIn(listKeySets(list(result['match'])), [

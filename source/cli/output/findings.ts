@@ -8,10 +8,11 @@ import {
 	formatUnchecked,
 	getHealthVerdict,
 	listFindingSections,
+	listLastChanges,
 	listOptions,
 	type OptionView,
 } from '../../triage/render/view.ts';
-import type {Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
+import type {Change, Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
 import {serializeLock, serializeVerdict} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
@@ -107,6 +108,7 @@ export const serializeTriage = (
 		lock,
 		findings,
 		recommended,
+		lastUpgrade,
 		target,
 		match,
 		checked,
@@ -131,12 +133,31 @@ export const serializeTriage = (
 	match: serializeRevisionMatches(match, output),
 	checked: checked.map(text => output.text(text)),
 	unproven: unproven.map(text => output.text(text)),
+	lastUpgrade: lastUpgrade && {
+		revision: lastUpgrade.revision,
+		changes: lastUpgrade.changes.map(change => serializeChange(change, output)),
+		rollback: lastUpgrade.rollback && serializeTriageOption(lastUpgrade.rollback, output),
+	},
 });
 
 const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
 	kind: output.name(kind),
 	namespace: output.name(namespace),
 	name: output.name(name),
+});
+
+const serializeChange = (change: Change, output: Output): SafeJson => ({
+	revision: change.revision,
+	manager: output.text(change.manager),
+	time: output.text(change.time),
+	resource: serializeResource(change.resource, output),
+	path: output.text(change.path),
+	valuePath: output.text(change.valuePath),
+	before: output.text(change.before),
+	after: output.text(change.after),
+	summary: output.text(change.summary),
+	confidence: safeLiteral(change.confidence ?? 'likely'),
+	reason: output.text(change.reason ?? null),
 });
 
 const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
@@ -157,19 +178,7 @@ const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote
 						resource: serializeResource(cause.resource, output),
 					},
 		impact: {level: safeLiteral(impact.level), summary: output.text(impact.summary)},
-		changes: changes.map(change => ({
-			revision: change.revision,
-			manager: optional(change.manager),
-			time: optional(change.time),
-			resource: serializeResource(change.resource, output),
-			path: output.text(change.path),
-			valuePath: optional(change.valuePath),
-			before: optional(change.before),
-			after: optional(change.after),
-			summary: output.text(change.summary),
-			confidence: safeLiteral(change.confidence ?? 'likely'),
-			reason: optional(change.reason),
-		})),
+		changes: changes.map(change => serializeChange(change, output)),
 		symptomOf: optional(finding.symptomOf),
 		upstream: upstream ? {namespace: output.name(upstream.namespace), name: output.name(upstream.name)} : null,
 		evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
@@ -256,6 +265,18 @@ const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
 	`undo: ${undo}`,
 ];
 
+export function formatLastUpgrade(triage: Triage, output: Output, limit?: number): Lines {
+	const section = listLastChanges(triage, limit);
+	const rollback = triage.lastUpgrade?.rollback;
+	const options = listOptions({options: rollback ? [rollback] : [], recommended: null});
+	return section === null
+		? []
+		: [
+				...formatSection(section.label, section.lines, output),
+				...formatOptions(options, option => describeInFull(option).slice(0, -1), output),
+			];
+}
+
 /** Formats each finding with all of its evidence and options. */
 export function formatTriage(triage: Triage, output: Output, notes: TeamNotes): SafeText {
 	const findings = triage.findings.map((finding, index) => [
@@ -275,6 +296,7 @@ export function formatTriage(triage: Triage, output: Output, notes: TeamNotes): 
 		[
 			formatHealth(triage, output),
 			...findings,
+			formatLastUpgrade(triage, output),
 			formatSection('Revisions compared with live state', formatRevisionMatches(triage.match), output),
 			formatSection('Rollback target', formatRollbackTarget(triage), output),
 			formatSection('Not checked', formatUnchecked(triage), output),

@@ -8,12 +8,14 @@ import {
 	formatFindingHeading,
 	formatFindingTeamNote,
 	formatHealth,
+	formatLastUpgrade,
 	formatOptions,
 	formatSection,
 	wrapLine,
 } from './findings.ts';
 import type {Output} from './output.ts';
 
+const maxSummarizedChanges = 5;
 const labelWidth = 13;
 const emptyLine = safeLiteral('');
 
@@ -56,6 +58,7 @@ export function formatTriageSummary(triage: Triage, output: Output, notes: TeamN
 			[
 				health,
 				formatSection('Notes (--full has details)', listTitles(triage.findings), output),
+				formatLastUpgrade(triage, output, maxSummarizedChanges),
 				formatSection('Not checked', unchecked, output),
 			],
 			output,
@@ -78,6 +81,10 @@ export function formatTriageSummary(triage: Triage, output: Output, notes: TeamN
 			...formatOptions(listOptions(finding), describeBriefly, output),
 			...formatFindingTeamNote(finding, notes, output),
 		],
+		// A pod that is starting needs time, not a list of suspects.
+		finding.severity === 'info' && finding.row !== 'not-ready'
+			? formatLastUpgrade(triage, output, maxSummarizedChanges)
+			: [],
 		[
 			...formatRow('Avoid', finding.avoid.slice(0, 1), 2, output),
 			...formatRow('Also', listTitles(others), 4, output),

@@ -8,6 +8,7 @@ import type {RollbackCheck} from '../recommend/assess.ts';
 import {refineRollbackTarget} from '../recommend/undo.ts';
 import type {Facts, Triage} from '../types.ts';
 import {renderFinding} from './finding.ts';
+import {describeLastUpgrade} from './last-upgrade.ts';
 import {listUncheckedItems} from './not-checked.ts';
 import {judgeRelease} from './verdict.ts';
 
@@ -45,12 +46,14 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		live: countLiveResources(facts),
 		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
 	};
+	const verdicts = judgeRelease(facts, diagnoses, observed);
 	return {
 		release: facts.history.release,
 		verdict: facts.lock?.verdict ?? 'none',
 		lock: facts.lock,
 		...observed,
-		...judgeRelease(facts, diagnoses, observed),
+		...verdicts,
+		lastUpgrade: describeLastUpgrade(facts, verdicts.observed),
 		recommended: first?.options.find(({id}) => id === first.recommended) ?? null,
 		target: refineRollbackTarget(recommendTarget(facts), first),
 		match: facts.drift.known

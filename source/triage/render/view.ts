@@ -37,7 +37,33 @@ export function getHealthVerdict(triage: Triage): string | null {
 		return null;
 	}
 
-	return triage.observed.status === 'working' ? 'Nothing to do' : 'No problem found so far';
+	if (triage.observed.status !== 'working') {
+		return 'No problem found so far';
+	}
+
+	return triage.lastUpgrade === null ? 'Nothing to do' : 'No failure found';
+}
+
+/** Lists the last upgrade's changes with the risk of each. The heading names the revision, so the lines do not. */
+export function listLastChanges({lastUpgrade}: Pick<Triage, 'lastUpgrade'>, limit = Infinity): Section | null {
+	if (lastUpgrade === null) {
+		return null;
+	}
+
+	const prefixPattern = new RegExp(`^Revision ${lastUpgrade.revision}(, [^:]+)?: `, 'u');
+	const age = prefixPattern.exec(lastUpgrade.changes[0]!.summary)?.[1]?.slice(2);
+	const lines = [
+		...new Set(
+			lastUpgrade.changes.map(
+				({summary, reason}) => summary.replace(prefixPattern, '') + (reason ? `: ${reason}` : ''),
+			),
+		),
+	];
+	return {
+		label: `If something is wrong, check what revision ${lastUpgrade.revision} changed${age ? ` ${age}` : ''} (riskiest first)`,
+		lines:
+			lines.length > limit ? [...lines.slice(0, limit - 1), `${lines.length - limit + 1} more changes`] : lines,
+	};
 }
 
 export const formatUnchecked = ({unknown}: Triage): readonly string[] =>

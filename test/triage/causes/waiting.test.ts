@@ -36,6 +36,19 @@ describe('an unschedulable pod', () => {
 });
 
 it.each([
+	[20, {}, 'pod-starting'],
+	[80, {}, 'unschedulable'],
+	[80, {volumes: [{name: 'data', ephemeral: {}}]}, 'pod-starting'],
+])('reads a pod that no scheduler has seen for %i s, with %j, as %s', async (age, spec, code) => {
+	const pod = {
+		metadata: {creationTimestamp: at(now - age)},
+		spec: {...spec, nodeName: undefined},
+		status: {phase: 'Pending', conditions: []},
+	};
+	expect(await listCodes({live: run(workload(), pod)})).toEqual([code]);
+});
+
+it.each([
 	[{port: 15_020, path: '/app-health/main/readyz'}, 'pod-starting'],
 	[{port: 8080, path: '/ready'}, 'readiness-probe'],
 ])('reads HTTP 500 from the probe %j as %s', async (httpGet, code) => {

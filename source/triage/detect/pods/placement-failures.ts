@@ -85,11 +85,12 @@ export function classifyCreationFailure(text: string): PodFailure {
 
 	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.-]+)/u.exec(text) ?? [];
 	if (quota !== undefined) {
+		const limits = capture(/limited: (\S+)/u, text);
 		return {
 			...(outcome === 'exceeded'
 				? reject(
 						'quota-exceeded',
-						`ResourceQuota/${quota} is exceeded`,
+						`ResourceQuota/${quota} is exceeded${limits === null ? '' : ` (${limits})`}`,
 						`Raise ResourceQuota/${quota}, or lower the replicas or resources`,
 					)
 				: reject(

@@ -33,7 +33,7 @@ const pullErrors: ReadonlyArray<readonly [pattern: RegExp, label: string, fix: s
 	],
 	[/x509|HTTP response to HTTPS/u, 'TLS error', "Make the nodes trust the registry's certificate"],
 	[
-		/no such host|i\/o timeout|connection refused/u,
+		/no such host|i\/o timeout|connection refused|dial tcp/u,
 		'registry unreachable',
 		"Check the registry name and the nodes' access to it",
 	],

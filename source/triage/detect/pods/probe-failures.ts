@@ -1,5 +1,5 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
-import {getProbePort} from '../../../health/probes.ts';
+import {getProbePort, isConnectionFailure} from '../../../health/probes.ts';
 import type {PodProblem, ProbeType} from '../../../health/types.ts';
 import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
@@ -50,10 +50,9 @@ function suggestFix(field: string, error: string): string {
 	const fixes: ReadonlyArray<readonly [RegExp, string]> = [
 		[/statuscode: 40[13]/u, `Point the ${field} at a path that needs no authentication`],
 		[/statuscode: 404/u, `Point the ${field} at a path that the application serves`],
-		[
-			/statuscode: 400|HTTPS client|malformed HTTP/u,
-			`Match the scheme and Host header of the ${field} to the application`,
-		],
+		[/malformed HTTP/u, `Match the protocol of the ${field} to the port, which may speak TLS, gRPC or plain TCP`],
+		[/failed to connect service/u, `Correct the port of the ${field}, or allow more time with a startupProbe`],
+		[/statuscode: 400|HTTPS client/u, `Match the scheme and Host header of the ${field} to the application`],
 		[/deadline exceeded|timed out/u, `Raise timeoutSeconds of the ${field}, or give the container more CPU`],
 		[
 			/^(?:Liveness|Startup).*refused/u,
@@ -69,7 +68,10 @@ export function describeProbeFailure(
 	log: readonly LogEntry[],
 ): PodFailure {
 	const type = code.replace('-probe', '') as ProbeType;
-	const result = capture(/(statuscode: \d+|connection refused|deadline exceeded|timed out)/u, detail);
+	const result = capture(
+		/(statuscode: \d+|connection refused|failed to connect|malformed HTTP response|deadline exceeded|timed out)/u,
+		detail,
+	);
 	const field = `${type}Probe.httpGet.path`;
 	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`;
 	return {
@@ -78,7 +80,8 @@ export function describeProbeFailure(
 		message: `fails its ${type} probe${describeTarget(container, type)}${outcome}`,
 		...(result === null && {detail}),
 		fix: suggestFix(`${type}Probe`, detail),
-		...(/refused|strconv|port .*not found/u.test(detail) && suggestPort(container, type, log)),
+		...((isConnectionFailure(detail) || /strconv|port .*not found/u.test(detail)) &&
+			suggestPort(container, type, log)),
 		...(result === 'statuscode: 404' && {
 			valueEdit: {key: /probe.*path$/iu, field, from: textAt(container, field) ?? '/', to: null},
 		}),

@@ -1,0 +1,33 @@
+/** People open triage because something is wrong. If nothing visible fails, the last upgrade is the best lead. */
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {listRiskyChanges} from '../blame/risk.ts';
+import {createReleaseCause} from '../causes/cause.ts';
+import {createProblem} from '../link/roots.ts';
+import {offerLastGoodRevision, warnAboutHooks} from '../options/options.ts';
+import {recommend} from '../recommend/recommend.ts';
+import {isRollback} from '../revisions.ts';
+import type {Facts, Option, Triage} from '../types.ts';
+
+/** The rollback passes through the recommend stage, which adds its consequences and respects a GitOps owner. */
+function offerRollback(facts: Facts): Option | null {
+	const cause = createReleaseCause(facts, {
+		rule: 'values-changed-alone',
+		severity: 'info',
+		summary: 'Nothing visible fails',
+		meaning: '',
+		evidence: [],
+		fixes: [offerLastGoodRevision(facts, warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']))],
+	});
+	return recommend(facts, createProblem(cause), null).options.find(({id}) => id === 'rollback') ?? null;
+}
+
+/** A rollback is left out, because undoing it would restore the revision that someone has just abandoned. */
+export function describeLastUpgrade(facts: Facts, {status}: Triage['observed']): Triage['lastUpgrade'] {
+	const last = getLastRevision(facts.history);
+	if (status === 'failing' || last?.status !== 'deployed' || last.revision === null || isRollback(last)) {
+		return null;
+	}
+
+	const changes = listRiskyChanges(facts);
+	return changes.length === 0 ? null : {revision: last.revision, changes, rollback: offerRollback(facts)};
+}
