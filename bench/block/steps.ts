@@ -15,7 +15,7 @@ export const runReleaseSteps = async (session: Session, measure: MeasureStep): P
 	const {rows} = await measure('list', async () => valueOf(useCases['list-releases']({namespace: null}, signal)));
 	await measure('rows on screen', async () => valueOf(useCases['check-releases']({rows}, signal)));
 	const {history} = await measure('open release', async () =>
-		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal)),
+		valueOf(useCases['triage-release']({...release, clientDead: null}, signal)),
 	);
 	const revision = history.revisions.at(-1)!;
 	for (const part of ['values', 'manifest', 'hooks', 'files', 'json'] as const) {

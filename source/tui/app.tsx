@@ -1,11 +1,14 @@
 import {useApp, useInput, usePaste} from 'ink';
-import {useEffect, useMemo, useSyncExternalStore, type ReactElement} from 'react';
+import {useCallback, useEffect, useMemo, useSyncExternalStore, type ReactElement} from 'react';
+import {RegionsContext} from './components/lines.tsx';
 import {createFrameSelector, type ModelSanitizer} from './frame-model.ts';
 import {Frame} from './frame.tsx';
 import {splitKeystrokes} from './keys/keystroke.ts';
-import type {RootState, UiMessage} from './root/state.ts';
+import {mouseToKeys, type MouseEvent, type Region} from './keys/mouse.ts';
+import {getFooterHeight, type RootState, type UiMessage} from './root/state.ts';
 import {relaxHeapWhileTyping} from './runtime/heap.ts';
 import type {Store} from './runtime/store.ts';
+import {useMouse} from './runtime/use-mouse.ts';
 import {GlyphProvider, type Glyphs} from './theme.ts';
 
 /** Callbacks that exit or suspend the UI, available once the app has mounted. */
@@ -22,7 +25,7 @@ type AppProperties = {
 	readonly onControls: (controls: AppControls) => void;
 };
 
-/** The root component. It renders the redacted store state and dispatches all keyboard input. */
+/** The root component. It renders the redacted store state and dispatches all input. */
 export const App = ({store, show, glyphs, now, onControls}: AppProperties): ReactElement => {
 	const getFrame = useMemo(() => createFrameSelector(store.state, show), [store, show]);
 	const {frame, size} = useSyncExternalStore(store.subscribe, getFrame);
@@ -43,9 +46,34 @@ export const App = ({store, show, glyphs, now, onControls}: AppProperties): Reac
 		store.dispatch({kind: 'paste', text, now: now()});
 	});
 
+	const regions = useMemo(() => new Set<() => Region>(), []);
+	const onMouse = useCallback(
+		(event: MouseEvent) => {
+			relaxHeapWhileTyping();
+			// A stray click must not answer a prompt.
+			const isIgnored =
+				event.action === 'click' && getFooterHeight(store.state()) > 0 && event.y < store.state().size.rows - 1;
+			for (const name of isIgnored
+				? []
+				: mouseToKeys(
+						event,
+						Array.from(regions, locate => locate()),
+					)) {
+				store.dispatch({kind: 'key', key: {name, text: null}, now: now()});
+			}
+		},
+		[regions, store, now],
+	);
+	useMouse(
+		useSyncExternalStore(store.subscribe, () => store.state().isMouseEnabled),
+		onMouse,
+	);
+
 	return (
 		<GlyphProvider value={glyphs}>
-			<Frame frame={frame} size={size} />
+			<RegionsContext value={regions}>
+				<Frame frame={frame} size={size} />
+			</RegionsContext>
 		</GlyphProvider>
 	);
 };

@@ -32,20 +32,23 @@ export const Frame = ({frame, size: {columns, rows}}: FrameProperties): ReactEle
 	return (
 		<Box flexDirection="column" height={rows} width={columns}>
 			<Line spec={renderHeader(header, columns, glyphs)} columns={columns} />
-			{tabs === null ? null : <Line spec={renderTabBar(tabs, columns)} columns={columns} />}
+			{tabs === null ? null : <Lines lines={[renderTabBar(tabs, columns)]} columns={columns} height={1} />}
 			<Line spec={renderHorizontalRule(columns, glyphs)} columns={columns} />
 			<Box height={height - coveredRows} flexShrink={0} overflowY={coveredRows === 0 ? 'visible' : 'hidden'}>
 				<Panel model={body} columns={columns} height={height} />
 			</Box>
 			{foot === null ? null : <Panel model={foot} columns={columns} height={footHeight} />}
 			<Lines lines={message} columns={columns} height={coveredRows + 1} />
-			<Line
-				spec={renderHintBar(
-					hints,
-					lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints,
-					columns,
-				)}
+			<Lines
+				lines={[
+					renderHintBar(
+						hints,
+						lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints,
+						columns,
+					),
+				]}
 				columns={columns}
+				height={1}
 			/>
 		</Box>
 	);

@@ -1,12 +1,14 @@
 import process from 'node:process';
+import pLimit from 'p-limit';
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {render} from 'ink';
-import pLimit from 'p-limit';
 import type {Session} from '../session/types.ts';
 import {App, type AppControls} from './app.tsx';
 import {createModelSanitizer} from './frame-model.ts';
+import {buildMouseSequence} from './keys/mouse.ts';
 import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
 import {updateRoot} from './root/update.ts';
+import {copyToSystemClipboard} from './runtime/clipboard.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
@@ -66,6 +68,7 @@ export const runTui = async (
 		suspensions(async () => {
 			let result: Promise<T> | undefined;
 			process.off('SIGTSTP', onSuspendSignal);
+			stdout.write(buildMouseSequence(false));
 			try {
 				await controls?.suspend(async () => {
 					// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
@@ -78,6 +81,7 @@ export const runTui = async (
 				});
 				return await (result ?? work());
 			} finally {
+				stdout.write(buildMouseSequence(store.state().isMouseEnabled && !shutdown.signal.aborted));
 				process.on('SIGTSTP', onSuspendSignal);
 			}
 		});
@@ -105,7 +109,9 @@ export const runTui = async (
 
 	const port: TerminalControls = {
 		copy(text, isRevealed = false) {
-			stdout.write(buildClipboardSequence(isRevealed ? text : session.redactor.text(text), environment));
+			const content = isRevealed ? text : session.redactor.text(text);
+			stdout.write(buildClipboardSequence(content, environment));
+			void copyToSystemClipboard(content, environment, process.platform);
 		},
 		redraw() {
 			if (suspensions.activeCount > 0) {
@@ -140,6 +146,7 @@ export const runTui = async (
 					readOnly: session.readOnly,
 					staleAfter: session.staleAfter,
 					notes: session.config.runbook,
+					...(session.backend === 'cluster' && {protection: session.config.protection}),
 					...(session.clientDead !== null &&
 						error === null && {clientDead: {reason: session.clientDead, release, at: clock.now()}}),
 					contexts,
@@ -147,6 +154,7 @@ export const runTui = async (
 				getTerminalSize(terminal),
 				clock.now(),
 			),
+			isMouseEnabled: !['0', 'off', 'false'].includes(environment['HELM_TRIAGE_MOUSE'] ?? ''),
 			flash: error === null ? null : {tone: 'wrong', text: error, at: clock.now()},
 		},
 		update: updateRoot,

@@ -158,6 +158,7 @@ const darkPalette: Palette = {
 	odd: {color: 'magenta'},
 	gone: {dimColor: true},
 	accent: {color: 'cyan', bold: true},
+	alert: {color: 'red', inverse: true},
 	removed: {color: 'red'},
 	added: {color: 'green'},
 	// Reverse video uses the terminal's own background color for the text, so it suits dark and light themes.

@@ -63,7 +63,7 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 			await press('sesame', 'Enter');
 			await waitFor(/web +pending-upgrade/v);
 			await press('Enter');
-			await waitFor('may still be running');
+			await waitFor('Is its Helm client still running?');
 			await press('K');
 			await waitFor('Is the Helm client that wrote revision 2');
 			await press('killed by the test', 'Enter');

@@ -57,7 +57,7 @@ describe.each([
 				name,
 			).toEqual([]);
 			expect(lines[0], name).toContain('DEMO');
-			expect(lines[0], name).toContain('helm 4.3.1');
+
 			// The last line is reserved for key hints.
 			expect(lines.at(-1), name).toMatch(/ (?:esc|\? help|q quit|ctrl-c)/v);
 			if (!name.startsWith('decision') || name === 'decision-healthy') {

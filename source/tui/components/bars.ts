@@ -1,4 +1,11 @@
-import {joinSafeText, repeatSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {
+	joinSafeText,
+	repeatSafeText,
+	safeLiteral,
+	safeText,
+	sliceSafeText,
+	type SafeText,
+} from '../../shared/safe-text.ts';
 import {getDisplayWidth, takeTrailingColumns} from '../../shared/text-layout.ts';
 import type {Tone} from '../state/model.ts';
 import type {Glyphs} from '../theme.ts';
@@ -6,6 +13,8 @@ import {gap, justifyLine, measurePieces, piece, type LineSpec, type TextPiece} f
 
 export type HeaderModel = {
 	readonly crumbs: readonly SafeText[];
+	readonly isProtected?: boolean;
+	readonly verdict?: {readonly text: SafeText; readonly tone: Tone} | null;
 	/** Follows the last breadcrumb, for example with the revision and status. */
 	readonly title: {readonly text: SafeText; readonly tone: Tone} | null;
 	readonly readOnly: SafeText | null;
@@ -66,21 +75,20 @@ const renderHeaderStatus = (
 	gap(1),
 ];
 
-/** On a narrow terminal, the breadcrumbs are shortened first and then the Helm version is hidden. */
+/** On a narrow terminal, the Helm version is hidden unless it is a warning, and then the breadcrumbs are shortened. */
 export const renderHeader = (model: HeaderModel, columns: number, glyphs: Glyphs): LineSpec => {
-	const title = model.title === null ? [] : [gap(3), piece(model.title.text, model.title.tone)];
 	const separator = gap(columns < 100 ? 2 : 3);
-	const fullStatus = renderHeaderStatus(model, separator, true);
-	const statusWithoutHelm = renderHeaderStatus(model, separator, false);
-	const candidates = [
-		...listBreadcrumbLayouts(model.crumbs).map(crumbs => ({crumbs, right: fullStatus})),
-		...listBreadcrumbLayouts(model.crumbs)
-			.slice(-2)
-			.map(crumbs => ({crumbs, right: statusWithoutHelm})),
-	];
-	const layouts = candidates.map(({crumbs, right}) => ({
-		left: [gap(1), ...renderBreadcrumbs(crumbs, glyphs), ...title],
-		right,
+	const title = [model.title, model.verdict].flatMap(part => (part ? [separator, piece(part.text, part.tone)] : []));
+	const badge = model.isProtected === true ? [piece(safeLiteral('PROD'), 'alert'), gap(1)] : [];
+	const candidates = listBreadcrumbLayouts(model.crumbs).flatMap((crumbs, index, all) =>
+		(model.helm.tone === 'quiet' || index >= all.length - 2 ? [true, false] : [true]).map(withHelm => ({
+			crumbs,
+			withHelm,
+		})),
+	);
+	const layouts = candidates.map(({crumbs, withHelm}) => ({
+		left: [gap(1), ...badge, ...renderBreadcrumbs(crumbs, glyphs), ...title],
+		right: renderHeaderStatus(model, separator, withHelm),
 	}));
 	const layout =
 		layouts.find(({left, right}) => measurePieces(left) + 2 + measurePieces(right) <= columns) ?? layouts.at(-1)!;
@@ -92,13 +100,10 @@ export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec 
 });
 
 /** A key and its short label in the hint bar. */
-type HintModel = {readonly key: SafeText; readonly label: SafeText};
+type HintModel = {readonly key: SafeText; readonly name?: string; readonly label: SafeText};
 
-const renderHint = ({key, label}: HintModel): TextPiece[] => [
-	piece(key, 'accent'),
-	piece(safeLiteral(' ')),
-	piece(label, 'quiet'),
-];
+const renderHint = ({key, name = key, label}: HintModel): TextPiece[] =>
+	[piece(key, 'accent'), piece(safeText` ${label}`, 'quiet')].map(part => ({...part, keys: [name]}));
 
 /** Pinned hints (help, back and quit) are always visible. The others are dropped from the end until the bar fits. */
 export const renderHintBar = (
@@ -122,10 +127,11 @@ export const renderHintBar = (
 
 type TabsModel = ReadonlyArray<{readonly digit: SafeText; readonly label: SafeText; readonly current: boolean}>;
 
-const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boolean): TextPiece[] => [
-	piece(digit, current ? 'accent' : 'quiet'),
-	...(current || withLabels ? [piece(safeLiteral(' ')), piece(label, current ? 'accent' : 'plain')] : []),
-];
+const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boolean): TextPiece[] =>
+	[
+		piece(digit, current ? 'accent' : 'quiet'),
+		...(current || withLabels ? [piece(safeText` ${label}`, current ? 'accent' : 'plain')] : []),
+	].map(part => ({...part, keys: [digit]}));
 
 /** On a narrow terminal, only the active tab keeps its label. */
 export const renderTabBar = (tabs: TabsModel, columns: number): LineSpec => {

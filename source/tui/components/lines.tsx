@@ -1,8 +1,9 @@
 import chalk from 'chalk';
-import {Box, Text, Transform} from 'ink';
-import {memo, type ReactElement} from 'react';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {Box, measureElement, Text, Transform, type DOMElement} from 'ink';
+import {createContext, memo, useContext, useLayoutEffect, useRef, type ReactElement} from 'react';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
+import type {Region} from '../keys/mouse.ts';
 import type {Tone} from '../state/model.ts';
 import {useGlyphs, usePalette, type Glyphs, type TextStyle} from '../theme.ts';
 import {
@@ -124,14 +125,29 @@ Line.displayName = 'Line';
 
 type LinesProperties = {readonly lines: readonly LineSpec[]; readonly columns: number; readonly height: number};
 
+/** Each mounted block of lines adds a function that locates it, so that a click can be traced to its line. */
+export const RegionsContext = createContext<Set<() => Region> | null>(null);
+
 /** Renders exactly `height` rows, truncating or padding as needed. */
-export const Lines = ({lines, columns, height}: LinesProperties): ReactElement => (
-	<Box flexDirection="column" height={height} width={columns} flexShrink={0}>
-		{lines.slice(0, height).map((spec, index) => (
-			<Line key={index} spec={spec} columns={columns} />
-		))}
-	</Box>
-);
+export const Lines = ({lines: allLines, columns, height}: LinesProperties): ReactElement => {
+	const lines = allLines.slice(0, Math.max(height, 0));
+	const box = useRef<DOMElement>(null);
+	const regions = useContext(RegionsContext);
+	useLayoutEffect(() => {
+		const locate = (): Region => ({...measureElement(box.current!), lines});
+		regions?.add(locate);
+		return () => {
+			regions?.delete(locate);
+		};
+	});
+	return (
+		<Box ref={box} flexDirection="column" height={height} width={columns} flexShrink={0}>
+			{lines.map((spec, index) => (
+				<Line key={index} spec={spec} columns={columns} />
+			))}
+		</Box>
+	);
+};
 
 /** Wraps and indents text. `hanging` is the indent of continuation lines. */
 export const renderParagraph = (
@@ -241,23 +257,4 @@ export const renderPinnedLayout = (
 			? [...middle, ...(spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : [])]
 			: clipToViewport(middle, focus, availableRows, omitted);
 	return [...top, ...visibleMiddle, ...bottom].slice(0, height);
-};
-
-/** Includes one space on each side. */
-export const dividerWidth = 3;
-
-/** The vertical line between two panes. It is a single `Text` because each element adds layout time. */
-export const PaneDivider = ({height}: {readonly height: number}): ReactElement => {
-	const {wall} = useGlyphs();
-	const palette = usePalette();
-	return (
-		<Box width={dividerWidth} height={height} flexShrink={0}>
-			<Text {...palette.quiet}>
-				{joinSafeText(
-					Array.from({length: height}, () => safeText` ${wall} `),
-					safeLiteral('\n'),
-				)}
-			</Text>
-		</Box>
-	);
 };

@@ -21,8 +21,8 @@ function allocateColumns({columns, rows}: Table, available: number, spacing: num
 	const widths = columns.map(({isOptional}, index) => (isOptional === true ? 0 : natural[index]!));
 	const getExcess = (sizes: readonly number[]): number =>
 		sum(sizes.map(size => (size === 0 ? 0 : size + spacing))) - spacing - available;
-	// Reserving the full comfortable width keeps optional columns from coming and going while the table scrolls.
-	let spare = -getExcess(widths.map((width, index) => columns[index]!.comfortable ?? width));
+	// A reserved width keeps optional columns from coming and going while the table scrolls.
+	let spare = -getExcess(widths.map((width, index) => columns[index]!.reserved ?? width));
 	for (const [index, {isOptional}] of columns.entries()) {
 		if (isOptional === true) {
 			spare -= natural[index]! + spacing;
@@ -52,7 +52,7 @@ export function renderTable(table: Table, columns: number, glyphs: Glyphs): [Lin
 	const iconWidth = table.rows.some(({glyph}) => glyph !== undefined) ? glyphs.statusWidth + 1 : 0;
 	const hasMarks = iconWidth === 0 || table.rows.some(({marked}) => marked === true);
 	const gutter = (hasMarks ? 2 : 1) + iconWidth;
-	const spacing = columns < 72 ? 1 : 2;
+	const spacing = columns < 10 * table.columns.length ? 1 : 2;
 	const widths = allocateColumns(table, columns - gutter - 1, spacing);
 	const renderCells = (cells: readonly TextPiece[]): TextPiece[] =>
 		cells

@@ -116,10 +116,10 @@ export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'b
 	open: ({title, bindings}) => ({kind: 'help', title, bindings, top: 0}),
 	update: updateHelp,
 	select: selectHelp,
-	bindings: [...navigationBindings, bind('back', {hint: true})],
+	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'q', '?']}],
 };
 
-const helpKeyColumnWidth = 25;
+const helpKeyColumnWidth = 20;
 
 export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): ReactElement => {
 	const title = justifyLine(

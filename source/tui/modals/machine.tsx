@@ -58,7 +58,7 @@ export const stateDiagramModal: Modal<DiagramModalState, DiagramModalModel, Pick
 	open: ({use}) => ({kind: 'machine', use, top: 0}),
 	update: updateDiagramModal,
 	select: selectDiagramModal,
-	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'm']}],
+	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'q', 'm']}],
 };
 
 export const StateDiagramView = ({model, columns, height}: ViewProperties<DiagramModalModel>): ReactElement => (

@@ -4,6 +4,8 @@ import {fitToWidth} from '../../shared/text-layout.ts';
 import {Lines, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
 import {gap, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
 import {bind, formatKeyName, type Binding} from '../keys/table.ts';
+import {allNamespaces, namespacePattern} from '../state/environment.ts';
+import type {Intent} from '../state/intent.ts';
 import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
@@ -62,6 +64,37 @@ const scoreCommand = (query: string, {label, verb}: Binding): number | null => {
 	return scores.length === 0 ? null : Math.min(...scores);
 };
 
+const switchPattern = /^(?:(?<namespace>ns|namespace)|ctx|context) +(?<name>\S+)$/u;
+
+/** Parses `ns NAME` and `ctx NAME`. */
+function parseSwitch(query: string): {readonly verb: 'namespace' | 'context'; readonly name: string} | null {
+	const {namespace, name} = switchPattern.exec(query.trim())?.groups ?? {};
+	return name === undefined ? null : {verb: namespace === undefined ? 'context' : 'namespace', name};
+}
+
+function findCommands({bindings, line: {text}}: PaletteState): readonly Binding[] {
+	const target = parseSwitch(text);
+	return target === null
+		? searchCommands(bindings, text)
+		: bindings
+				.filter(({verb}) => verb === target.verb)
+				.map(binding => ({
+					...binding,
+					label: `switch to ${target.verb} ${target.name}`,
+					unavailable:
+						target.verb === 'namespace' && !namespacePattern.test(target.name)
+							? 'that is not a valid namespace name'
+							: binding.unavailable,
+				}));
+}
+
+function toIntent({verb}: Binding, query: string): Intent {
+	const name = parseSwitch(query)?.name;
+	return name === undefined
+		? {kind: 'verb', verb}
+		: {kind: 'answer', question: verb, texts: [verb === 'namespace' && name === 'all' ? allNamespaces : name]};
+}
+
 /** Returns the matching commands, best first. An empty query returns all of them in their original order. */
 export const searchCommands = (bindings: readonly Binding[], query: string): readonly Binding[] =>
 	bindings
@@ -84,7 +117,7 @@ type PaletteModel = {
 };
 
 const selectPalette = (state: PaletteState, height: number): PaletteModel => {
-	const found = searchCommands(state.bindings, state.line.text);
+	const found = findCommands(state);
 	const {cursor, top} = clampListPosition(state.position, found.length, height - 1);
 	return {
 		kind: 'palette',
@@ -113,7 +146,7 @@ const updatePalette = (state: PaletteState, event: ModalEvent, height: number): 
 		return setPaletteQuery(state, applyEditEvent(state.line, event));
 	}
 
-	const found = searchCommands(state.bindings, state.line.text);
+	const found = findCommands(state);
 	switch (event.verb) {
 		case 'back': {
 			return closeModal(state);
@@ -126,7 +159,7 @@ const updatePalette = (state: PaletteState, event: ModalEvent, height: number): 
 			}
 
 			return selected.unavailable === null
-				? closeModal(state, {kind: 'verb', verb: selected.verb})
+				? closeModal(state, toIntent(selected, state.line.text))
 				: keepModalOpen(state, {kind: 'flash', tone: 'said', text: `Unavailable: ${selected.unavailable}`});
 		}
 

@@ -2,11 +2,8 @@ import {bind, type Binding} from '../keys/table.ts';
 import {replaceChoices, type Choice} from '../modals/picker.tsx';
 import type {ModalState} from '../modals/registry.ts';
 import type {EffectReport} from '../state/effect.ts';
-import type {UiSettings} from '../state/environment.ts';
+import {allNamespaces, namespacePattern, type UiSettings} from '../state/environment.ts';
 import type {Intent} from '../state/intent.ts';
-
-/** Not a valid namespace name. */
-export const allNamespaces = '*';
 
 const note = 'Type to filter. Switching closes open releases and discards their plans.';
 
@@ -24,7 +21,7 @@ export const openNamespacePicker = ({location}: UiSettings, known: readonly stri
 	id: 'namespace',
 	choices: toNamespaceChoices([location.namespace, ...known]),
 	current: location.allNamespaces ? allNamespaces : location.namespace,
-	unlisted: /^[\da-z](?:[\d\-a-z]{0,61}[\da-z])?$/u,
+	unlisted: namespacePattern,
 	note,
 });
 
@@ -58,5 +55,5 @@ export function bindPickers({contexts}: UiSettings, busyReason: string | null): 
 			: contexts.ok
 				? null
 				: contexts.problem.message.replace(/\.$/u, '');
-	return [bind('namespace', {unavailable: busyReason}), bind('context', {unavailable: busyReason ?? contextReason})];
+	return [bind('namespace'), bind('context', {unavailable: busyReason ?? contextReason})];
 }

@@ -1,3 +1,4 @@
+import {isProtectedTarget} from '../../config/protected.ts';
 import {formatPercent} from '../../shared/format.ts';
 import {formatShortDuration} from '../../shared/time.ts';
 import {formatKeyName, type Binding} from '../keys/table.ts';
@@ -10,19 +11,24 @@ import type {LoadState} from '../state/loading.ts';
 import {withTone, type Tone, type TonedText} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
 import {
+	findActionLayer,
 	getActiveBindings,
 	getBodyHeight,
+	getCurrentRelease,
 	getFooterHeight,
 	getScreenContext,
 	getTopModal,
 	getTopScreen,
 	isOffline,
+	isWriting,
 	type RootState,
 } from './state.ts';
 
 type RawHeaderModel = {
 	readonly crumbs: readonly string[];
+	readonly isProtected: boolean;
 	readonly title: TonedText | null;
+	readonly verdict: TonedText | null;
 	readonly readOnly: string | null;
 	readonly helm: TonedText;
 	readonly mark: TonedText | null;
@@ -49,7 +55,7 @@ const formatLoadProgress = ({progress}: LoadState<unknown>): string =>
 	progress === null
 		? 'loading …'
 		: progress.total === null
-			? `${progress.what} ${progress.done}`
+			? `${progress.what} ${progress.done === 0 ? '…' : progress.done}`
 			: `loading ${formatPercent(progress.done, progress.total)}`;
 
 const formatLoadStatus = (loading: LoadState<unknown>, now: number): TonedText | null => {
@@ -107,10 +113,16 @@ const selectHelmVersion = ({helm: {found, problem}, environment}: RootState): To
 
 const selectHeader = (state: RootState): RawHeaderModel => {
 	const {state: screen} = getTopScreen(state);
-	const {crumbs, title = null, loading} = getScreen(screen.kind).header(screen, state.environment);
+	const {crumbs, title = null, verdict = null, loading} = getScreen(screen.kind).header(screen, state.environment);
+	const {protection, location} = state.environment;
+	const namespace =
+		(screen.kind === 'releases' ? null : getCurrentRelease(state)?.namespace) ??
+		(location.allNamespaces ? '' : location.namespace);
 	return {
 		crumbs: [...getContextBreadcrumbs(state), ...crumbs],
+		isProtected: protection !== undefined && isProtectedTarget(protection, {context: location.context, namespace}),
 		title,
+		verdict,
 		readOnly: state.environment.readOnly ? 'read-only' : null,
 		helm: selectHelmVersion(state),
 		mark: selectBackendBadge(state),
@@ -118,7 +130,8 @@ const selectHeader = (state: RootState): RawHeaderModel => {
 	};
 };
 
-type RawHintModel = {readonly key: string; readonly label: string};
+/** `key` is the label of the key whose name is `name`. */
+type RawHintModel = {readonly key: string; readonly name: string; readonly label: string};
 
 /** The data for one frame, before redaction and truncation. */
 export type FrameModel =
@@ -143,12 +156,26 @@ const selectStatusMessage = (state: RootState): TonedText | null => {
 		return withTone(state.flash.text, flashTones[state.flash.tone]);
 	}
 
-	return state.screens.length > 1 && isOffline(state)
-		? withTone('Reconnecting. This is the last known state; current health is unknown.', 'attention')
-		: null;
+	if (state.screens.length > 1 && isOffline(state)) {
+		return withTone('Reconnecting. This is the last known state; current health is unknown.', 'attention');
+	}
+
+	const action = findActionLayer(state);
+	if (action === undefined || action === getTopScreen(state)) {
+		return null;
+	}
+
+	const status =
+		getScreen(action.state.kind).backgroundStatus?.(action.state, state.now) ??
+		withTone(isWriting(state) ? 'An action is running' : 'The action has ended', 'progress');
+	return withTone(`${status.text} · ctrl-o shows it`, status.tone);
 };
 
-const toHintModel = ({keys, hint}: Binding): RawHintModel => ({key: formatKeyName(keys[0] ?? ''), label: hint ?? ''});
+const toHintModel = ({keys, hint}: Binding): RawHintModel => ({
+	key: formatKeyName(keys[0] ?? ''),
+	name: keys[0] ?? '',
+	label: hint ?? '',
+});
 
 /** These hints stay visible at any terminal width. */
 const pinnedHintCommands = new Set(['help', 'quit', 'back']);

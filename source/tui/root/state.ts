@@ -2,6 +2,7 @@ import type {Keystroke} from '../keys/keystroke.ts';
 import {bind, type Binding} from '../keys/table.ts';
 import {getModal, type ModalState} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
+import {getSelectedRow} from '../screens/releases/rows.ts';
 import {getWatchStatus} from '../screens/releases/state.ts';
 import type {EffectEvent, EffectMode, EffectName, ReleaseName} from '../state/effect.ts';
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
@@ -9,7 +10,7 @@ import type {FlashTone} from '../state/intent.ts';
 import {bindPickers} from './pickers.ts';
 
 /** A screen on the navigation stack. Effect events are routed to it by `id`. */
-type ScreenLayer = {readonly id: string; readonly state: ScreenState};
+export type ScreenLayer = {readonly id: string; readonly state: ScreenState};
 
 /** A temporary status message. Errors stay visible until a key is pressed. */
 type FlashMessage = {readonly tone: FlashTone; readonly text: string; readonly at: number};
@@ -25,6 +26,9 @@ type RunningEffect = {
 export type RootState = {
 	readonly screens: readonly [ScreenLayer, ...ScreenLayer[]];
 	readonly modals: readonly ModalState[];
+	/** Screens that the user left while their action ran. They stay until the user returns to them. */
+	readonly background: readonly ScreenLayer[];
+	readonly isMouseEnabled: boolean;
 	/** The counter used for the next screen id. */
 	readonly serial: number;
 	readonly environment: UiSettings;
@@ -43,6 +47,8 @@ export type RootState = {
 export const createRootState = (environment: UiSettings, size: TerminalSize, now: number): RootState => ({
 	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, environment)}],
 	modals: [],
+	background: [],
+	isMouseEnabled: true,
 	serial: 1,
 	environment,
 	size,
@@ -89,28 +95,42 @@ export const isOffline = ({screens: [{state: list}]}: RootState): boolean =>
 /** Whether an action is currently changing the cluster. */
 export const isWriting = ({running}: RootState): boolean => running.some(({mode}) => mode === 'exclusive');
 
-const getQuitDisabledReason = (state: RootState): string => {
-	const {state: screen} = getTopScreen(state);
-	return getScreen(screen.kind).busyReason?.(screen) ?? 'an action is running';
-};
+export const listLayers = ({screens, background}: RootState): readonly ScreenLayer[] => [...screens, ...background];
 
-const getGlobalBindings = (state: RootState): readonly Binding[] => [
-	bind('palette', {hint: state.screens.length === 1}),
-	bind('help', {hint: true}),
-	bind('rules', {unavailable: isWriting(state) ? getQuitDisabledReason(state) : null}),
-	...bindPickers(state.environment, isWriting(state) ? getQuitDisabledReason(state) : null),
-	bind('redraw'),
-	bind('suspend'),
-	bind('stop', {label: state.running.length === 0 ? 'quit' : 'cancel loading; press again to quit'}),
-	bind('quit', {
-		hint: state.screens.length === 1,
-		unavailable: isWriting(state)
-			? getQuitDisabledReason(state)
-			: state.screens.length === 1
-				? null
-				: 'press Escape to return to the release list, then quit',
-	}),
-];
+export const getBusyReason = ({state}: ScreenLayer): string | null => getScreen(state.kind).busyReason?.(state) ?? null;
+
+/** The screen of the running action, or else the last one that was left running. */
+export const findActionLayer = (state: RootState): ScreenLayer | undefined =>
+	listLayers(state).find(({id}) => state.running.some(({owner, mode}) => owner === id && mode === 'exclusive')) ??
+	state.background.at(-1);
+
+/** The release that the top screen is about. */
+export function getCurrentRelease(state: RootState): ReleaseName | null {
+	const {state: screen} = getTopScreen(state);
+	const release = screen.kind === 'releases' ? getSelectedRow(screen) : 'release' in screen ? screen.release : null;
+	return release && {namespace: release.namespace, name: release.name};
+}
+
+function getGlobalBindings(state: RootState): readonly Binding[] {
+	const isList = state.screens.length === 1;
+	const action = findActionLayer(state);
+	const busyReason =
+		action !== undefined && isWriting(state) ? (getBusyReason(action) ?? 'an action is running') : null;
+	const top = getTopScreen(state);
+	return [
+		bind('input'),
+		bind('palette', {hint: isList}),
+		bind('help', {hint: true}),
+		bind('rules'),
+		...bindPickers(state.environment, busyReason),
+		...(action === undefined || action === top ? [] : [bind('resume')]),
+		bind('mouse', {label: state.isMouseEnabled ? 'turn the mouse off, to select text' : 'turn the mouse on'}),
+		bind('redraw'),
+		bind('suspend'),
+		bind('stop', {label: state.running.length === 0 ? 'quit' : 'cancel loading; press again to quit'}),
+		{...bind('quit', {hint: isList, unavailable: busyReason}), ...(!isList && {keys: []})},
+	];
+}
 
 const disableIfReadOnly = (binding: Binding, isReadOnly: boolean): Binding =>
 	isReadOnly && binding.danger && binding.unavailable === null
@@ -126,7 +146,17 @@ const disableIfOffline = (binding: Binding, {backend}: RootState['environment'])
 export const getActiveBindings = (state: RootState): readonly Binding[] => {
 	const modal = getTopModal(state);
 	const {state: screen} = getTopScreen(state);
-	const localBindings = modal === null ? getScreen(screen.kind).bindings(screen) : getModal(modal.kind).bindings;
+	// Above the release list, q goes back instead of quitting.
+	const localBindings =
+		modal === null
+			? getScreen(screen.kind)
+					.bindings(screen)
+					.map(binding =>
+						binding.verb === 'back' && state.screens.length > 1
+							? {...binding, keys: [...binding.keys, 'q']}
+							: binding,
+					)
+			: getModal(modal.kind).bindings;
 	// A modal may accept text input, so only non-printing global keys stay active.
 	const globalBindings =
 		modal === null
@@ -145,6 +175,8 @@ export type InitialRelease = ReleaseName & {
 	readonly revision: number | null;
 	/** Explains why this release was opened for the name of a pod or another resource. */
 	readonly notice?: string;
+	/** The release was named by its Secret. */
+	readonly isRecord?: boolean;
 };
 
 /** An event dispatched to the UI store. `now` is the local time in milliseconds since the epoch. */

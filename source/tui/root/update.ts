@@ -3,21 +3,28 @@ import type {Keystroke} from '../keys/keystroke.ts';
 import {findBinding, type KeyCommand} from '../keys/table.ts';
 import {explainUnboundKey} from '../keys/unbound.ts';
 import {getModal, isModal} from '../modals/registry.ts';
+import {inputQuestion} from '../screens/input/model.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import {writeEffects, type EffectEvent, type RuntimeCommand} from '../state/effect.ts';
+import {allNamespaces} from '../state/environment.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
-import {addListedNamespaces, allNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
+import {addListedNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
 import {
+	findActionLayer,
 	getActiveBindings,
 	getBodyHeight,
+	getBusyReason,
+	getCurrentRelease,
 	getScreenContext,
 	getTopModal,
 	getTopScreen,
 	isOffline,
 	isWriting,
+	listLayers,
 	type InitialRelease,
 	type RootState,
+	type ScreenLayer,
 	type UiMessage,
 } from './state.ts';
 
@@ -86,8 +93,9 @@ const trackRunningEffects = (state: RootState, owner: string, {use, key, report}
 };
 
 const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootState => {
-	const [first, ...rest] = state.screens.map(layer => (layer.id === id ? {id, state: screen} : layer));
-	return {...state, screens: [first!, ...rest]};
+	const replace = (layer: ScreenLayer): ScreenLayer => (layer.id === id ? {id, state: screen} : layer);
+	const [first, ...rest] = state.screens.map(layer => replace(layer));
+	return {...state, screens: [first!, ...rest], background: state.background.map(layer => replace(layer))};
 };
 
 /** Stores a screen's new state, schedules its effects and handles its intents. */
@@ -99,12 +107,16 @@ const applyScreenUpdate = (
 	const updatedState = replaceScreen(state, id, screen);
 	const commands = effects.map((effect): RuntimeCommand => ({kind: 'run', effect: {...effect, owner: id}}));
 	// A screen that finishes loading in the background must not cover the one in use.
-	const allowed = intents.filter(({kind}) => id === getTopScreen(state).id || !kind.startsWith('open-'));
-	return chainUpdates(toUpdate(updatedState, commands), allowed, handleIntent);
+	const allowed = intents.filter(
+		({kind}) => id === getTopScreen(state).id || ['flash', 'stop', 'updated', 'changed'].includes(kind),
+	);
+	return chainUpdates(toUpdate(updatedState, commands), allowed, (updated, intent) =>
+		handleIntent(updated, intent, id),
+	);
 };
 
 const sendToScreen = (state: RootState, id: string, event: ScreenEvent): RootUpdate => {
-	const layer = state.screens.find(candidate => candidate.id === id);
+	const layer = listLayers(state).find(candidate => candidate.id === id);
 	return layer === undefined
 		? toUpdate(state)
 		: applyScreenUpdate(state, id, getScreen(layer.state.kind).update(layer.state, event, getScreenContext(state)));
@@ -122,17 +134,34 @@ const pushScreen = (state: RootState, screen: ScreenState): RootUpdate => {
 	);
 };
 
-const popScreen = (state: RootState): RootUpdate => {
-	const [first, ...rest] = state.screens;
-	const closedScreen = rest.at(-1);
-	return closedScreen === undefined
-		? toUpdate(state)
-		: chainUpdate(
-				toUpdate({...state, screens: [first, ...rest.slice(0, -1)], modals: []}, [
-					{kind: 'stop', owner: closedScreen.id, key: null, writes: false},
-				]),
-				updated => sendToTopScreen(updated, {kind: 'resized'}),
-			);
+/** Makes `screens` the stack. Of the screens that leave it, one that is running an action continues in the background. */
+const setScreens = (
+	state: RootState,
+	screens: readonly ScreenLayer[],
+	kind: 'resized' | 'opened' = 'resized',
+): RootUpdate => {
+	const closed = state.screens.filter(layer => !screens.includes(layer));
+	const busy = closed.filter(layer => getBusyReason(layer) !== null);
+	const background = [...state.background.filter(layer => !screens.includes(layer)), ...busy];
+	return chainUpdate(
+		toUpdate(
+			{...state, screens: [screens[0]!, ...screens.slice(1)], background, modals: []},
+			closed
+				.filter(layer => !busy.includes(layer))
+				.map(({id}) => ({kind: 'stop', owner: id, key: null, writes: false})),
+		),
+		updated => sendToTopScreen(updated, {kind}),
+	);
+};
+
+const showAction = (state: RootState): RootUpdate => {
+	const layer = findActionLayer(state);
+	if (layer === undefined || layer === getTopScreen(state)) {
+		return toUpdate(state);
+	}
+
+	const index = state.screens.indexOf(layer);
+	return setScreens(state, index === -1 ? [...state.screens, layer] : state.screens.slice(0, index + 1));
 };
 
 /** Replaces every screen with a new release list, which discards open plans and marked releases. */
@@ -144,17 +173,20 @@ const switchNamespace = (state: RootState, choice: string): RootUpdate => {
 		location: {...location, allNamespaces: isAll, namespace: isAll ? location.namespace : choice},
 	};
 	const list = {id: `screen-${state.serial}`, state: openScreen({kind: 'open-releases'}, environment)};
-	return chainUpdate(
-		toUpdate(
-			{...state, environment, screens: [list], modals: [], serial: state.serial + 1},
-			state.screens.map(({id}) => ({kind: 'stop', owner: id, key: null, writes: false})),
-		),
-		updated => sendToTopScreen(updated, {kind: 'opened'}),
-	);
+	return setScreens({...state, environment, serial: state.serial + 1}, [list], 'opened');
 };
+
+const openInput = (state: RootState, text: string): RootUpdate =>
+	text.trim() === ''
+		? toUpdate(state)
+		: handleIntent(state, {kind: 'open-input', text, release: getCurrentRelease(state)});
 
 const handleAnswer = (state: RootState, answer: Extract<Intent, {kind: 'answer'}>): RootUpdate => {
 	const [choice = ''] = answer.texts;
+	if (answer.question === inputQuestion.id) {
+		return openInput(state, choice);
+	}
+
 	if (answer.question === 'context') {
 		return choice === state.environment.location.context
 			? toUpdate(state)
@@ -164,10 +196,10 @@ const handleAnswer = (state: RootState, answer: Extract<Intent, {kind: 'answer'}
 	return answer.question === 'namespace' ? switchNamespace(state, choice) : sendToTopScreen(state, answer);
 };
 
-const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
+const handleIntent = (state: RootState, intent: Intent, sender = getTopScreen(state).id): RootUpdate => {
 	switch (intent.kind) {
 		case 'back': {
-			return popScreen(state);
+			return state.screens.length === 1 ? toUpdate(state) : setScreens(state, state.screens.slice(0, -1));
 		}
 
 		case 'flash': {
@@ -181,7 +213,7 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'stop': {
-			return toUpdate(state, [{kind: 'stop', owner: getTopScreen(state).id, key: intent.key, writes: true}]);
+			return toUpdate(state, [{kind: 'stop', owner: sender, key: intent.key, writes: true}]);
 		}
 
 		case 'answer': {
@@ -197,7 +229,7 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'updated': {
-			return chainUpdates(toUpdate(state), state.screens, (updated, {id, state: screen}) => {
+			return chainUpdates(toUpdate(state), listLayers(state), (updated, {id, state: screen}) => {
 				const watched = getScreen(screen.kind).watches?.(screen);
 				const release = intent.releases.find(
 					({namespace, name}) => name === watched?.name && namespace === watched.namespace,
@@ -209,8 +241,10 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'changed': {
-			return chainUpdates(toUpdate(state), state.screens.slice(0, -1), (updated, {id}) =>
-				sendToScreen(updated, id, {kind: 'changed', release: intent.release}),
+			return chainUpdates(
+				toUpdate(state),
+				state.screens.filter(({id}) => id !== sender),
+				(updated, {id}) => sendToScreen(updated, id, {kind: 'changed', release: intent.release}),
 			);
 		}
 
@@ -225,7 +259,9 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 const stopOrQuit = (state: RootState): RootUpdate => {
 	if (isWriting(state)) {
 		// Do not open a second prompt while one is already open.
-		return getTopModal(state) === null ? sendToTopScreen(state, {kind: 'verb', verb: 'stop'}) : toUpdate(state);
+		return getTopModal(state) === null || findActionLayer(state) !== getTopScreen(state)
+			? chainUpdate(showAction(state), updated => sendToTopScreen(updated, {kind: 'verb', verb: 'stop'}))
+			: toUpdate(state);
 	}
 
 	return state.running.length === 0
@@ -252,6 +288,19 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 				binding => binding.group !== 'move' && binding.verb !== 'palette',
 			);
 			return handleIntent(state, {kind: 'palette', bindings: commands});
+		}
+
+		case 'input': {
+			return handleIntent(state, {kind: 'ask', question: inputQuestion});
+		}
+
+		case 'resume': {
+			return showAction(state);
+		}
+
+		case 'mouse': {
+			const text = state.isMouseEnabled ? 'Mouse off: the terminal selects text.' : 'Mouse on.';
+			return toUpdate(showFlash({...state, isMouseEnabled: !state.isMouseEnabled}, 'said', text));
 		}
 
 		case 'rules': {
@@ -349,14 +398,14 @@ const incompleteReadRetryMs = 30_000;
 /** A watch reports only changes, so nothing else would repeat a read that was throttled or denied. */
 const retryFailedReads = (state: RootState): RootUpdate => {
 	const top = getTopScreen(state);
-	const {header, isIncomplete} = getScreen(top.state.kind);
+	const {header, needsRefresh} = getScreen(top.state.kind);
 	const {busy = false, problem = null} = header(top.state, state.environment).loading ?? {};
 	const waitedMs = state.now - state.settledAt;
 	const isDue =
 		problem !== null && getErrorExitCode(problem) === exitCodesByError.unreachable
 			? waitedMs >= failedReadRetryMs
 			: waitedMs >= incompleteReadRetryMs &&
-				(problem?.code === 'forbidden' || isIncomplete?.(top.state) === true);
+				(problem?.code === 'forbidden' || needsRefresh?.(top.state) === true);
 	return isDue && !busy && state.environment.backend === 'cluster' ? reloadScreen(state, top) : toUpdate(state);
 };
 
@@ -370,13 +419,17 @@ const handleEffectEvent = (previousState: RootState, now: number, owner: string,
 		return toUpdate({...state, modals: state.modals.map(modal => addListedNamespaces(modal, event.report))});
 	}
 
-	const updated = sendToScreen(state, owner, {kind: 'effect', event});
+	// The list shows the diagnosis of an open release too.
+	const receivers = event.use === 'triage-release' ? [state.screens[0].id, owner] : [owner];
+	const updated = chainUpdates(toUpdate(state), receivers, (current, id) =>
+		sendToScreen(current, id, {kind: 'effect', event}),
+	);
 	if (isOffline(previousState) && !isOffline(updated.state)) {
 		return chainUpdates(updated, updated.state.screens, reloadScreen);
 	}
 
-	const findOwnerState = ({screens}: RootState): ScreenState | undefined =>
-		screens.find(({id}) => id === owner)?.state;
+	const findOwnerState = (root: RootState): ScreenState | undefined =>
+		listLayers(root).find(({id}) => id === owner)?.state;
 	// Skip the re-render if a progress event changed nothing.
 	const isUnchanged =
 		event.report.kind === 'step' &&
@@ -396,12 +449,15 @@ const start = (state: RootState): RootUpdate =>
 		updated => sendToTopScreen(updated, {kind: 'opened'}),
 	);
 
-const openInitialRelease = (state: RootState, {namespace, name, revision, notice}: InitialRelease): RootUpdate =>
+const openInitialRelease = (
+	state: RootState,
+	{namespace, name, revision, notice, isRecord}: InitialRelease,
+): RootUpdate =>
 	handleIntent(notice === undefined ? state : showFlash(state, 'said', notice), {
 		kind: 'open-release',
 		release: {namespace, name},
 		row: null,
-		tab: revision === null ? 'decision' : 'history',
+		tab: isRecord === true ? 'record' : revision === null ? 'decision' : 'history',
 		revision,
 	});
 
@@ -422,8 +478,9 @@ export const updateRoot = (previousState: RootState, message: UiMessage): RootUp
 		}
 
 		case 'paste': {
-			return getTopModal(state) === null
-				? toUpdate(showFlash(state, 'said', 'Paste ignored: no text input is open.'))
+			const modal = getTopModal(state);
+			return modal === null || (modal.kind === 'ask' && modal.question.id === inputQuestion.id)
+				? openInput({...state, flash: null}, message.text)
 				: sendToModal(state, {kind: 'paste', text: message.text});
 		}
 

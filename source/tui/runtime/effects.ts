@@ -25,14 +25,15 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
-import {triageRelease} from '../../triage/pipeline.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
 import type {DiffText, EffectSignatures, ReleaseName, ResourceYaml} from '../state/effect.ts';
+import {inspectInput} from './input.ts';
 import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
 import {readRecordPart, saveRecordPart} from './record.ts';
 import type {EffectHandlers} from './runner.ts';
+import {summarizeListedRelease} from './summarize.ts';
 
 /**
  * Diffs two revisions and formats the result. Values are redacted here because the screen does not know their field
@@ -144,9 +145,6 @@ async function* loadRepairOptions(
 	return result.ok ? ok(result.value.offers) : result;
 }
 
-/** How long the cursor must stay on a release before its preview is loaded. */
-const previewDebounceMs = 150;
-
 /** Enough to load one screen of releases in two batches. */
 const maxConcurrentRecordReads = 16;
 
@@ -179,23 +177,15 @@ const defaultLockWatchSeconds = 20;
 /** Diagnoses a release. If it is pending, yields a preliminary diagnosis and then watches for Helm client activity. */
 async function* loadReleaseTriage(
 	session: Session,
-	{namespace, name, clientDead, settle}: EffectSignatures['triage-release']['input'],
+	{namespace, name, clientDead, log = null}: EffectSignatures['triage-release']['input'],
 	signal: AbortSignal,
 ): AsyncTask<EffectSignatures['triage-release']['value']> {
-	if (settle) {
-		await session.clock.sleep(previewDebounceMs, signal);
-	}
-
-	const query = {namespace, name, live: !settle};
-	const triageSession = {...session, clientDead};
-	return yield* settle
-		? triageRelease(triageSession, query, signal)
-		: triageAndWatchLock(
-				triageSession,
-				{...query, watchFor: session.watchFor ?? defaultLockWatchSeconds},
-				signal,
-				diagnoseRelease,
-			);
+	return yield* triageAndWatchLock(
+		{...session, clientDead},
+		{namespace, name, live: true, log, watchFor: session.watchFor ?? defaultLockWatchSeconds},
+		signal,
+		diagnoseRelease,
+	);
 }
 
 /**
@@ -205,11 +195,13 @@ async function* loadReleaseTriage(
 export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	...createListEffects(session),
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
+	'summarize-release': (input, signal) => summarizeListedRelease(session, input, signal),
 	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
 	'read-part': (input, signal) => readRecordPart(session, input, signal),
 	'save-part': (input, signal) => saveRecordPart(session, input, signal),
 	'read-resources': (input, signal) => readResourceTree(session, input, signal),
 	'format-yaml': live => formatLiveYaml(session, live),
+	'inspect-input': (input, signal) => inspectInput(session, input, signal),
 	'annotate-values': (input, signal) => annotateValues(session, input, signal),
 	'read-drift': (input, signal) => loadDriftText(session, input, signal),
 	'read-object': (input, signal) => loadResourceYaml(session, input, signal),

@@ -13,9 +13,9 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {buildMetadataLines} from '../screens/release/record/metadata.ts';
-import type {RecordPart, RecordRequest, RecordText} from '../screens/release/record/state.ts';
 import type {EffectSignatures} from '../state/effect.ts';
 import {withTone, type TonedText} from '../state/model.ts';
+import type {RecordPart, RecordRequest, RecordText} from '../state/record.ts';
 import {diffLineTones} from '../state/text-pane.ts';
 
 const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string =>

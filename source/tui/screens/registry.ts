@@ -10,11 +10,14 @@ import {ChangesView} from './changes/view.ts';
 import {diffScreen} from './diff/model.ts';
 import {eventsScreen} from './events/model.ts';
 import {groupScreen} from './group/model.ts';
+import {inputScreen} from './input/model.ts';
 import {logsScreen} from './logs/model.ts';
 import {resourceScreen} from './object/model.ts';
+import {pastedScreen} from './pasted/model.ts';
 import {planScreen} from './plan/model.ts';
 import {PlanView} from './plan/view.tsx';
 import {releaseScreen} from './release/model.ts';
+import {RecordView} from './release/record/view.tsx';
 import {ReleaseView} from './release/view.tsx';
 import {releasesScreen} from './releases/model.ts';
 import {ReleasesView} from './releases/view.tsx';
@@ -32,9 +35,11 @@ const screens = {
 	diff: {...diffScreen, view: TextScreenView},
 	events: {...eventsScreen, view: TextScreenView},
 	group: {...groupScreen, view: PlanView},
+	input: {...inputScreen, view: TextScreenView},
 	logs: {...logsScreen, view: TextScreenView},
 	object: {...resourceScreen, view: TextScreenView},
 	page: {...runbookScreen, view: RunbookView},
+	pasted: {...pastedScreen, view: RecordView},
 	plan: {...planScreen, view: PlanView},
 	release: {...releaseScreen, view: ReleaseView},
 	releases: {...releasesScreen, view: ReleasesView},

@@ -23,9 +23,11 @@ import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
-import type {Triage} from '../../triage/types.ts';
+import type {LogFacts, Triage} from '../../triage/types.ts';
 import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
-import type {RecordRequest, RecordText} from '../screens/release/record/state.ts';
+import type {Diagnosis} from './diagnosis.ts';
+import type {TonedText} from './model.ts';
+import type {RecordRequest, RecordText} from './record.ts';
 
 export type ReleaseName = {readonly namespace: string | null; readonly name: string};
 
@@ -52,9 +54,14 @@ export type EffectSignatures = {
 	'watch-health': {readonly input: WatchHealthInput; readonly value: HealthUpdate};
 	/** Decodes the latest record of each row and rebuilds the rows. */
 	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]}; readonly value: readonly ReleaseRow[]};
-	/** `settle` debounces the request, so that scrolling past a release makes no API calls. */
+	/** Waits for `delayMs` before it makes a request. */
+	'summarize-release': {readonly input: ReleaseName & {readonly delayMs: number}; readonly value: Diagnosis};
 	'triage-release': {
-		readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean};
+		readonly input: ReleaseName & {
+			readonly clientDead: string | null;
+
+			readonly log?: LogFacts | null;
+		};
 		readonly value: LoadedRelease;
 	};
 	'read-part': {readonly input: RecordRequest; readonly value: RecordText};
@@ -69,6 +76,7 @@ export type EffectSignatures = {
 		readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean};
 		readonly value: DriftText;
 	};
+	'inspect-input': {readonly input: UserInput; readonly value: InspectedInput};
 	'annotate-values': {readonly input: AnnotationRequest; readonly value: ValuesAnnotations};
 	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
@@ -130,7 +138,7 @@ export type EffectSignatures = {
 
 export type EffectName = keyof EffectSignatures;
 
-/** Effects that change the cluster. Only one runs at a time, and the user cannot leave the screen meanwhile. */
+/** Effects that change the cluster. Only one runs at a time. */
 export const writeEffects: ReadonlySet<EffectName> = new Set(['execute', 'execute-group']);
 
 /**
@@ -177,3 +185,16 @@ export type RuntimeCommand =
 	| {readonly kind: 'redraw'}
 	| {readonly kind: 'suspend'}
 	| {readonly kind: 'quit'};
+/** What the user's input turned out to be. `releases` are those that it may be about. */
+export type InspectedInput =
+	| {readonly kind: 'name'; readonly releases: readonly ReleaseName[]; readonly revision: number | null}
+	| {readonly kind: 'records'; readonly histories: readonly History[]; readonly warnings: readonly string[]}
+	| {
+			readonly kind: 'log';
+			readonly log: LogFacts;
+			readonly lines: readonly TonedText[];
+			readonly releases: readonly ReleaseName[];
+	  };
+
+/** `release` is the one that the user was looking at. */
+export type UserInput = {readonly text: string; readonly release: ReleaseName | null};

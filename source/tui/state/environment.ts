@@ -1,3 +1,4 @@
+import type {ProtectionConfig} from '../../config/protected.ts';
 import type {TeamNotes} from '../../config/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {LockClock} from '../../release/history/timeout.ts';
@@ -60,6 +61,8 @@ export type UiSettings = {
 	readonly staleAfter: number;
 	/** The team's notes on runbook rules. */
 	readonly notes: TeamNotes;
+	/** Which contexts and namespaces the header marks as production. Absent without a cluster. */
+	readonly protection?: ProtectionConfig;
 	/** The `--client-dead` reason, the release named on the command line and the local start time. */
 	readonly clientDead?: {readonly reason: string; readonly release: ReleaseName | null; readonly at: number};
 	/** The contexts to switch to, or why that is not possible. Absent without a cluster. */
@@ -75,3 +78,7 @@ export type ScreenContext = UiSettings & {
 	readonly now: number;
 	readonly helm: HelmState;
 };
+/** Not a valid namespace name. */
+export const allNamespaces = '*';
+
+export const namespacePattern = /^[\da-z](?:[\da-z-]{0,61}[\da-z])?$/u;

@@ -30,7 +30,7 @@ export type Intent =
 export const copyToClipboard = (text: string): Intent => ({
 	kind: 'copy',
 	text,
-	notice: `Sent to the terminal's clipboard: ${text}`,
+	notice: `Sent to the clipboard: ${text}`,
 });
 
 /**

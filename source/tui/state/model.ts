@@ -10,6 +10,7 @@ export type Tone =
 	| 'odd'
 	| 'gone'
 	| 'accent'
+	| 'alert'
 	| 'removed'
 	| 'added'
 	| 'removedWord'
@@ -36,7 +37,7 @@ export const withGlyphTone = (glyph: Glyph | null): {readonly glyph: Glyph | nul
 });
 
 export const tonesByStatus: Readonly<Record<string, Tone>> = {
-	deployed: 'fine',
+	deployed: 'plain',
 	failed: 'bad',
 	'pending-install': 'bad',
 	'pending-upgrade': 'bad',

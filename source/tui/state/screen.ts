@@ -76,6 +76,8 @@ type ScreenHeader = {
 	/** Breadcrumbs after the kube context. */
 	readonly crumbs: readonly string[];
 	readonly title?: TonedText | null;
+	/** Whether the release works. */
+	readonly verdict?: TonedText | null;
 	/** The request whose progress or age the header shows. */
 	readonly loading?: LoadState<unknown>;
 };
@@ -93,10 +95,12 @@ export type Screen<State, Model, Input> = {
 	readonly tabs?: (state: State) => readonly TabLabel[];
 	/** The screen receives `changed` whenever a watch sees this release change. */
 	readonly watches?: (state: State) => ReleaseName;
-	/** Whether some reads behind the loaded data failed. A screen that `watches` is then reloaded now and then. */
-	readonly isIncomplete?: (state: State) => boolean;
+	/** Whether the loaded data is incomplete or ages quickly. A screen that `watches` is then reloaded now and then. */
+	readonly needsRefresh?: (state: State) => boolean;
 	/** Explains why the user cannot quit while this screen is writing to the cluster. */
 	readonly busyReason?: (state: State) => string | null;
+	/** Reports on an action in the status line, after the user has left it running. */
+	readonly backgroundStatus?: (state: State, now: number) => TonedText;
 };
 
 export const getReleaseBreadcrumbs = ({namespace, name}: ReleaseName): readonly string[] =>

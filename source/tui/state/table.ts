@@ -9,8 +9,10 @@ type ColumnLayout = {
 	readonly max?: number;
 	/** The content width, if it should not depend on the visible rows. */
 	readonly width?: number;
-	/** Optional columns appear from left to right, as long as no other column has to shrink below `comfortable`. */
+	/** Optional columns appear from left to right, as long as the others keep their `reserved` or full width. */
 	readonly isOptional?: boolean;
+	readonly reserved?: number;
+	/** The width to which the column shrinks before any column shrinks to its `min`. */
 	readonly comfortable?: number;
 };
 

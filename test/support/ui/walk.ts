@@ -18,15 +18,18 @@ export const backToList = async (ui: Driver): Promise<void> => {
 };
 
 /** Advances the clock in small steps until the text appears, so that displayed durations are deterministic. */
-const passUntil = async (ui: Driver, clock: ManualClock, text: string): Promise<void> => {
-	for (let frame = await ui.frame(); !frame.includes(text); frame = await ui.frame()) {
+export const passUntil = async (ui: Driver, clock: ManualClock, text: string): Promise<void> => {
+	const deadline = clock.now() + 120_000;
+	for (let frame = await ui.frame(); !frame.includes(text) && clock.now() < deadline; frame = await ui.frame()) {
 		await clock.pass(250);
 	}
+
+	await ui.see(text);
 };
 
 const visitTriageScreens = async (ui: Driver, capture: Capture): Promise<void> => {
 	const decisions: ReadonlyArray<readonly [string, string, string]> = [
-		['decision-held', 'shop/cart', 'may still be running'],
+		['decision-held', 'shop/cart', 'Is its Helm client still running?'],
 		['decision-unreadable', 'legacy/crm', 'cannot be decoded'],
 		['decision-mismatch', 'legacy/billing', 'Labels and body disagree'],
 		['decision-rollback-stuck', 'data/postgres', 'did not finish'],
@@ -154,7 +157,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await backToList(ui);
 	await openRelease(ui, 'shop/checkout');
 	ui.press('tab-history');
-	await ui.see('anomal');
+	await ui.see('▲ ');
 	await capture('history-anomalies');
 	await backToList(ui);
 };

@@ -100,10 +100,14 @@ describe('header', () => {
 		expect(shown).toContain('api');
 	});
 
-	it('shortens the breadcrumbs before dropping the Helm version', () => {
-		expect(plain(renderHeader(model, 120, glyphs))).toContain('…/prod-eu › payments › api');
-		expect(plain(renderHeader(model, 80, glyphs))).toMatch(/› … › api.*helm 4\.3\.1/v);
-		expect(plain(renderHeader(model, 64, glyphs))).not.toContain('helm');
+	it('drops the Helm version before it shortens the breadcrumbs, unless that is a warning', () => {
+		expect(plain(renderHeader(model, 80, glyphs))).toMatch(/…\/prod-eu › payments › api(?!.*helm)/v);
+		const unsupported = {...model, helm: {text: text('no Helm'), tone: 'attention'}} as const;
+		expect(plain(renderHeader(unsupported, 80, glyphs))).toMatch(/› … › api.*no Helm/v);
+	});
+
+	it('marks a protected context', () => {
+		expect(plain(renderHeader({...model, isProtected: true}, 60, glyphs))).toMatch(/^ PROD /v);
 	});
 });
 

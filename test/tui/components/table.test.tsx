@@ -15,7 +15,7 @@ const columns: ReadonlyArray<Column<Row>> = [
 	{title: 'RELEASE', kind: 'qualified', min: 10, cell: ({name}) => name},
 	{title: 'REV', kind: 'number', cell: ({revision}) => String(revision)},
 	{title: 'WRITER', isOptional: true, cell: () => 'helm'},
-	{title: 'PROBLEM', min: 8, comfortable: 12, cell: ({problem}) => problem},
+	{title: 'PROBLEM', min: 8, comfortable: 12, reserved: 20, cell: ({problem}) => problem},
 ];
 const rows = [
 	{name: 'payments/fraud', revision: 4, problem: 'readiness probe fails'},
@@ -42,7 +42,7 @@ describe('table', () => {
 	});
 
 	it('hides optional columns before it shortens a name, and the namespace before the name', () => {
-		expect(draw(40)[1]).toBe('▸✖ payments/fraud   4 readiness probe …');
+		expect(draw(39)[1]).toBe('▸✖ payments/fraud   4 readiness probe…');
 		expect(draw(27)[1]).toBe('▸✖ pay…/fraud   4 readine…');
 	});
 });

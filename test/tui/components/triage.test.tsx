@@ -28,6 +28,8 @@ const base: TriageModel = {
 	detail: ['Restores the limit.'],
 	command: 'helm rollback fraud 6',
 	avoid: [],
+	pods: null,
+	live: null,
 	also: [item('Drift in ConfigMap/fraud')],
 };
 

@@ -30,11 +30,7 @@ describe('UI with --from FILE', () => {
 				from: await writeRecordsFile('one.yaml', readRecordedRecords('upgrade-timed-out-helm4')[1]!),
 			}),
 		);
-		await ui.see(
-			'Record of revision 2 (only revision)',
-			'snapshot of one.yaml',
-			'Secret payments/sh.helm.release.v1.api.v2',
-		);
+		await ui.see('Values of revision 2 (only revision)', 'snapshot of one.yaml', 'sh.helm.release.v1.api.v2');
 		ui.press('back');
 		await ui.see('RELEASE', 'payments/api', 'failed');
 	});
@@ -69,7 +65,7 @@ describe('UI with --from FILE', () => {
 				from: await writeRecordsFile('cut.yaml', readRecordedRecords('newest-cut-helm3')[1]!),
 			}),
 		);
-		await ui.see('Record of revision 2', 'base64', 'at byte', 'omits this record');
+		await ui.see('Metadata of revision 2', 'base64', 'at byte', 'omits this record');
 	});
 
 	it('counts the other resources in a file without release records', async () => {

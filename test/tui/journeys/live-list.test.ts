@@ -3,21 +3,22 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
+import {passUntil} from '../../support/ui/walk.ts';
 
 it('turns a release green when someone else fixes it, and keeps the cursor on it', async () => {
 	const {session, clock} = await demoSession();
 	const ui = openInTest(session);
 	await ui.see('● live');
 	ui.type('/ns:search\r');
-	await ui.see('▸ ✖ search/indexer', '3 of 23');
+	await ui.see('▸✖ search/indexer', '3 of 23');
 	const rollback = drainSteps(
 		session.helm!.run(['rollback', 'indexer', '1', '--namespace=search'], new AbortController().signal),
 	);
 	await ui.frame();
 	await clock.pass(10_000);
 	expect(await rollback).toMatchObject({value: {exitCode: 0}});
-	await ui.see('▸ ✔ search/indexer', '3 healthy', 'Rollback to 1');
-	expect(await ui.frame()).toMatch(/search\/gateway.*\n ▸/v);
+	await passUntil(ui, clock, '▸✔ search/indexer');
+	expect(await ui.frame()).toMatch(/search\/gateway.*\n▸/v);
 });
 
 it('polls a store that cannot be watched, and recovers from outages by itself', async () => {

@@ -31,7 +31,7 @@ const advanceSeconds = async ({clock}: DemoSession, count: number): Promise<void
 describe('watching a pending release', () => {
 	it('shows the finding immediately, counts down and reports no activity', async () => {
 		const {demo, driver} = await watchApi();
-		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'S skip');
+		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'S stop watching');
 		await advanceSeconds(demo, 3);
 		await driver.see('Watching for Helm activity, 17 s left');
 		await advanceSeconds(demo, 17);
@@ -43,7 +43,7 @@ describe('watching a pending release', () => {
 	it('keeps the finding when the watch is skipped', async () => {
 		const {driver} = await watchApi();
 		driver.press('skip-watch');
-		await driver.gone('Watching for Helm activity', 'S skip');
+		await driver.gone('Watching for Helm activity', 'S stop watching');
 		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
 		expect(await driver.frame()).not.toContain('no changes to the release records');
 	});

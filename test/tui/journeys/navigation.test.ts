@@ -3,7 +3,7 @@ import type {Session} from '../../../source/session/types.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
-import {backToList, openRelease} from '../../support/ui/walk.ts';
+import {openRelease} from '../../support/ui/walk.ts';
 
 const openReleaseList = async (changes: Partial<Session> = {}): Promise<Driver> => {
 	const {session} = await demoSession(changes);
@@ -59,7 +59,7 @@ describe('release list', () => {
 	it('handles each of several rapid keystrokes once', async () => {
 		const list = await openReleaseList();
 		list.type('jjjjjkk');
-		await list.see('▸ ✖ data/postgres');
+		await list.see('▸✖ data/postgres');
 	});
 });
 
@@ -71,7 +71,7 @@ describe('release screen', () => {
 		release.press('evidence');
 		await release.see('Metadata of revision 2', 'at byte', 'omits this record');
 		release.press('previous');
-		await release.see('Values of revision 1 (1 before latest)');
+		await release.see('Metadata of revision 1 (1 before latest)');
 		release.press('part-manifest');
 		await release.see('Manifest of revision 1');
 	});
@@ -92,8 +92,8 @@ describe('release screen', () => {
 		release.press('down');
 		await release.see('Revision 1 (web-1.0.0): Install complete');
 		release.press('open');
-		await release.see('Record of revision 1 (1 before latest)');
-		release.press('next-tab', 'next-tab');
+		await release.see('Values of revision 1 (1 before latest)');
+		release.press('next-tab');
 		await release.see('1 Triage', 'Options');
 	});
 
@@ -102,7 +102,7 @@ describe('release screen', () => {
 		await openRelease(release, 'payments/api');
 		await release.see('Roll back to revision 1');
 		release.press('copy');
-		await release.see("Sent to the terminal's clipboard: helm rollback api 1");
+		await release.see('Sent to the clipboard: helm rollback api 1');
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
 		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
 			/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v,
@@ -128,7 +128,7 @@ describe('pending release whose Helm client may be running', () => {
 	it('allows a rollback after the user declares the client dead with a reason', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'shop/cart');
-		await release.see('may still be running', 'K client is dead');
+		await release.see('Is its Helm client still running?', 'K client is dead');
 		release.press('client-dead');
 		await release.see('Is the Helm client that wrote revision 2 of cart dead?', 'How do you know?');
 		release.key('enter');
@@ -141,10 +141,21 @@ describe('pending release whose Helm client may be running', () => {
 		await release.see('You stated that the Helm client that created revision 2 has stopped: the CI');
 	});
 
+	it('offers both answers, and keeps the age of the lock running', async () => {
+		const {session, clock} = await demoSession();
+		const release = openInTest(session);
+		await openRelease(release, 'shop/cart');
+		await release.see('held the lock for 38 s', '▸ It is running, or I do not know: wait');
+		await clock.pass(3000);
+		await release.see('held the lock for 41 s');
+		release.press('down', 'open', 'open');
+		await release.see('was interrupted', 'Roll back to revision 1');
+	});
+
 	it('blocks a rollback by default', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'shop/cart');
-		await release.see('may still be running');
+		await release.see('Is its Helm client still running?');
 		release.press('rollback');
 		await release.see('STOP', 'lock-not-stale', 'K client is dead');
 		release.press('run');
@@ -165,13 +176,12 @@ describe('read-only session', () => {
 });
 
 describe('quitting', () => {
-	it('quits only from the release list and restores the terminal', async () => {
+	it('goes back with q, quits from the release list and restores the terminal', async () => {
 		const screen = await openReleaseList();
 		await openRelease(screen, 'payments/api');
 		await screen.see('Options');
 		screen.press('quit');
-		await screen.see('Unavailable: press Escape to return');
-		await backToList(screen);
+		await screen.see('RELEASE');
 		screen.press('quit');
 		expect(await screen.ended).toBe(0);
 		expect(screen.terminal.isAlternate()).toBe(false);

@@ -57,11 +57,11 @@ describe('terminal handling', () => {
 	it('writes only ASCII without a UTF-8 locale', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
-		await ui.see('> x  data/kafka', 'ok monitoring/grafana', '.. shop/cart', '* live');
+		await ui.see('>x  data/kafka', '.  monitoring/grafana', '.. shop/cart', '* live');
 		await openRelease(ui, 'payments/api');
 		await ui.see('> Roll back to revision 1');
 		ui.press('tab-history');
-		await ui.see('2 + pending-upgrade', '1 + deployed');
+		await ui.see('2  pending-upgrade', '1  deployed', '+- R roll back');
 		ui.press('machine');
 		await ui.see('upgrade -->[pending-upgrade]');
 		// eslint-disable-next-line no-control-regex, regexp/no-control-character -- What a terminal obeys is no text.

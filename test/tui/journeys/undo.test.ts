@@ -51,7 +51,7 @@ describe('undo in the UI', () => {
 		ui.press('back');
 		await ui.see('1 Triage', '2 pending-upgrade');
 		ui.press('tab-history');
-		await ui.see('◂ undo', '◂ unlock', 'succeeded, from 2');
+		await ui.see('◂ undo', '◂ unlock', 'succeeded', 'from 2');
 		expect(ui.terminal.rows()).toHaveLength(rows);
 	});
 

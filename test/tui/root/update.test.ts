@@ -187,16 +187,16 @@ describe('modals', () => {
 		expect(top.kind === 'releases' && top.rows).toHaveLength(2);
 	});
 
-	it('accept pasted text, which is otherwise ignored with a notice', () => {
+	it('accept pasted text, which is otherwise inspected', () => {
 		const pasted = updateRoot(press(createLoadedState(), 'filter').state, {
 			kind: 'paste',
 			text: 'web\n',
 			now: 1000,
 		}).state;
 		expect(pasted.modals).toMatchObject([{line: {text: 'web'}}]);
-		expect(updateRoot(createLoadedState(), {kind: 'paste', text: 'q', now: 1000}).state.flash?.text).toContain(
-			'Paste ignored',
-		);
+		expect(updateRoot(createLoadedState(), {kind: 'paste', text: 'q', now: 1000}).commands).toMatchObject([
+			{effect: {use: 'inspect-input', input: {text: 'q'}}},
+		]);
 	});
 
 	it('run the command selected in the palette', () => {

@@ -33,7 +33,7 @@ const openDemo = async (): Promise<Session> => {
 describe('use cases on the worker thread', () => {
 	const release = {namespace: 'shop', name: 'recommend'};
 	const open = async (useCases: EffectHandlers) =>
-		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal));
+		valueOf(useCases['triage-release']({...release, clientDead: null}, signal));
 	let session: Session;
 	let worker: EffectHandlers;
 

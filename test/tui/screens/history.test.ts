@@ -5,7 +5,8 @@ import {createRedactor} from '../../../source/redact/redactor.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {gatherFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
-import {selectHistory, type HistoryModel} from '../../../source/tui/screens/release/history/model.ts';
+import type {TableRow} from '../../../source/tui/state/table.ts';
+import {selectHistory} from '../../../source/tui/screens/release/history/model.ts';
 import {selectRelease} from '../../../source/tui/screens/release/model.ts';
 import {createReleaseState, getSelectedRevision, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
@@ -65,21 +66,12 @@ const rolledBack = [
 	{revision: 9, status: 'deployed', description: 'Rollback to 7', at: 180},
 ] satisfies readonly RevisionSpec[];
 
-const formatRow = (row: HistoryModel['rows'][number]): string => {
-	switch (row.kind) {
-		case 'gap': {
-			return row.text;
-		}
-
-		case 'act': {
-			return `${row.action} ${row.when}: ${row.what}`;
-		}
-
-		case 'revision': {
-			return `${row.revision} ${row.rail} ${row.status} ${row.what}`;
-		}
-	}
-};
+const formatRow = ({note, cells}: TableRow): string =>
+	note ??
+	[0, 1, 2, 8]
+		.map(index => cells[index]!.text)
+		.filter(Boolean)
+		.join(' | ');
 
 /** Creates an audit entry dated `seconds` after the first revision. */
 const createAuditEntry = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
@@ -117,17 +109,19 @@ describe('History tab', () => {
 			createAuditEntry(300, {ended: null, result: null}),
 		);
 		expect(
-			selectHistory(state, {...screenContext, now: firstDeployedMs + 360_000})!.rows.map(row => formatRow(row)),
+			selectHistory(state, {...screenContext, now: firstDeployedMs + 360_000})!.table.rows.map(row =>
+				formatRow(row),
+			),
 		).toEqual([
-			'unlock 1 min ago: no result recorded, by jo@example.test',
-			'rollback 3 min ago: succeeded, by jo@example.test, from 8 to 7',
-			'9 ╪ deployed Rollback to 7',
-			'8 ┼ pending-upgrade stuck until revision 9',
-			'7 ┼ superseded Upgrade complete',
-			'revisions 5 to 6: pruned or deleted',
-			'4 ┴ superseded Upgrade complete',
-			'revisions 1 to 3: pruned or deleted',
-			'reveal 7 min ago: shown',
+			'◂ unlock | no result recorded | by jo@example.test',
+			'◂ rollback | succeeded | by jo@example.test, from 8 to 7',
+			'9 | deployed | live resources not read | Rollback to 7',
+			'8 | pending-upgrade | stuck until revision 9',
+			'7 | superseded | Upgrade complete',
+			'⋮ revisions 5 to 6: pruned or deleted',
+			'4 | superseded | Upgrade complete',
+			'⋮ revisions 1 to 3: pruned or deleted',
+			'◂ reveal | shown',
 		]);
 	});
 
@@ -145,8 +139,8 @@ describe('History tab', () => {
 			...Array.from({length: 60}, (_, index) => createAuditEntry(index * 10 + 1, {action: `act ${index}`})),
 		);
 		for (let step = 0; step < 60; step++) {
-			const rows = selectHistory(state, screenContext)!.rows.flatMap(row =>
-				row.kind === 'act' ? [row.action] : [],
+			const rows = selectHistory(state, screenContext)!.table.rows.flatMap(row =>
+				row.cells[1]!.text.startsWith('◂') ? [row.cells[1]!.text] : [],
 			);
 			expect(new Set(rows).size).toBe(rows.length);
 			for (const row of rows) {
@@ -184,20 +178,20 @@ describe('History tab', () => {
 			},
 			screenContext,
 		);
-		expect(selectHistory(state, screenContext)!.anomalies).toContain(
+		expect(selectHistory(state, screenContext)!.warnings).toContain(
 			'Cannot read the local journal: The journal is a directory.',
 		);
 	});
 
 	it('marks rollbacks, missing revisions and abandoned pending revisions', async () => {
-		const rows = selectHistory(await opened(...rolledBack), screenContext)!.rows.map(row => formatRow(row));
+		const rows = selectHistory(await opened(...rolledBack), screenContext)!.table.rows.map(row => formatRow(row));
 		expect(rows).toEqual([
-			'9 ╪ deployed Rollback to 7',
-			'8 ┼ pending-upgrade stuck until revision 9',
-			'7 ┼ superseded Upgrade complete',
-			'revisions 5 to 6: pruned or deleted',
-			'4 ┴ superseded Upgrade complete',
-			'revisions 1 to 3: pruned or deleted',
+			'9 | deployed | live resources not read | Rollback to 7',
+			'8 | pending-upgrade | stuck until revision 9',
+			'7 | superseded | Upgrade complete',
+			'⋮ revisions 5 to 6: pruned or deleted',
+			'4 | superseded | Upgrade complete',
+			'⋮ revisions 1 to 3: pruned or deleted',
 		]);
 	});
 
@@ -210,11 +204,9 @@ describe('History tab', () => {
 			}),
 			screenContext,
 		)!;
-		expect(history.rows[0]).toMatchObject({
-			rail: '─',
-			when: '59 min ago',
-			what: '1 error occurred:\n\t* job x failed',
-		});
+		expect(history.table.rows[0]!.cells.map(({text}) => text)).toEqual(
+			expect.arrayContaining(['59m', '1 error occurred:\n\t* job x failed']),
+		);
 		expect(history.detail).toMatch(/^Revision 1 \(.+\): Release "web" failed: 1 error occurred/v);
 	});
 
@@ -228,16 +220,25 @@ describe('History tab', () => {
 		);
 		const far = updateRelease(many, {kind: 'verb', verb: 'last'}, screenContext).state;
 		const history = selectHistory(far, screenContext)!;
-		expect(history.rows.length).toBeLessThan(50);
-		expect(history.rows[history.focus]).toMatchObject({revision: '1', current: true});
+		expect(history.table.rows.length).toBeLessThan(50);
+		expect(history.table.rows.find(({selected}) => selected)?.cells[0]?.text).toBe('1');
 	});
 
-	it('highlights the path of the selected revision', async () => {
+	it('draws the path of the selected revision and the ways out with their keys', async () => {
 		const state = await opened(...rolledBack);
-		const {machine} = selectHistory({...state, history: {cursor: 1, top: 0}}, screenContext)!;
-		expect(machine.path).toBe('Path of revision 8: upgrade → pending-upgrade');
-		expect(machine.drawing.flat().filter(({tone}) => tone === 'accent' || tone === 'strong')).toEqual([
-			{text: '[pending-upgrade]', tone: 'accent'},
+		const {machine} = selectHistory({...state, history: {cursor: 2, top: 0}}, screenContext)!;
+		expect(
+			machine.map(row =>
+				row
+					.map(({text}) => text)
+					.join('')
+					.trim(),
+			),
+		).toEqual([
+			expect.stringMatching(/^upgrade ─▸ pending-upgrade ─.*▸ deployed ─▸ \[superseded\]$/v),
+			'├─ R roll back ─▸ revision 10, as 7',
+			'├─ V upgrade ───▸ revision 10',
+			'└─ D uninstall ─▸ removed',
 		]);
 	});
 });

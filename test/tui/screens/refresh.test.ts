@@ -37,7 +37,7 @@ describe('refreshing an open release', () => {
 		const changed = updateRelease(send(initial, {kind: 'started'}).state, {kind: 'changed', release}, context);
 		expect(changed.effects).toEqual([]);
 		const ended = send(changed.state, {kind: 'ended', result});
-		expect(ended.effects).toMatchObject([{use: 'triage-release'}]);
+		expect(ended.effects).toMatchObject([{use: 'read-resources'}, {use: 'triage-release'}]);
 		expect(send(ended.state, {kind: 'ended', result}).effects).toEqual([]);
 	});
 

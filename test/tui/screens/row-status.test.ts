@@ -15,11 +15,11 @@ describe('release list status', () => {
 	it.each([
 		[
 			{status: 'deployed', description: 'Upgrade complete'},
-			{kind: 'fine', glyph: 'fine', what: ''},
+			{kind: 'ready', glyph: null, what: 'pods ready; not triaged'},
 		],
 		[
 			{status: 'deployed', description: 'Rollback to 9'},
-			{kind: 'fine', what: 'Rollback to 9'},
+			{kind: 'ready', what: 'pods ready; not triaged'},
 		],
 		[
 			{status: 'failed', description: 'Upgrade "api" failed: timed out'},
@@ -83,8 +83,8 @@ describe('release list status', () => {
 });
 
 describe('sorting and filtering releases', () => {
-	const web = row({name: 'web', status: 'deployed', updated: '2026-11-30T01:30:00Z'});
-	const api = row({name: 'api', status: 'failed', updated: '2026-11-30T01:10:00Z'});
+	const web = row({name: 'web', status: 'deployed', created: '2026-11-30T01:30:00Z'});
+	const api = row({name: 'api', status: 'failed', created: '2026-11-30T01:10:00Z'});
 	const old = row({name: 'old', status: 'deployed', updated: null, created: null});
 	const names = (rows: readonly ReleaseRow[]): string[] => rows.map(({name}) => name);
 

@@ -111,6 +111,6 @@ export const eventsScreen: Screen<
 		title: withTone('events', 'accent'),
 		loading: text,
 	}),
-	isIncomplete: ({text}) => (text.value?.notChecked.length ?? 0) > 0,
+	needsRefresh: ({text}) => (text.value?.notChecked.length ?? 0) > 0,
 	watches: ({release}) => release,
 };

@@ -1,15 +1,21 @@
 import {listActions} from '../../../actions/registry.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {getDriftBindings} from './drift.ts';
 import {getLiveBindings} from './live/update.ts';
 import {getComparedRevisions, getPreviousRevisionNumber} from './navigation.ts';
 import {getRecordBindings} from './record/update.ts';
-import {getLoadedRevisions, getSelectedRevision, isWatchingLock, type ReleaseState} from './state.ts';
+import {
+	getLoadedRevisions,
+	getSelectedFinding,
+	getSelectedRevision,
+	isWatchingLock,
+	type ReleaseState,
+} from './state.ts';
 import {
 	findSuggestedAction,
 	getActiveOption,
-	getSelectedFinding,
 	getSelectedTriageLine,
 	optionToActionRequest,
 	type TriageLine,
@@ -60,7 +66,7 @@ const bindLockOverride = (state: ReleaseState): Binding => {
 const bindSkipWatch = (state: ReleaseState): Binding => {
 	const isWatchActive = isWatchingLock(state);
 	return bind('skip-watch', {
-		hint: isWatchActive ? 'skip' : false,
+		hint: isWatchActive ? 'stop watching' : false,
 		unavailable: isWatchActive ? null : 'no watch is in progress',
 	});
 };
@@ -81,6 +87,10 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 			});
 		}
 
+		case 'client-dead': {
+			return bind('open', {hint: 'choose', label: 'confirm that the Helm client has stopped'});
+		}
+
 		case 'finding': {
 			return bind('open', {hint: 'finding', label: 'open this finding'});
 		}
@@ -90,7 +100,7 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 			const unavailable =
 				line.option.needs === null
 					? 'this option is manual; press y to copy its command, if any'
-					: `this option requires ${line.option.needs}`;
+					: `this option requires ${nameKeys(line.option.needs)}`;
 			return bind('open', {
 				hint: hasPlan ? 'preview' : false,
 				label: 'preview the plan for this option',
@@ -111,12 +121,13 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 	return [
 		bindTriageEnter(line),
 		bind('upstream', {hint: true, unavailable: finding?.upstream ? null : 'no other release causes this finding'}),
+		bind('input', {hint: finding === null || finding.isNote === true ? 'paste a Helm error' : false}),
 		bind('logs', {hint: true}),
 		bindLockOverride(state),
 		bindSkipWatch(state),
 		bind('copy', {
 			hint: command !== null,
-			unavailable: command === null ? (option?.needs ?? 'there is no command to copy') : null,
+			unavailable: command === null ? nameKeys(option?.needs ?? 'there is no command to copy') : null,
 		}),
 		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),

@@ -1,6 +1,12 @@
+import {formatCount} from '../../../shared/format.ts';
+import {parseTimestamp} from '../../../shared/time.ts';
+import {isListed} from '../../../triage/render/view.ts';
+import type {LogFacts} from '../../../triage/types.ts';
+import {getFindingGlyph} from '../../state/diagnosis.ts';
+import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
-import {tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
+import {tonesByGlyph, tonesByStatus, withTone, type Glyph, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
 import {getReleaseBindings} from './bindings.ts';
@@ -87,14 +93,47 @@ const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
 			);
 };
 
+const verdictIcons: Readonly<Record<Glyph, string>> = {
+	fine: '✔',
+	attention: '▲',
+	broken: '✖',
+	progress: '◷',
+	unreadable: '◆',
+	gone: '○',
+};
+
+/** The Triage tab says more, but the other tabs would not show that the release is failing. */
+function selectVerdict({opened: {value}}: ReleaseState): TonedText | null {
+	const glyph = value && getFindingGlyph(value);
+	if (value === null || glyph === null || glyph === 'gone') {
+		return null;
+	}
+
+	const {observed, lock, findings} = value.triage;
+	const problem =
+		lock === null
+			? formatCount(findings.filter(finding => isListed(finding) && finding.isNote !== true).length, 'finding')
+			: 'locked';
+	const label = observed.status === 'failing' || glyph === 'fine' ? observed.status : problem;
+	return withTone(`${verdictIcons[glyph]} ${label}`, tonesByGlyph[glyph]);
+}
+
+const hourMs = 3_600_000;
+
+/** Its findings quote ages in minutes, and a lock can become stale without any change in the cluster. */
+const isRecentIncident = ({triage, history, serverTime}: LoadedRelease): boolean =>
+	triage.findings.length > 0 &&
+	(serverTime ?? Infinity) - (parseTimestamp(history.revisions[0]?.created ?? null) ?? 0) < hourMs;
+
 export const releaseScreen: Screen<
 	ReleaseState,
 	ReleaseModel,
-	Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null}
+	Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null; readonly log?: LogFacts}
 > = {
-	open: ({release, row, tab, revision = null}) => ({
+	open: ({release, row, tab, revision = null, log = null}) => ({
 		...createReleaseState(release, row, tab),
 		requestedRevision: revision,
+		log,
 	}),
 	update: updateRelease,
 	select: selectRelease,
@@ -103,9 +142,10 @@ export const releaseScreen: Screen<
 	header: state => ({
 		crumbs: getReleaseBreadcrumbs(state.release),
 		title: selectReleaseTitle(state),
+		verdict: selectVerdict(state),
 		loading: state.opened,
 	}),
 	tabs: selectTabs,
-	isIncomplete: ({opened}) => (opened.value?.triage.unknown.length ?? 0) > 0,
+	needsRefresh: ({opened: {value}}) => value !== null && (value.triage.unknown.length > 0 || isRecentIncident(value)),
 	watches: ({release}) => release,
 };

@@ -7,7 +7,7 @@ import {notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {ensureDriftCheck} from './drift.ts';
-import {ensureLive} from './live/update.ts';
+import {ensureLive} from './live/load.ts';
 import type {RecordState} from './record/state.ts';
 import {ensureRecordText} from './record/update.ts';
 import {
@@ -24,7 +24,7 @@ export const requestTriage = (state: ReleaseState): EffectRequest => ({
 	use: 'triage-release',
 	key: 'open',
 	mode: 'latest',
-	input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, settle: false},
+	input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, log: state.log},
 });
 
 const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({

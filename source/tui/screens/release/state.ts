@@ -1,6 +1,7 @@
 import type {AuditEntry} from '../../../audit/entries.ts';
 import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
 import {lockWatchProgressPrefix} from '../../../triage/facts/locks/activity.ts';
+import type {Finding, LogFacts} from '../../../triage/types.ts';
 import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
@@ -16,6 +17,8 @@ export type ReleaseState = {
 	/** The row from the release list, which fills the header while the release loads. */
 	readonly row: ReleaseRow | null;
 	readonly tab: ReleaseTab;
+	/** The errors that the user pasted, as further evidence. */
+	readonly log: LogFacts | null;
 	/** The revision to select once the history has loaded. */
 	readonly requestedRevision: number | null;
 	/** The rollback key was pressed before the release had loaded. */
@@ -49,6 +52,7 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	release,
 	row,
 	tab,
+	log: null,
 	requestedRevision: null,
 	isRollbackQueued: false,
 	opened: notLoaded,
@@ -85,3 +89,5 @@ export const getRecordSource = (state: ReleaseState): RecordSource | null => {
 
 /** Excludes the rows of the table header and the summary. */
 export const getHistoryPageSize = ({height}: ScreenContext): number => Math.max(height - 6, 1);
+export const getSelectedFinding = (state: ReleaseState): Finding | null =>
+	state.opened.value?.triage.findings[state.finding] ?? null;

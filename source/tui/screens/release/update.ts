@@ -6,13 +6,15 @@ import type {EffectEvent} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
+import {recordParts} from '../../state/record.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {searchPane} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
 import {getSelectedSection, handleDriftCommand, handleDriftEffect} from './drift.ts';
-import {handleHistoryCommand} from './history/model.ts';
-import {applyLiveEffect, filterLive, handleLiveCommand} from './live/update.ts';
+import {handleHistoryCommand} from './history/update.ts';
+import {applyLiveEffect} from './live/load.ts';
+import {filterLive, handleLiveCommand} from './live/update.ts';
 import {
 	goToRevision,
 	loadActiveTab,
@@ -22,18 +24,18 @@ import {
 	requestTriage,
 	withRecordUpdate,
 } from './navigation.ts';
-import {recordParts} from './record/state.ts';
 import {updateRecord} from './record/update.ts';
 import {askForReportPath, describeSavedFile} from './report.ts';
 import {
 	getHistoryPageSize,
 	getLoadedRevisions,
 	getRecordSource,
+	getSelectedFinding,
 	getSelectedRevision,
 	isWatchingLock,
 	type ReleaseState,
 } from './state.ts';
-import {findSuggestedAction, getSelectedFinding, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
+import {findSuggestedAction, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
 const handleActionAnswer = (
@@ -230,7 +232,9 @@ const handleTriageEffect = (
 ): ReleaseUpdate => {
 	const selectedRevision =
 		state.history.cursor === 0 ? state.requestedRevision : (getSelectedRevision(state)?.revision ?? null);
-	const opened = applyEffectReport(state.opened, event.report, context.now);
+	const reported = applyEffectReport(state.opened, event.report, context.now);
+	// Ages run from the time at which a diagnosis arrived, even a preliminary one.
+	const opened = reported.value === state.opened.value ? reported : {...reported, at: context.now};
 	const lock = opened.value?.triage.lock ?? null;
 	if (state.clientDeadOverride !== null && lock !== null && lock.revision !== state.clientDeadOverride.revision) {
 		const withoutOverride = {...state, clientDeadOverride: null};
@@ -265,7 +269,13 @@ const handleTriageEffect = (
 		selectedRevision === null
 			? 0
 			: (opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0);
-	return goToRevision({...keepTriageSelection(state, loaded), requestedRevision: null}, Math.max(index, 0), context);
+	const update = goToRevision(
+		{...keepTriageSelection(state, loaded), requestedRevision: null},
+		Math.max(index, 0),
+		context,
+	);
+	const text = `Revision ${selectedRevision} has no release record. This is the latest revision.`;
+	return index === -1 ? {...update, intents: [{kind: 'flash', tone: 'wrong', text}]} : update;
 };
 
 const refreshIfOutdated = (update: ReleaseUpdate): ReleaseUpdate => {

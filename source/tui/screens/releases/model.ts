@@ -1,21 +1,24 @@
 import {listGroupActions} from '../../../actions/registry.ts';
 import {formatReadyPods, isUnhealthy} from '../../../health/releases/evaluate.ts';
-import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
+import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {formatChartWithVersion} from '../../../release/history/revisions.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
-import type {Revision} from '../../../release/history/types.ts';
 import {formatInteger, pluralize} from '../../../shared/format.ts';
+import type {Result} from '../../../shared/result.ts';
 import {formatLocalTime, formatShortDuration} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import {getServerAgeSeconds, toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
-import {tonesByGlyph, withGlyphTone, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
+import type {Diagnosis} from '../../state/diagnosis.ts';
+import {getServerAgeSeconds, isWideLayout, toLockClock, type ScreenContext} from '../../state/environment.ts';
+import {tonesByGlyph, withGlyphTone, withTone, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory} from './row-status.ts';
+import {buildTable, type Column, type TableModel} from '../../state/table.ts';
+import {selectPreview, type PreviewModel} from './preview.ts';
+import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory, type ReleaseRowStatus} from './row-status.ts';
 import {getListingClock} from './rows.ts';
 import {
-	canShowPreview,
+	findDiagnosis,
 	getListWarnings,
 	getReleaseListHeight,
 	getWatchStatus,
@@ -48,6 +51,7 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 						unavailable: noSelectionReason,
 					}),
 				]),
+		bind('input', {hint: !hasMarked}),
 		bind('changes', {hint: !hasMarked}),
 		bind('logs', {unavailable: noSelectionReason}),
 		bind('events', {unavailable: noSelectionReason}),
@@ -80,162 +84,72 @@ export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
 /** What was healthy before the connection was lost may not be any more. */
 const isListOffline = (state: ReleasesState): boolean => getWatchStatus(state).kind === 'offline';
 
-/** A short diagnosis of the selected release. */
-type PreviewModel = {
-	readonly glyph: Glyph | null;
-	readonly tone: Tone;
-	readonly title: string;
-	readonly confidence: string | null;
-	readonly meaning: string | null;
-	/** Chart, app version and last writer of the newest record. */
-	readonly about: string | null;
-	readonly recommended: string | null;
-	readonly avoid: string | null;
-};
-
-const createPreviewNotice = (title: string, tone: Tone): PreviewModel => ({
-	glyph: null,
-	tone,
-	title,
-	confidence: null,
-	meaning: null,
-	about: null,
-	recommended: null,
-	avoid: null,
-});
-
-const previewSeverityGlyphs = {critical: 'broken', warning: 'attention', info: 'fine'} as const;
-
-const formatChartSummary = (newest: Revision | undefined): string | null => {
-	if (newest === undefined) {
-		return null;
-	}
-
-	const {appVersion, writer} = newest;
-	const chart = formatChartWithVersion(newest);
-	const parts = [
-		...(chart === null ? [] : [`chart ${chart}`]),
-		...(appVersion === null ? [] : [`app ${appVersion}`]),
-		...(writer === null ? [] : [`written by ${writer}`]),
-	];
-	return parts.length === 0 ? null : parts.join(', ');
-};
-
-const selectFluxPreview = (row: RowWithHealth): PreviewModel | null =>
-	row.fluxProblem === undefined && row.newest !== null
-		? null
-		: {
-				...createPreviewNotice(describeFluxStatus(row), row.fluxProblem === undefined ? 'plain' : 'attention'),
-				meaning: 'Press Enter for the diagnosis.',
-			};
-
-const selectPreview = (state: ReleasesState, {health}: RowWithHealth): PreviewModel => {
-	const opened = state.preview?.opened ?? null;
-	const triage = opened?.value?.triage ?? null;
-	if (triage === null) {
-		const problem = opened?.problem ?? null;
-		return problem === null
-			? createPreviewNotice('Loading …', 'quiet')
-			: createPreviewNotice(problem.message, 'attention');
-	}
-
-	const about = formatChartSummary(opened?.value?.history.revisions[0]);
-	const [finding] = triage.findings;
-	// The preview diagnoses only the records, so it must not call a release with unready pods healthy.
-	if (health.problem !== null && (finding === undefined || finding.severity === 'info')) {
-		const glyph = isUnhealthy(health) ? 'broken' : 'progress';
-		const title = `${formatReadyPods(health)} ready: ${health.problem}`;
-		return {
-			...createPreviewNotice(title, tonesByGlyph[glyph]),
-			glyph,
-			meaning: 'Press Enter for the diagnosis.',
-			about,
-		};
-	}
-
-	if (finding === undefined && (health.status !== 'ready' || isListOffline(state))) {
-		return {...createPreviewNotice('No problem in the release records.', 'plain'), about};
-	}
-
-	if (finding === undefined) {
-		return {
-			...createPreviewNotice('Pods are ready.', 'fine'),
-			glyph: 'fine',
-			meaning: 'Press Enter to check logs, Services and drift.',
-			about,
-		};
-	}
-
-	const glyph = previewSeverityGlyphs[finding.severity];
-	return {
-		glyph,
-		tone: tonesByGlyph[glyph],
-		title: finding.title,
-		confidence: finding.confidence === 'cannot-tell' ? 'uncertain' : finding.confidence,
-		meaning: finding.meaning,
-		about,
-		recommended: triage.recommended?.title ?? null,
-		avoid: finding.avoid[0] ?? null,
-	};
-};
-
-type ReleaseRowModel = {
-	readonly glyph: Glyph | null;
-	readonly tone: Tone;
-	readonly status: string;
-	readonly namespace: string | null;
-	readonly name: string;
-	readonly ready: string;
-	readonly revision: string;
-	readonly age: string;
-	readonly chart: string;
-	readonly app: string;
-	readonly writer: string;
-	readonly what: string;
-	readonly current: boolean;
-	/** Whether the release is marked for a group action. */
-	readonly marked: boolean;
-};
-
 export type ReleasesModel = {
 	readonly kind: 'releases';
 	readonly summary: readonly TonedText[];
 	/** The marked count, filter, sort order and scroll position, where they apply. */
 	readonly aside: string | null;
 	readonly notices: readonly string[];
-	readonly rows: readonly ReleaseRowModel[];
-	/** The length of the longest `NAMESPACE/NAME`, used to size its column. */
-	readonly widest: number;
+	readonly table: TableModel;
 	/** The notice to display when there are no rows. */
 	readonly empty: {readonly title: string; readonly hint: string | null; readonly tone: Tone} | null;
 	readonly preview: PreviewModel | null;
 };
 
-const toReleaseRowModel = (
-	row: RowWithHealth,
-	clock: ServerClock,
-	{now, staleAfter}: ScreenContext,
-	{current, marked, isOffline}: Pick<ReleaseRowModel, 'current' | 'marked'> & {readonly isOffline: boolean},
-): ReleaseRowModel => {
-	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
-	const glyph = verdict.glyph === 'fine' && isOffline ? null : verdict.glyph;
-	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
-	return {
-		...withGlyphTone(glyph),
-		ready: formatReadyPods(row.health),
-		status: verdict.status,
-		namespace: row.namespace,
-		name: row.name,
-		revision: row.revision === null ? '·' : String(row.revision),
-		age: clock.floor && age !== null ? `${formatShortDuration(age)}+` : formatShortDuration(age),
-		chart: formatChartWithVersion(row) ?? '·',
-		app: row.appVersion ?? '·',
-		writer: row.writer ?? '·',
-		what: verdict.what,
-		current,
-		marked,
-	};
+/** A diagnosis is withheld while the cluster is unreachable. */
+const getResult = (state: ReleasesState, row: RowWithHealth): Result<Diagnosis> | undefined =>
+	isListOffline(state) ? undefined : findDiagnosis(state, row)?.result;
+
+const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
+	const result = getResult(state, row);
+	const status = evaluateReleaseRow(row, clock, result?.ok === true ? result.value : null);
+	return status.kind === 'ready' && isListOffline(state) ? {...status, what: ''} : status;
 };
+
+type ListedRow = {readonly row: RowWithHealth; readonly status: ReleaseRowStatus; readonly age: string};
+
+const getRowTone = ({status: {glyph}}: ListedRow): Tone =>
+	glyph === null || glyph === 'fine' ? 'plain' : tonesByGlyph[glyph];
+
+/** Old pods that are still ready would otherwise hide the new ones that fail. */
+function formatPods({row: {health}}: ListedRow): TonedText {
+	const {ready, desired, failing = 0} = health;
+	const isHidden = failing > 0 && (ready ?? 0) >= (desired ?? 0);
+	return withTone(
+		`${formatReadyPods(health)}${isHidden ? ` +${failing} bad` : ''}`,
+		isUnhealthy(health) && (isHidden || (ready ?? 0) < (desired ?? 0)) ? 'bad' : 'plain',
+	);
+}
+
+/** `nameWidth` comes from all rows, so that the columns stay in place while the list scrolls. */
+const defineColumns = (nameWidth: number): ReadonlyArray<Column<ListedRow>> => [
+	{
+		title: 'RELEASE',
+		kind: 'qualified',
+		width: nameWidth,
+		min: 14,
+		comfortable: 18,
+		cell: item => withTone([item.row.namespace, item.row.name].filter(Boolean).join('/'), getRowTone(item)),
+	},
+	{
+		title: 'STATUS',
+		max: 16,
+		cell: item => withTone(item.status.status, item.status.status === 'deployed' ? 'plain' : getRowTone(item)),
+	},
+	{title: 'PODS', cell: formatPods},
+	{title: 'REV', kind: 'number', cell: ({row}) => String(row.revision ?? '·')},
+	{title: 'AGE', kind: 'number', cell: ({age}) => withTone(age, 'quiet')},
+	{title: 'CHART', max: 20, isOptional: true, cell: ({row}) => withTone(formatChartWithVersion(row) ?? '·', 'quiet')},
+	{title: 'APP', max: 10, isOptional: true, cell: ({row}) => withTone(row.appVersion ?? '·', 'quiet')},
+	{title: 'WRITER', max: 15, isOptional: true, cell: ({row}) => withTone(row.writer ?? '·', 'quiet')},
+	{
+		title: 'PROBLEM',
+		min: 8,
+		comfortable: 21,
+		reserved: 36,
+		cell: item => withTone(item.status.what, getRowTone(item) === 'plain' ? 'quiet' : 'plain'),
+	},
+];
 
 const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] =>
 	number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
@@ -252,7 +166,8 @@ type ReleaseListCounts = {
  */
 const releaseCountsCache = new WeakMap<ReleasesState['order'], ReleaseListCounts>();
 
-const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseListCounts => {
+const countReleases = (state: ReleasesState, clock: LockClock): ReleaseListCounts => {
+	const {rows, order} = state;
 	const ten = Math.floor((clock.now ?? 0) / 10_000);
 	const cached = releaseCountsCache.get(order);
 	if (cached?.timeBucket === ten) {
@@ -262,7 +177,10 @@ const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseL
 	const kinds: Partial<Record<ReleaseCategory, number>> = {};
 	let widest = 0;
 	for (const row of rows) {
-		const kind = categorizeRelease(row, clock);
+		const kind =
+			findDiagnosis(state, row) === undefined
+				? categorizeRelease(row, clock)
+				: evaluateRow(state, row, clock).kind;
 		kinds[kind] = (kinds[kind] ?? 0) + 1;
 		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
 	}
@@ -274,15 +192,17 @@ const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseL
 
 const selectListSummary = (state: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
 	const attentionCount = kinds.needs ?? 0;
-	const {fine = 0, unchecked = 0} = kinds;
+	const {fine = 0, unchecked = 0, ready = 0} = kinds;
 	const healthyCount = isListOffline(state) ? 0 : fine;
 	return state.rows.length === 0
 		? []
 		: [
 				...formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
+				...formatSummaryCount(kinds.findings ?? 0, 'with findings', 'attention'),
 				...formatSummaryCount(kinds.running ?? 0, 'in progress', 'progress'),
 				...formatSummaryCount(healthyCount, 'healthy', 'fine'),
-				...formatSummaryCount(unchecked + fine - healthyCount, 'not checked', 'plain'),
+				...formatSummaryCount(isListOffline(state) ? 0 : ready, 'not triaged', 'plain'),
+				...formatSummaryCount(unchecked + (isListOffline(state) ? fine + ready : 0), 'not checked', 'plain'),
 				...formatSummaryCount(kinds.empty ?? 0, 'without workloads', 'plain'),
 				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
 				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
@@ -333,7 +253,17 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 	const clock = getListingClock(state, now);
 	const rows = getReleaseListHeight(state, height);
 	const {cursor, top} = clampListPosition(state.position, state.rows.length, rows);
-	const counts = countReleases(state, toLockClock(clock, now, staleAfter));
+	const lockClock = toLockClock(clock, now, staleAfter);
+	const counts = countReleases(state, lockClock);
+	const formatAgeOf = (time: string | null): string => {
+		const age = getServerAgeSeconds(time, clock, now);
+		return `${formatShortDuration(age)}${clock.floor && age !== null ? '+' : ''}`;
+	};
+
+	const visible = state.rows
+		.slice(top, top + rows)
+		.map(row => ({row, status: evaluateRow(state, row, lockClock), age: formatAgeOf(row.created ?? row.updated)}));
+	const selected = visible[cursor - top];
 	const total = state.sorted.length;
 	const aside = [
 		...(state.marked.size === 0 ? [] : [`${formatInteger(state.marked.size)} marked`]),
@@ -348,20 +278,15 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 		summary: selectListSummary(state, counts),
 		aside: aside === '' ? null : aside,
 		notices: getListWarnings(state),
-		rows: state.rows
-			.slice(top, top + rows)
-			.map((row, index) =>
-				toReleaseRowModel(row, clock, context, {
-					current: top + index === cursor,
-					isOffline: isListOffline(state),
-					marked: state.marked.has(getReleaseRowKey(row)),
-				}),
-			),
-		widest: counts.widest,
+		table: buildTable(defineColumns(counts.widest), visible, item => ({
+			...withGlyphTone(item.status.glyph),
+			selected: item === selected,
+			marked: state.marked.has(getReleaseRowKey(item.row)),
+		})),
 		empty: selectEmptyNotice(state, context),
 		preview:
-			canShowPreview(size) && state.rows.length > 0
-				? (selectFluxPreview(state.rows[cursor]!) ?? selectPreview(state, state.rows[cursor]!))
+			isWideLayout(size) && selected !== undefined
+				? selectPreview(selected.row, selected.status, getResult(state, selected.row), formatAgeOf)
 				: null,
 	};
 };

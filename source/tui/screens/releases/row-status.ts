@@ -1,16 +1,29 @@
 import {isUnhealthy} from '../../../health/releases/evaluate.ts';
-import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
+import {describeFluxStatus, getRowVerdict, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseUrgency, type Urgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
 import {formatDuration, parseTimestamp} from '../../../shared/time.ts';
+import type {Diagnosis} from '../../state/diagnosis.ts';
 import type {Glyph} from '../../state/model.ts';
 
-/** The category of a release in the summary line. `needs` needs attention, and `empty` has no workloads. */
-export type ReleaseCategory = 'needs' | 'running' | 'fine' | 'unchecked' | 'empty' | 'gone' | 'helm2';
+/**
+ * The category of a release in the summary line. `needs` needs attention, `findings` works but has a warning,
+ * `ready` has ready pods but was not triaged, and `empty` has no workloads.
+ */
+export type ReleaseCategory =
+	| 'needs'
+	| 'findings'
+	| 'running'
+	| 'fine'
+	| 'ready'
+	| 'unchecked'
+	| 'empty'
+	| 'gone'
+	| 'helm2';
 
-type ReleaseRowStatus = {
+export type ReleaseRowStatus = {
 	readonly kind: ReleaseCategory;
 	/** Null if nothing is known to be wrong, but no workload was seen to be ready. */
 	readonly glyph: Glyph | null;
@@ -108,7 +121,7 @@ const healthStyles = {
 	degraded: {kind: 'needs', glyph: 'broken'},
 	progressing: {kind: 'running', glyph: 'progress'},
 	unknown: {kind: 'unchecked', glyph: null},
-	ready: {kind: 'fine', glyph: 'fine'},
+	ready: {kind: 'ready', glyph: null},
 	none: {kind: 'empty', glyph: null},
 } as const;
 
@@ -152,13 +165,12 @@ const evaluateRecords = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatu
 		}
 
 		case 'fine': {
-			return {kind: 'fine', glyph: 'fine', status, what: shortenDescription(row.description)};
+			return {kind: 'fine', glyph: 'fine', status, what: ''};
 		}
 	}
 };
 
-/** A release is `fine` only if its records are in order and its workloads are ready. */
-export const evaluateReleaseRow = (row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
+const evaluateUntriagedRow = (row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
 	const flux = describeFluxStatus(row);
 	const stored = evaluateRecords(row, clock);
 	const isFluxFirst = row.fluxProblem !== undefined || row.newest === null || (stored.kind === 'fine' && flux !== '');
@@ -175,4 +187,39 @@ export const evaluateReleaseRow = (row: RowWithHealth, clock: LockClock): Releas
 	// While some pods still serve, a stale lock matters more, because it blocks the fix.
 	const isLockFirst = status === 'degraded' && records.kind === 'needs' && isPending(row.status);
 	return {...records, ...healthStyles[status], what: isLockFirst ? records.what : (problem ?? '')};
+};
+
+/** Only a diagnosis makes a release `fine`. It can add a problem, but never hides one that the row shows. */
+export const evaluateReleaseRow = (
+	row: RowWithHealth,
+	clock: LockClock,
+	diagnosis: Diagnosis | null = null,
+): ReleaseRowStatus => {
+	const listed = evaluateUntriagedRow(row, clock);
+	const {kind, what} = listed;
+	if (diagnosis === null || kind === 'helm2' || kind === 'gone') {
+		return kind === 'ready' && what === '' ? {...listed, what: getRowVerdict(row).reason} : listed;
+	}
+
+	const {glyph, problem} = diagnosis;
+	if (glyph === 'broken' || glyph === 'attention') {
+		const isListed = kind === 'needs';
+		return {
+			...listed,
+			kind: isListed || glyph === 'broken' ? 'needs' : 'findings',
+			glyph: listed.glyph === 'unreadable' ? listed.glyph : glyph,
+			what: isListed ? what : problem,
+		};
+	}
+
+	if (kind === 'needs' || kind === 'running') {
+		return listed;
+	}
+
+	return {
+		...listed,
+		kind: glyph === 'fine' ? 'fine' : kind === 'empty' ? kind : 'unchecked',
+		glyph,
+		what: what === '' ? problem : what,
+	};
 };

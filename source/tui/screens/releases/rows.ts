@@ -14,11 +14,14 @@ import type {ReleaseRecord, ReleaseRow, ReleaseSummary} from '../../../release/h
 import type {ReleaseName} from '../../state/effect.ts';
 import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {clampListPosition} from '../../state/scroll.ts';
-import {filterReleaseRows} from './filter.ts';
+import {filterReleaseRows, findBestMatch} from './filter.ts';
+import {categorizeRelease} from './row-status.ts';
 import {
 	affectsSortOrder,
+	findDiagnosis,
 	getLatestRecordKey,
 	getReleaseListHeight,
+	hasProblem,
 	sortReleaseRows,
 	type ReleasesState,
 } from './state.ts';
@@ -61,7 +64,10 @@ export const setSortedRows = (
 			? -1
 			: rows.findIndex(row => row.name === current.name && getReleaseRowKey(row) === getReleaseRowKey(current));
 	// An unscrolled list stays unscrolled, so that a release that rises to the top is visible.
-	const position = index === -1 ? state.position : {cursor: index, top: top === 0 ? 0 : top + index - cursor};
+	const position =
+		index === -1
+			? {cursor: (current === null ? findBestMatch(rows, state.filter) : null) ?? cursor, top}
+			: {cursor: index, top: top === 0 ? 0 : top + index - cursor};
 	return {
 		...state,
 		sorted,
@@ -71,18 +77,53 @@ export const setSortedRows = (
 	};
 };
 
+/** Moves releases with a finding up to the others that need attention. */
+const raiseFindings = (
+	state: ReleasesState,
+	rows: readonly RowWithHealth[],
+	clock: LockClock,
+): readonly RowWithHealth[] => {
+	if (state.sort !== 'worst first' || !state.diagnoses.values().some(entry => hasProblem(entry))) {
+		return rows;
+	}
+
+	const end = rows.findIndex(row => categorizeRelease(row, clock) !== 'needs');
+	const rest = end === -1 ? [] : rows.slice(end);
+	const raised = new Set(rest.filter(row => hasProblem(findDiagnosis(state, row))));
+	return [...rows.slice(0, rows.length - rest.length), ...raised, ...rest.filter(row => !raised.has(row))];
+};
+
 export const sortAndSetRows = (
 	state: ReleasesState,
 	rows: readonly RowWithHealth[],
 	context: ScreenContext,
 	followsTop?: boolean,
-): ReleasesState =>
-	setSortedRows(
+): ReleasesState => {
+	const clock = getListingLockClock(state, context);
+	return setSortedRows(
 		state,
-		sortReleaseRows(rows, state.sort, getListingLockClock(state, context)),
+		raiseFindings(state, sortReleaseRows(rows, state.sort, clock), clock),
 		context.height,
 		followsTop,
 	);
+};
+
+/** Applies a new filter and selects its best match. */
+export const setFilter = (state: ReleasesState, filter: string, height: number): ReleasesState => {
+	const filtered = setSortedRows({...state, filter}, state.sorted, height, true);
+	const cursor = findBestMatch(filtered.rows, filter);
+	return cursor === null
+		? filtered
+		: {
+				...filtered,
+				hasSelection: true,
+				position: clampListPosition(
+					{cursor, top: 0},
+					filtered.rows.length,
+					getReleaseListHeight(state, height),
+				),
+			};
+};
 
 /** Rebuilds a row with a decoded record, if the release still has that version of the record. */
 const withRecord = (row: RowWithHealth, record: ReleaseRecord | null): RowWithHealth => {

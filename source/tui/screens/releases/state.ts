@@ -1,15 +1,15 @@
 import type {ListStatusUpdate} from '../../../health/releases/list-status.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
-import {getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
+import {getReleaseRowKey, getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
 import type {ListedReleases} from '../../../session/list-releases.ts';
 import {getWorstStatus, type WatchStatus} from '../../../session/reflector.ts';
 import {compareText} from '../../../shared/format.ts';
-import type {AppError} from '../../../shared/result.ts';
-import type {LoadedRelease, ReleaseName} from '../../state/effect.ts';
-import type {TerminalSize} from '../../state/environment.ts';
+import type {AppError, Result} from '../../../shared/result.ts';
+import type {Diagnosis} from '../../state/diagnosis.ts';
+import type {ReleaseName} from '../../state/effect.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 
@@ -17,6 +17,9 @@ import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;
 
 type ReleaseSortOrder = (typeof releaseSortOrders)[number];
+
+/** `version` is that of the row when it was triaged. */
+export type DiagnosisEntry = {readonly version: string; readonly at: number; readonly result: Result<Diagnosis>};
 
 export type ReleasesState = {
 	readonly kind: 'releases';
@@ -43,8 +46,11 @@ export type ReleasesState = {
 	readonly hasSelection: boolean;
 	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
-	/** The diagnosis of the selected release, loaded only if the preview pane fits. */
-	readonly preview: {readonly key: string; readonly opened: LoadState<LoadedRelease>} | null;
+	readonly diagnoses: ReadonlyMap<string, DiagnosisEntry>;
+	/** The release being triaged. `isAwaited` means that the preview is waiting for it. */
+	readonly triaging: {readonly key: string; readonly version: string; readonly isAwaited: boolean} | null;
+	/** When the request budget allows the next background triage. */
+	readonly nextTriageAt: number;
 	/** Whether the first listing has completed, so that a single release is opened automatically only once. */
 	readonly landed: boolean;
 };
@@ -64,7 +70,9 @@ export const initialReleases: ReleasesState = {
 	position: initialListPosition,
 	hasSelection: false,
 	marked: new Map(),
-	preview: null,
+	diagnoses: new Map(),
+	triaging: null,
+	nextTriageAt: 0,
 	landed: false,
 };
 
@@ -75,9 +83,17 @@ export const getWatchStatus = ({recordWatch, health}: ReleasesState): WatchStatu
 export const getLatestRecordKey = (row: ReleaseSummary): string =>
 	row.newest === null ? '' : getRecordCacheKey(row.newest.object);
 
-const minColumnsForPreview = 140;
+/** Changes when a diagnosis no longer applies, but not with every restart of a failing pod. */
+export const getRowVersion = (row: RowWithHealth): string =>
+	[getLatestRecordKey(row), row.health.status, row.health.ready, row.fluxProblem].join(' ');
 
-export const canShowPreview = ({columns}: TerminalSize): boolean => columns >= minColumnsForPreview;
+export function findDiagnosis({diagnoses}: ReleasesState, row: RowWithHealth): DiagnosisEntry | undefined {
+	const entry = diagnoses.size === 0 ? undefined : diagnoses.get(getReleaseRowKey(row));
+	return entry !== undefined && entry.version === getRowVersion(row) ? entry : undefined;
+}
+
+export const hasProblem = (entry: DiagnosisEntry | undefined): boolean =>
+	entry?.result.ok === true && ['broken', 'attention'].includes(entry.result.value.glyph ?? '');
 
 /** Returns at most two lines of warnings about data that could not be read. */
 export const getListWarnings = (state: ReleasesState): readonly string[] => {
@@ -116,7 +132,7 @@ const compareRowsByName = (a: ReleaseSummary, b: ReleaseSummary): number =>
 	compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
 
 const compareRowsByAge = (a: ReleaseSummary, b: ReleaseSummary): number => {
-	const difference = compareText(b.updated ?? b.created ?? '', a.updated ?? a.created ?? '');
+	const difference = compareText(b.created ?? b.updated ?? '', a.created ?? a.updated ?? '');
 	return difference === 0 ? compareRowsByName(a, b) : difference;
 };
 

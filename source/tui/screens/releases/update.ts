@@ -13,22 +13,19 @@ import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
+import {adoptDiagnosis, applyDiagnosis, requestDiagnosis} from './background-triage.ts';
+import {parseFilterRecord} from './filter.ts';
 import {
 	getListingClock,
 	getRowsToCheck,
 	getSelectedRow,
 	mergeDecodedRows,
 	mergeListedRows,
+	setFilter,
 	setSortedRows,
 	sortAndSetRows,
 } from './rows.ts';
-import {
-	canShowPreview,
-	getLatestRecordKey,
-	getReleaseListHeight,
-	releaseSortOrders,
-	type ReleasesState,
-} from './state.ts';
+import {getLatestRecordKey, getReleaseListHeight, releaseSortOrders, type ReleasesState} from './state.ts';
 
 /** Requests the release records of visible rows that are not decoded yet. */
 const requestVisibleRecords = (
@@ -45,39 +42,13 @@ const requestVisibleRecords = (
 			};
 };
 
-/** Requests a diagnosis of the selected release if the preview pane fits. */
-const requestPreview = (
-	state: ReleasesState,
-	context: ScreenContext,
-): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
-	const row = getSelectedRow(state);
-	if (!row?.newest || !canShowPreview(context.size) || state.releases.at === null) {
-		return {state, effects: []};
-	}
-
-	const key = `${getReleaseRowKey(row)} ${getLatestRecordKey(row)}`;
-	return state.preview?.key === key
-		? {state, effects: []}
-		: {
-				state: {...state, preview: {key, opened: notLoaded}},
-				effects: [
-					{
-						use: 'triage-release',
-						key: 'preview',
-						mode: 'latest',
-						input: {namespace: row.namespace, name: row.name, clientDead: null, settle: true},
-					},
-				],
-			};
-};
-
 const loadVisibleData = (
 	state: ReleasesState,
 	context: ScreenContext,
 	intents: readonly Intent[] = [],
 ): ScreenUpdate<ReleasesState> => {
 	const checked = requestVisibleRecords(state, context.height);
-	const previewed = requestPreview(checked.state, context);
+	const previewed = requestDiagnosis(checked.state, context);
 	return nextState(previewed.state, [...checked.effects, ...previewed.effects], intents);
 };
 
@@ -105,12 +76,19 @@ const addEffects = (
 const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
 	releases.length === 0 ? [] : [{kind: 'updated', releases}];
 
-const openReleaseRow = (row: ReleaseSummary, tab: 'decision' | 'record'): Intent => ({
+const openReleaseRow = (row: ReleaseSummary, tab: 'decision' | 'record', revision: number | null = null): Intent => ({
+	revision,
 	kind: 'open-release',
 	release: {namespace: row.namespace, name: row.name},
 	row: hasRecords(row) ? row : null,
 	tab,
 });
+
+/** A release that was found by the name of a Secret opens at that record. */
+const openFilteredRow = (row: ReleaseSummary, filter: string): Intent => {
+	const record = parseFilterRecord(filter);
+	return record === null ? openReleaseRow(row, 'decision') : openReleaseRow(row, 'record', record.revision);
+};
 
 /** If a local file or folder contains exactly one release, opens it immediately. */
 const openSingleRelease = (state: ReleasesState, {backend}: ScreenContext): readonly Intent[] => {
@@ -175,7 +153,7 @@ const handleReleaseListCommand = (
 
 	switch (verb) {
 		case 'open': {
-			return row === null ? nextState(state) : withIntents(state, openReleaseRow(row, 'decision'));
+			return row === null ? nextState(state) : withIntents(state, openFilteredRow(row, state.filter));
 		}
 
 		case 'mark': {
@@ -240,7 +218,9 @@ const handleReleaseListCommand = (
 		}
 
 		case 'reload': {
-			return nextState({...state, refused: new Set()}, [requestReleaseList(context)]);
+			return nextState({...state, refused: new Set(), diagnoses: new Map(), order: {...state.order}}, [
+				requestReleaseList(context),
+			]);
 		}
 
 		default: {
@@ -323,7 +303,7 @@ const handleRecordWatch = (
 			recordWatch: status,
 			landed: true,
 			// Reads that failed during the outage are repeated.
-			...(isReconnected && {refused: new Set(), preview: null}),
+			...(isReconnected && {refused: new Set(), diagnoses: new Map()}),
 		},
 		list.rows,
 		context,
@@ -386,18 +366,14 @@ const handleReleaseListEffect = (
 			return loadVisibleData({...mergeDecodedRows(state, rows, context), refused, asked: new Set()}, context);
 		}
 
+		case 'summarize-release': {
+			const diagnosed = applyDiagnosis(state, event.report, context);
+			return diagnosed === state ? nextState(state) : loadVisibleData(diagnosed, context);
+		}
+
 		case 'triage-release': {
-			return nextState(
-				state.preview === null
-					? state
-					: {
-							...state,
-							preview: {
-								...state.preview,
-								opened: applyEffectReport(state.preview.opened, event.report, context.now),
-							},
-						},
-			);
+			const {value} = applyEffectReport(notLoaded, event.report, context.now);
+			return value === null ? nextState(state) : loadVisibleData(adoptDiagnosis(state, value, context), context);
 		}
 
 		default: {
@@ -414,7 +390,12 @@ export const updateReleases = (
 	switch (event.kind) {
 		case 'opened':
 		case 'changed': {
-			return nextState({...state, preview: null}, [requestReleaseList(context)]);
+			const isChanged = (key: string): boolean =>
+				event.kind === 'changed' &&
+				state.sorted.some(row => row.name === event.release.name && getReleaseRowKey(row) === key);
+			return nextState({...state, diagnoses: new Map([...state.diagnoses].filter(([key]) => !isChanged(key)))}, [
+				requestReleaseList(context),
+			]);
 		}
 
 		case 'verb': {
@@ -430,10 +411,7 @@ export const updateReleases = (
 		}
 
 		case 'filtered': {
-			return loadVisibleData(
-				setSortedRows({...state, filter: event.text}, state.sorted, context.height, true),
-				context,
-			);
+			return loadVisibleData(setFilter(state, event.text, context.height), context);
 		}
 
 		case 'resized': {

@@ -1,33 +1,37 @@
 import {formatAuditResult, type AuditEntry} from '../../../../audit/entries.ts';
+import {getRevisionVerdict} from '../../../../health/verdict.ts';
 import {formatChartWithVersion} from '../../../../release/history/revisions.ts';
 import {parseDescription} from '../../../../release/history/status.ts';
 import type {Revision} from '../../../../release/history/types.ts';
+import {createStyledLine} from '../../../../shared/styled-line.ts';
 import {formatAge, formatDuration} from '../../../../shared/time.ts';
-import type {KeyCommand} from '../../../keys/table.ts';
+import type {LoadedRelease} from '../../../state/effect.ts';
 import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
 import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state/model.ts';
-import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
-import {moveCursor} from '../../../state/scroll.ts';
-import {drawStateDiagram, inferReleaseTransitions} from '../../../state/state-machine.ts';
-import {
-	getComparedRevisions,
-	getPreviousRevisionNumber,
-	goToRevision,
-	openDiff,
-	openPlan,
-	openTab,
-} from '../navigation.ts';
-import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
+import {buildTable, type Column, type TableModel} from '../../../state/table.ts';
+import {toDiffRow, type DiffRow} from '../../../state/text-pane.ts';
+import {getComparedRevisions} from '../navigation.ts';
+import {getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
+import {drawRevisionPath} from './machine.ts';
 
-/** An action from the local journal, displayed between the revisions. */
-export type AuditRowModel = {
-	readonly kind: 'act';
-	readonly action: string;
-	readonly when: string;
-	readonly took: string;
-	readonly what: string;
-	readonly tone: Tone;
-};
+/** A revision, an action from the local journal, or a `note` about missing revisions. */
+type HistoryRow = Partial<
+	Record<'when' | 'took' | 'chart' | 'app' | 'writer' | 'changes' | 'revision' | 'note', string>
+> & {readonly status?: TonedText; readonly result?: TonedText; readonly selected?: boolean; readonly marked?: boolean};
+
+const historyColumns: ReadonlyArray<Column<HistoryRow>> = [
+	{title: 'REV', kind: 'number', cell: ({revision = ''}) => withTone(revision, 'strong')},
+	{title: 'HELM', max: 16, cell: ({status = ''}) => status},
+	{title: 'RESULT', max: 22, min: 8, cell: ({result = ''}) => result},
+	{title: 'WHEN', kind: 'number', cell: ({when = ''}) => when},
+	...(['took', 'chart', 'app', 'writer'] as const).map(key => ({
+		title: key.toUpperCase(),
+		max: 22,
+		isOptional: true,
+		cell: (row: HistoryRow) => withTone(row[key] ?? '', 'quiet'),
+	})),
+	{title: 'CHANGES', min: 8, comfortable: 20, reserved: 48, cell: ({changes = ''}) => changes},
+];
 
 const parseTimestampMs = (time: string | null): number | null => {
 	const parsed = time === null ? NaN : Date.parse(time);
@@ -43,18 +47,17 @@ const getAuditEntryTone = ({result, ended}: AuditEntry): Tone => {
 };
 
 /** `now` must be the local time, because journal timestamps use the local clock. */
-const toAuditRow = (entry: AuditEntry, now: number): AuditRowModel => {
+const toAuditRow = (entry: AuditEntry, now: number): HistoryRow => {
 	const began = parseTimestampMs(entry.began);
 	const ended = parseTimestampMs(entry.ended);
 	return {
-		kind: 'act',
-		action: entry.action,
-		when: formatAge(began, now, 'sentence'),
+		status: withTone(`◂ ${entry.action}`, 'accent'),
+		result: withTone(formatAuditResult(entry), getAuditEntryTone(entry)),
+		when: formatAge(began, now),
 		took: formatDuration(began === null || ended === null ? null : (ended - began) / 1000),
-		what: [formatAuditResult(entry), entry.person === null ? null : `by ${entry.person}`, entry.about]
+		changes: [entry.person === null ? null : `by ${entry.person}`, entry.about]
 			.filter(part => part !== null && part !== '')
 			.join(', '),
-		tone: getAuditEntryTone(entry),
 	};
 };
 
@@ -82,150 +85,16 @@ const findAuditEntriesBetween = (
 		})
 		.toReversed();
 
-type HistoryUpdate = ScreenUpdate<ReleaseState>;
-
-/** Toggles the mark on the selected revision. If another revision is already marked, opens their diff. */
-const toggleRevisionMark = (state: ReleaseState): HistoryUpdate => {
-	const selected = getSelectedRevision(state)?.revision ?? null;
-	if (selected === null || selected === state.marked) {
-		return nextState({...state, marked: null});
-	}
-
-	const diff = state.marked === null ? null : openDiff(state, state.marked, selected);
-	return diff === null
-		? {
-				state: {...state, marked: selected},
-				effects: [],
-				intents: [
-					{
-						kind: 'flash',
-						tone: 'said',
-						text: `Marked revision ${selected}. Mark another revision to compare them.`,
-					},
-				],
-			}
-		: withIntents({...state, marked: null}, diff);
-};
-
-const diffWithPrevious = (state: ReleaseState): HistoryUpdate => {
-	const [selected, before] = [getSelectedRevision(state)?.revision ?? null, getPreviousRevisionNumber(state)];
-	const diff = selected === null || before === null ? null : openDiff(state, before, selected);
-	return diff === null ? nextState(state) : withIntents(state, diff);
-};
-
-/** Returns null if the History tab does not handle the command. */
-export const handleHistoryCommand = (
-	state: ReleaseState,
-	verb: KeyCommand,
-	context: ScreenContext,
-): HistoryUpdate | null => {
-	const moved = moveCursor(state.history, verb, getLoadedRevisions(state).length, getHistoryPageSize(context));
-	if (moved !== null) {
-		return goToRevision({...state, history: moved}, moved.cursor, context);
-	}
-
-	switch (verb) {
-		case 'open': {
-			const compared = getComparedRevisions(state);
-			const diff = compared && openDiff(state, ...compared);
-			return diff === null ? openTab(state, 'record') : withIntents(state, diff);
-		}
-
-		case 'evidence': {
-			return openTab(state, 'record');
-		}
-
-		case 'mark': {
-			return toggleRevisionMark(state);
-		}
-
-		case 'diff': {
-			return diffWithPrevious(state);
-		}
-
-		case 'machine': {
-			return state.opened.value === null
-				? nextState(state)
-				: withIntents(state, {kind: 'machine', use: inferReleaseTransitions(state.opened.value.history)});
-		}
-
-		case 'rollback': {
-			// Roll back to the selected revision, or to the recommended one if the latest is selected.
-			return withIntents(
-				state,
-				openPlan(state, {
-					kind: 'rollback',
-					to: state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null),
-					force: false,
-				}),
-			);
-		}
-
-		default: {
-			return null;
-		}
-	}
-};
-
-type TimelineNode = 'newest' | 'between' | 'oldest' | 'rollback' | 'only';
-
-export type RevisionModel = {
-	readonly kind: 'revision';
-	readonly revision: string;
-	readonly rail: string;
-	readonly status: string;
-	readonly tone: Tone;
-	readonly when: string;
-	readonly took: string;
-	readonly chart: string;
-	readonly app: string;
-	readonly writer: string;
-	readonly what: string;
-	readonly current: boolean;
-	/** Whether the revision is marked for comparison. */
-	readonly marked: boolean;
-};
-
-type RevisionGapModel = {readonly kind: 'gap'; readonly text: string};
-
 export type HistoryModel = {
 	readonly kind: 'history';
-	readonly rows: ReadonlyArray<RevisionModel | RevisionGapModel | AuditRowModel>;
-	/** The index of the selected revision in `rows`. */
-	readonly focus: number;
-	/** The numbers of revisions that are too far from the cursor to be in `rows`. */
+	readonly table: TableModel;
+	/** The numbers of revisions that are too far from the cursor to be in `table`. */
 	readonly omitted: {readonly above: number; readonly below: number};
+	readonly warnings: readonly string[];
 	/** The full description of the selected revision. */
-	readonly detail: string | null;
-	readonly summary: readonly TonedText[];
-	readonly anomalies: readonly string[];
-	/** The state diagram for the selected revision, and its path in words. */
-	readonly machine: {readonly drawing: ReadonlyArray<readonly TonedText[]>; readonly path: string};
-};
-
-const timelineGlyphs: Readonly<Record<TimelineNode, string>> = {
-	newest: '┬',
-	between: '┼',
-	oldest: '┴',
-	rollback: '╪',
-	only: '─',
-};
-
-const getTimelineNode = ({description, record}: Revision, index: number, count: number): TimelineNode => {
-	const {kind} = parseDescription(description);
-	if (
-		kind === 'rollback-to' ||
-		kind === 'rollback-failed' ||
-		(record.decoded?.release?.rollbackRevision ?? null) !== null
-	) {
-		return 'rollback';
-	}
-
-	if (count === 1) {
-		return 'only';
-	}
-
-	return index === 0 ? 'newest' : index === count - 1 ? 'oldest' : 'between';
+	readonly detail: string;
+	readonly diff: {readonly title: string; readonly rows: readonly DiffRow[]} | null;
+	readonly machine: ReadonlyArray<readonly TonedText[]>;
 };
 
 const stripFailurePrefix = (text: string): string =>
@@ -251,93 +120,82 @@ const summarizeRevision = ({scar, fault, description, mismatches}: Revision, cha
 	return [mismatch, ...parts].filter(Boolean).join(' · ');
 };
 
-type RevisionRowContext = {
-	readonly changes: string | undefined;
-	readonly index: number;
-	readonly count: number;
-	readonly now: number | null;
-	readonly current: boolean;
-	readonly marked: number | null;
-};
+/** Helm calls a revision deployed whether or not it works, so this says what was observed. */
+function describeResult(revision: Revision, {triage, history}: LoadedRelease): TonedText {
+	const {status, reason} = getRevisionVerdict(revision, revision === history.revisions[0] ? triage.observed : null);
+	if (status !== 'unknown') {
+		return status === 'failing'
+			? withTone(`✖ ${reason === '' ? status : reason}`, 'bad')
+			: withTone('✔ working', 'fine');
+	}
 
-const toRevisionRow = (
-	revision: Revision,
-	{index, count, now, current, marked, changes}: RevisionRowContext,
-): RevisionModel => {
+	return revision.revision !== null && revision.revision === triage.target.revision
+		? withTone('◂ target', 'accent')
+		: withTone(reason, 'quiet');
+}
+
+function toRevisionRow(revision: Revision, state: ReleaseState, now: number | null): HistoryRow {
 	const status = revision.fault === null ? (revision.status ?? '·') : 'unreadable';
-	const created = revision.created === null ? NaN : Date.parse(revision.created);
-	const isAbandoned = revision.scar !== null;
+	const created = parseTimestampMs(revision.created);
 	return {
-		kind: 'revision',
-		revision: revision.revision === null ? '·' : String(revision.revision),
-		rail: timelineGlyphs[getTimelineNode(revision, index, count)],
-		status,
-		tone: revision.fault === null ? (isAbandoned ? 'quiet' : (tonesByStatus[status] ?? 'plain')) : 'odd',
-		when: now === null || Number.isNaN(created) ? '·' : formatAge(created, now, 'sentence'),
+		revision: String(revision.revision ?? '·'),
+		status: withTone(status, revision.scar === null ? (tonesByStatus[status] ?? 'plain') : 'quiet'),
+		result: describeResult(revision, state.opened.value!),
+		when: now === null || created === null ? '·' : formatAge(created, now),
 		took: formatDuration(revision.took),
 		chart: formatChartWithVersion(revision) ?? '·',
 		app: revision.appVersion ?? '·',
 		writer: revision.writer ?? '·',
-		what: summarizeRevision(revision, changes),
-		current,
-		marked: marked !== null && revision.revision === marked,
+		changes: summarizeRevision(revision, state.changes.value?.get(revision.revision ?? -1)),
+		selected: revision === getSelectedRevision(state),
+		marked: state.marked !== null && revision.revision === state.marked,
 	};
-};
+}
 
 const formatRevisionRange = (low: number, high: number): string =>
 	low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
 
 /** Describes the revision numbers missing between two adjacent records. */
-const findRevisionGap = (upper: number | null, lower: number | null): RevisionGapModel | null => {
+const findRevisionGap = (upper: number | null, lower: number | null): HistoryRow | null => {
 	if (upper === null) {
 		return null;
 	}
 
 	const from = (lower ?? 0) + 1;
-	return from > upper - 1 ? null : {kind: 'gap', text: `${formatRevisionRange(from, upper - 1)}: pruned or deleted`};
-};
-
-const selectHistorySummary = (state: ReleaseState): readonly TonedText[] => {
-	const loadedRelease = state.opened.value!;
-	const {
-		history,
-		triage: {target},
-	} = loadedRelease;
-	const lastGood =
-		history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ??
-		target.revision;
-	const count = history.anomalies.length;
-	return [
-		lastGood === null
-			? withTone('No successful revision', 'attention')
-			: withTone(`Last successful revision: ${lastGood}`, 'fine'),
-		...(target.revision === null || target.revision === lastGood
-			? []
-			: [withTone(`rollback target: ${target.revision}`)]),
-		...(state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')]),
-		...(count === 0 ? [] : [withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention')]),
-	];
+	return from > upper - 1 ? null : {note: `⋮ ${formatRevisionRange(from, upper - 1)}: pruned or deleted`};
 };
 
 const formatRevisionDetails = (
-	{revision, description, fault, completed, chart, chartVersion}: Revision,
+	{revision, description, fault, completed, chart, chartVersion, appVersion, writer}: Revision,
 	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
-	changes = '',
-): string | null => {
+): string => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
 	const message = fault === null ? (description ?? '') : fault.message;
 	const parts = [
-		changes,
 		message.replaceAll(/\s+/gu, ' ').trim(),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
 		...(completed === null && skipReason === null && fault === null && message !== ''
 			? ['unknown whether it completed']
 			: []),
+		appVersion === null ? '' : `app ${appVersion}`,
+		writer === null ? '' : `by ${writer}`,
 	].filter(part => part !== '');
-	return parts.length === 0
-		? null
-		: `Revision ${revision ?? '·'}${chart === null ? '' : ` (${chart}-${chartVersion ?? '·'})`}: ${parts.join(' · ')}`;
+	return `Revision ${revision ?? '·'}${chart === null ? '' : ` (${chart}-${chartVersion ?? '·'})`}: ${parts.join(' · ')}`;
 };
+
+function selectDiff(state: ReleaseState, height: number): HistoryModel['diff'] {
+	const compared = getComparedRevisions(state);
+	const {value, problem} = state.diff.text;
+	const lines = value?.lines.slice(0, height) ?? [
+		createStyledLine(problem?.message ?? 'Comparing …', problem === null ? 'quiet' : 'bad'),
+	];
+	return (
+		compared && {
+			title: `Revision ${compared.join(' → ')}${lines.length === 0 ? ': no differences' : ''}`,
+			rows: lines.map(item => toDiffRow(item)),
+		}
+	);
+}
 
 /** Returns null until the release has loaded. */
 export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext): HistoryModel | null => {
@@ -354,25 +212,17 @@ export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext)
 	const cursor = Math.min(state.history.cursor, Math.max(revisions.length - 1, 0));
 	// Build only the rows within one screen of the cursor, so that long histories stay fast.
 	const from = Math.max(cursor - height, 0);
-	const rows: Array<RevisionModel | RevisionGapModel | AuditRowModel> = [];
+	const rows: HistoryRow[] = [];
 	const auditEntries = state.acts.value ?? [];
 	const times = auditEntries.length === 0 ? [] : getRevisionTimes(revisions);
-	const getAuditRows = (before: number, since: number): readonly AuditRowModel[] =>
+	const getAuditRows = (before: number, since: number): readonly HistoryRow[] =>
 		findAuditEntriesBetween(auditEntries, {before, since}).map(entry => toAuditRow(entry, now));
-	let focus = 0;
+
 	for (const [offset, revision] of revisions.slice(from, cursor + height + 1).entries()) {
 		const index = from + offset;
-		rows.push(...getAuditRows(times[index - 1] ?? Infinity, times[index] ?? Infinity));
-		focus = index === cursor ? rows.length : focus;
 		rows.push(
-			toRevisionRow(revision, {
-				index,
-				count: revisions.length,
-				now: time,
-				current: index === cursor,
-				marked: state.marked,
-				changes: state.changes.value?.get(revision.revision ?? -1),
-			}),
+			...getAuditRows(times[index - 1] ?? Infinity, times[index] ?? Infinity),
+			toRevisionRow(revision, state, time),
 		);
 		const gap = findRevisionGap(revision.revision, revisions[index + 1]?.revision ?? null);
 		if (gap !== null) {
@@ -385,34 +235,21 @@ export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext)
 	}
 
 	const current = revisions[cursor];
-	const transitions = inferReleaseTransitions({
-		...loadedRelease.history,
-		revisions: revisions.slice(cursor, cursor + 1),
-	});
 	return {
 		kind: 'history',
-		rows,
-		focus,
+		table: buildTable(historyColumns, rows, ({selected, marked, note}) => ({
+			...(selected !== undefined && {selected, marked: marked === true}),
+			...(note !== undefined && {note}),
+		})),
 		omitted: {above: from, below: Math.max(revisions.length - cursor - height - 1, 0)},
-		detail:
-			current === undefined
-				? null
-				: formatRevisionDetails(
-						current,
-						loadedRelease.triage.target.passedOver,
-						state.changes.value?.get(current.revision ?? -1),
-					),
-		summary: selectHistorySummary(state),
-		anomalies: [
+		warnings: [
+			...(revisions.some(({completed}) => completed !== false) ? [] : ['No revision was deployed successfully.']),
 			...loadedRelease.history.anomalies.map(({message}) => message),
 			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
 			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
-		machine: {
-			drawing: drawStateDiagram(transitions),
-			path: transitions.paths
-				.map(({revision, steps}) => `Path of revision ${revision}: ${steps.join(' → ')}`)
-				.join(''),
-		},
+		detail: current === undefined ? '' : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
+		diff: selectDiff(state, height),
+		machine: current === undefined ? [] : drawRevisionPath(state, loadedRelease, current),
 	};
 };

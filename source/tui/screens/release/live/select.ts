@@ -6,8 +6,8 @@ import {createLoadingNotice, type NoticeModel} from '../../../state/text-pane.ts
 import {getLogLineTone} from '../../logs/model.ts';
 import type {ReleaseState} from '../state.ts';
 import {getResourceIcon, resourceColumns, type ResourceRow} from './columns.ts';
+import {getFocusedPod} from './load.ts';
 import {getLiveCursor, listLiveRows, type LiveRow} from './state.ts';
-import {getFocusedPod} from './update.ts';
 
 export type LogModel = {readonly title: string; readonly lines: readonly TonedText[]};
 

@@ -3,6 +3,7 @@ import type {EncodingLayer} from '../../../../release/record/types.ts';
 import {formatBytes, formatCount} from '../../../../shared/format.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
 import {withTone, type TonedText} from '../../../state/model.ts';
+import type {RecordPart} from '../../../state/record.ts';
 import {createLoadingNotice, type NoticeModel, type TextModel} from '../../../state/text-pane.ts';
 import {selectTextScreen} from '../../../state/text-screen.ts';
 import {
@@ -11,7 +12,6 @@ import {
 	getVisiblePart,
 	hasValueDetails,
 	listRecordParts,
-	type RecordPart,
 	type RecordSource,
 	type RecordState,
 } from './state.ts';

@@ -1,26 +1,9 @@
-import type {History, Revision} from '../../../../release/history/types.ts';
 import type {ValuesAnnotations} from '../../../../values/inspect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
 import {notLoaded, type LoadState} from '../../../state/loading.ts';
-import type {Tone} from '../../../state/model.ts';
+import {recordParts, type RecordPart, type RecordRequest, type RecordText} from '../../../state/record.ts';
 import {emptyPane} from '../../../state/text-pane.ts';
 import type {TextPane} from '../../../state/text-rows.ts';
-
-export const recordParts = ['values', 'manifest', 'hooks', 'order', 'notes', 'files', 'json', 'metadata'] as const;
-
-export type RecordPart = (typeof recordParts)[number];
-
-/** `isAlternate` selects the computed values, or the uninstall order. */
-export type RecordRequest = {
-	readonly history: History;
-	readonly revision: Revision;
-	readonly part: RecordPart;
-	readonly isAlternate: boolean;
-	readonly isRevealed: boolean;
-};
-
-/** The text of one part. `tones` has the style of each line, unless the text is YAML. */
-export type RecordText = {readonly text: string; readonly tones: readonly Tone[] | null; readonly isRevealed: boolean};
 
 /** The revision to show. A pasted record has no cluster to compare with. */
 export type RecordSource = Pick<RecordRequest, 'history' | 'revision'> & {readonly isPasted: boolean};

@@ -5,6 +5,7 @@ import type {EffectEvent} from '../../../state/effect.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
 import type {Intent, Question} from '../../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../../state/loading.ts';
+import type {RecordPart, RecordRequest} from '../../../state/record.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../../state/screen.ts';
 import {bindPaneKeys, handlePaneCommand, searchPane, setPaneText} from '../../../state/text-pane.ts';
 import {getTextViewport, type TextPane, type Viewport} from '../../../state/text-rows.ts';
@@ -15,8 +16,6 @@ import {
 	getVisiblePart,
 	hasValueDetails,
 	listRecordParts,
-	type RecordPart,
-	type RecordRequest,
 	type RecordSource,
 	type RecordState,
 } from './state.ts';

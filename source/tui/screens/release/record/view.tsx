@@ -30,7 +30,7 @@ export function RecordView({
 	model: {layers, parts, body, details},
 	columns,
 	height,
-}: ViewProperties<RecordModel>): ReactElement {
+}: ViewProperties<Omit<RecordModel, 'kind'>>): ReactElement {
 	const detailRows = details === null ? 0 : valueDetailRows;
 	return (
 		<Box flexDirection="column">

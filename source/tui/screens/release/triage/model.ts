@@ -1,24 +1,23 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
 import {parseOptionRequest} from '../../../../actions/arguments.ts';
 import {isListed, listOptions} from '../../../../triage/render/view.ts';
-import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
+import type {Evidence, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
-import {copyToClipboard} from '../../../state/intent.ts';
+import {buildLockOverridePrompt, copyToClipboard} from '../../../state/intent.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import {openPlan, openRecord} from '../navigation.ts';
-import type {ReleaseState} from '../state.ts';
+import {getSelectedFinding, type ReleaseState} from '../state.ts';
 
 /** A selectable line of the Triage tab. */
 export type TriageLine =
 	| {readonly kind: 'evidence'; readonly evidence: Evidence}
 	/** A link to another finding of the same release. */
 	| {readonly kind: 'finding'; readonly index: number; readonly title: string}
+	/** The answer that the Helm client of a young lock has stopped. */
+	| {readonly kind: 'client-dead'; readonly title: string}
 	| {readonly kind: 'option'; readonly option: Option; readonly best: boolean};
-
-export const getSelectedFinding = (state: ReleaseState): Finding | null =>
-	state.opened.value?.triage.findings[state.finding] ?? null;
 
 /** Lists the checks that could not be made. They apply to all findings but are displayed only with the first. */
 export const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
@@ -41,6 +40,17 @@ const condenseLogs = (evidence: readonly Evidence[]): readonly Evidence[] =>
 			kind !== 'log' || evidence[index - 1]?.kind !== 'log' || evidence[index - 1]?.where !== where,
 	);
 
+/** Only the user can know whether the client of a young lock has stopped, unless it was seen to run. */
+export function isLockQuestion(state: ReleaseState): boolean {
+	const finding = getSelectedFinding(state);
+	return (
+		finding?.row === 'operation-in-progress' &&
+		state.opened.value?.triage.verdict === 'held' &&
+		state.clientDeadOverride === null &&
+		finding.options.some(({needs}) => needs?.includes('--client-dead') === true)
+	);
+}
+
 /** Lists the selectable lines in display order: evidence, unchecked items, options and other findings. */
 export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const finding = getSelectedFinding(state);
@@ -57,6 +67,9 @@ export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
 		...listOptions(finding).map(option => ({kind: 'option' as const, option, best: option.isRecommended})),
+		...(isLockQuestion(state)
+			? [{kind: 'client-dead' as const, title: 'It has stopped (job canceled, process killed): clear the lock…'}]
+			: []),
 		...findings.flatMap((other, index) =>
 			index === state.finding || !isListed(other) ? [] : [{kind: 'finding' as const, index, title: other.title}],
 		),
@@ -66,7 +79,7 @@ export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 /** Until the user moves it, the cursor is on the recommended option, or on the first line if there is none. */
 export const getTriageCursor = (state: ReleaseState): number => {
 	const lines = listTriageLines(state);
-	const recommendedIndex = lines.findIndex(line => line.kind === 'option' && line.best);
+	const recommendedIndex = lines.findIndex(line => line.kind === 'option' && (line.best || isLockQuestion(state)));
 	return Math.min(state.line ?? Math.max(recommendedIndex, 0), Math.max(lines.length - 1, 0));
 };
 
@@ -137,6 +150,15 @@ const openSelectedTriageLine = (state: ReleaseState): TriageUpdate => {
 	switch (line.kind) {
 		case 'evidence': {
 			return openRecord(state, line.evidence.revision);
+		}
+
+		case 'client-dead': {
+			const question = buildLockOverridePrompt(state.release.name, state.opened.value!.triage.lock!.revision);
+			return withIntents(state, {
+				kind: 'ask',
+				question,
+				suggestion: 'its job was canceled or its process killed',
+			});
 		}
 
 		case 'finding': {

@@ -1,20 +1,25 @@
 import {getTeamNoteLines} from '../../../../config/types.ts';
 import {capitalize} from '../../../../shared/format.ts';
-import {formatAge} from '../../../../shared/time.ts';
+import {formatAge, formatShortDuration} from '../../../../shared/time.ts';
 import {
 	confidenceLabels,
 	describeChanges,
 	describeChecks,
 	describeOption,
 	getHealthVerdict,
-	isSeenReady,
 } from '../../../../triage/render/view.ts';
-import type {Evidence, Finding} from '../../../../triage/types.ts';
+import type {Evidence} from '../../../../triage/types.ts';
+import {nameKeys} from '../../../keys/name-keys.ts';
+import {getFindingGlyph} from '../../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
-import type {ScreenContext} from '../../../state/environment.ts';
-import {riskTones, withGlyphTone, type Glyph, type Tone} from '../../../state/model.ts';
-import {isWatchingLock, type ReleaseState} from '../state.ts';
-import {getSelectedFinding, getTriageCursor, listMissingEvidence, listTriageLines} from './model.ts';
+import {getServerAgeSeconds, type ScreenContext} from '../../../state/environment.ts';
+import {riskTones, withGlyphTone, withTone, type Glyph, type Tone} from '../../../state/model.ts';
+import {buildTable, type TableModel} from '../../../state/table.ts';
+import {getResourceIcon, podColumns} from '../live/columns.ts';
+import {getTreeTime, selectLive, type LiveModel} from '../live/select.ts';
+import {listPods} from '../live/state.ts';
+import {getSelectedFinding, isWatchingLock, type ReleaseState} from '../state.ts';
+import {getTriageCursor, isLockQuestion, listMissingEvidence, listTriageLines} from './model.ts';
 
 type ItemModel = {readonly text: string; readonly source: string; readonly tone: Tone; readonly current: boolean};
 
@@ -45,30 +50,16 @@ export type TriageModel = {
 	readonly command: string | null;
 	readonly avoid: readonly string[];
 	readonly also: readonly ItemModel[];
+	/** The unhealthy pods, on a terminal too narrow for `live`. */
+	readonly pods: TableModel | null;
+	readonly live: LiveModel | null;
 };
-
-const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
 
 function toEvidenceItem({what, where, seen, kind}: Evidence, current: boolean): ItemModel {
 	// Sources are hidden when space is short, but the user's own statement must not pass for an observation.
 	return kind === 'statement'
 		? {text: `${where}: ${what}`, source: '', tone: 'plain', current}
 		: {text: seen ? what : `Not checked: ${what}`, source: where, tone: seen ? 'plain' : 'quiet', current};
-}
-
-const getHealthyGlyph = ({triage}: LoadedRelease): Glyph | null => (isSeenReady(triage) ? 'fine' : null);
-
-/** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
-function getFindingGlyph({severity, confidence}: Finding, release: LoadedRelease): Glyph | null {
-	if (severity !== 'info') {
-		return confidence === 'cannot-tell' ? 'attention' : severityGlyphs[severity];
-	}
-
-	if (release.triage.verdict === 'held') {
-		return 'progress';
-	}
-
-	return release.history.revisions[0]?.status === 'uninstalled' ? 'gone' : getHealthyGlyph(release);
 }
 
 function describeLastChange({history, serverTime}: LoadedRelease): readonly string[] {
@@ -83,7 +74,57 @@ function describeLastChange({history, serverTime}: LoadedRelease): readonly stri
 	];
 }
 
-function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel {
+/** The finding needs about 80 columns, and the resource table 70. */
+export const minColumnsForLive = 150;
+
+/** One pod stands for all those of a workload with the same status. */
+function selectFailingPods(state: ReleaseState, context: ScreenContext): TableModel | null {
+	const now = getTreeTime(state, context);
+	const groups = Map.groupBy(
+		listPods(state.live).filter(({status}) => status === 'failed' || status === 'progressing'),
+		({id, label}) => `${id.split(' ', 1)[0]} ${label}`,
+	);
+	const rows = Array.from(groups.values(), ([node, ...others]) => ({
+		node: node!,
+		label: node!.name,
+		now,
+		others: others.length,
+	}));
+	return rows.length === 0
+		? null
+		: buildTable(
+				[
+					...podColumns,
+					{
+						title: '',
+						min: 0,
+						cell: ({others}) => withTone(others === 0 ? '' : `+${others} like it`, 'quiet'),
+					},
+				],
+				rows,
+				({node}) => getResourceIcon(node),
+			);
+}
+
+function selectResources(state: ReleaseState, context: ScreenContext): Pick<TriageModel, 'pods' | 'live'> {
+	const live = context.size.columns >= minColumnsForLive ? selectLive(state, context) : null;
+	return live?.kind === 'live' ? {pods: null, live} : {pods: selectFailingPods(state, context), live: null};
+}
+
+function askAboutLock(
+	{opened}: ReleaseState,
+	{triage, serverTime, serverTimeIsFloor}: LoadedRelease,
+	now: number,
+): string {
+	const age = getServerAgeSeconds(
+		triage.lock!.since,
+		{time: serverTime, floor: serverTimeIsFloor, at: opened.at ?? now},
+		now,
+	);
+	return `Revision ${triage.lock!.revision} has held the lock for ${formatShortDuration(age, 'sentence')}. Is its Helm client still running?`;
+}
+
+function selectHealthy(state: ReleaseState, release: LoadedRelease): Omit<TriageModel, 'pods' | 'live'> {
 	const {last, deployed} = release.history.believed;
 	const liveSummary = describeChecks(release.triage);
 	const verdict = getHealthVerdict(release.triage);
@@ -91,7 +132,7 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 		release.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
 		kind: 'decision',
-		...withGlyphTone(getHealthyGlyph(release)),
+		...withGlyphTone(getFindingGlyph(release)),
 		title:
 			last !== null && last === deployed
 				? `${verdict}. Revision ${last} is deployed and ${records}.`
@@ -101,7 +142,18 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 		impactLabel: 'Health',
 		impact: liveSummary === null ? [] : [liveSummary, ...release.triage.unproven],
 		changes: describeLastChange(release),
-		evidence: listMissingEvidence(state).map(item => toEvidenceItem(item, false)),
+		evidence: [
+			...listMissingEvidence(state).map(item => toEvidenceItem(item, false)),
+			{
+				text:
+					state.log === null
+						? 'Not checked: upgrades that Helm refused. They leave no revision; press ! and paste the error.'
+						: `Not confirmed: the error in ${state.log.name}. Press Escape for its explanation.`,
+				source: '',
+				tone: state.log === null ? 'quiet' : 'attention',
+				current: false,
+			},
+		],
 		notes: [],
 		options: [],
 		detail: [],
@@ -112,42 +164,54 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): TriageModel
 }
 
 /** Returns null until the release has loaded. */
-export function selectTriage(state: ReleaseState, {notes}: Pick<ScreenContext, 'notes'>): TriageModel | null {
+export function selectTriage(state: ReleaseState, context: ScreenContext): TriageModel | null {
 	const release = state.opened.value;
 	const finding = getSelectedFinding(state);
 	if (release === null || finding === null) {
-		return release === null ? null : selectHealthy(state, release);
+		return release === null ? null : {...selectHealthy(state, release), ...selectResources(state, context)};
 	}
 
+	const isQuestion = isLockQuestion(state);
 	const lines = listTriageLines(state);
 	const selected = lines[getTriageCursor(state)];
 	const option = selected?.kind === 'option' ? selected.option : null;
-	const note = notes.get(finding.row);
+	const note = context.notes.get(finding.row);
 	const healthy = getHealthVerdict(release.triage) === null ? null : selectHealthy(state, release);
 	const position = state.finding === 0 ? [] : [`${state.finding + 1} of ${release.triage.findings.length}`];
 	return {
 		kind: 'decision',
-		...withGlyphTone(getFindingGlyph(finding, release)),
-		title: finding.title,
-		aside: [...position, confidenceLabels[finding.confidence]].join(', '),
+		...withGlyphTone(getFindingGlyph(release, finding)),
+		title: isQuestion ? askAboutLock(state, release, context.now) : finding.title,
+		aside: isQuestion ? '' : [confidenceLabels[finding.confidence], ...position].join(', '),
+		...selectResources(state, context),
 		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
 		impactLabel: 'Impact',
-		impact: [finding.meaning],
+		impact: [nameKeys(finding.meaning)],
 		changes: describeChanges(finding),
 		evidence: lines
 			.filter(line => line.kind === 'evidence')
 			.map(line => toEvidenceItem(line.evidence, line === selected)),
 		notes: note === undefined ? [] : getTeamNoteLines(note),
 		options: lines
-			.filter(line => line.kind === 'option')
+			.filter(line => line.kind === 'option' || line.kind === 'client-dead')
 			.map(line => ({
-				title: line.option.title,
-				risk: line.option.risk,
-				tone: riskTones[line.option.risk],
-				recommended: line.best,
+				...(line.kind === 'option'
+					? {
+							title:
+								isQuestion && line.option.id === 'wait'
+									? 'It is running, or I do not know: wait'
+									: line.option.title,
+							risk: line.option.risk,
+							tone: riskTones[line.option.risk],
+							recommended: line.best,
+						}
+					: {title: line.title, risk: '', tone: 'plain' as const, recommended: false}),
 				current: line === selected,
 			})),
-		detail: option === null ? [] : describeOption(option),
+		detail:
+			option === null
+				? []
+				: describeOption(isQuestion ? {...option, needs: null} : option).map(text => nameKeys(text)),
 		command: option?.command ?? null,
 		avoid: finding.avoid,
 		also: lines

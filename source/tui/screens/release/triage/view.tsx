@@ -1,28 +1,25 @@
 import type {ReactElement} from 'react';
 import {safeLiteral, safeText, type SafeText} from '../../../../shared/safe-text.ts';
 import {fitToWidth, truncateEnd, wrapText} from '../../../../shared/text-layout.ts';
-import {
-	clipLines,
-	fieldLabelWidth,
-	Lines,
-	renderCursor,
-	renderField,
-	renderParagraph,
-} from '../../../components/lines.tsx';
+import {clipLines, fieldLabelWidth, renderCursor, renderField, renderParagraph} from '../../../components/lines.tsx';
 import {
 	blankLine,
 	clampToReadableWidth,
 	gap,
 	justifyLine,
+	line,
 	measurePieces,
 	piece,
 	type LineSpec,
 	type SafeModel,
 	type ViewProperties,
 } from '../../../components/span.ts';
+import {SplitPane} from '../../../components/split-pane.tsx';
+import {renderTable} from '../../../components/table.ts';
 import {clamp} from '../../../state/scroll.ts';
 import {getStatusGlyph, useGlyphs, type Glyphs} from '../../../theme.ts';
-import type {TriageModel} from './select.ts';
+import {renderLog, renderResources} from '../live/view.tsx';
+import {minColumnsForLive, type TriageModel} from './select.ts';
 
 type Model = SafeModel<TriageModel>;
 type Layout = {readonly columns: number; readonly glyphs: Glyphs};
@@ -33,27 +30,42 @@ const minColumnsForSources = 100;
 
 function renderTitle({glyph, tone, title, aside, watch}: Model, {columns, glyphs}: Layout): LineSpec[] {
 	const {statusWidth} = glyphs;
-	const right = aside === '' ? [] : [piece(aside, 'quiet'), gap(1)];
-	return [
-		...wrapText(title, Math.max(columns - statusWidth - 4 - measurePieces(right), 16)).map((text, index) =>
-			index === 0
-				? justifyLine(
-						[gap(1), piece(getStatusGlyph(glyph, glyphs), tone), gap(1), piece(text, 'strong')],
-						right,
-						columns,
-					)
-				: {pieces: [gap(statusWidth + 2), piece(text, 'strong')]},
+	const lines = wrapText(title, Math.max(columns - statusWidth - 3, 16)).map((text, index) =>
+		line(
+			gap(1),
+			index === 0 ? piece(getStatusGlyph(glyph, glyphs), tone) : gap(statusWidth),
+			gap(1),
+			piece(text, 'strong'),
 		),
+	);
+	const suffix = aside === '' ? [] : [piece(safeText` (${aside})`, 'quiet')];
+	const last = [...lines.at(-1)!.pieces, ...suffix];
+	return [
+		...(measurePieces(last) <= columns
+			? [...lines.slice(0, -1), line(...last)]
+			: [...lines, line(gap(statusWidth + 1), ...suffix)]),
 		...(watch === null ? [] : renderParagraph(watch, columns, {indent: statusWidth + 2, tone: 'accent'})),
 	];
 }
 
-/** Renders selectable items within `rows`. If they do not all fit, only the selected or the first one wraps. */
-function renderItems(label: SafeText, items: Model['evidence'], rows: number, {columns, glyphs}: Layout): LineSpec[] {
-	const wrapped = items.map(item => {
+/**
+ * Renders selectable items within `rows`. If they do not all fit, only the selected or the first one wraps. `first` is
+ * the cursor position of the first item.
+ */
+function renderItems(
+	label: SafeText,
+	items: Model['evidence'],
+	{rows, first}: {readonly rows: number; readonly first: number},
+	{columns, glyphs}: Layout,
+): LineSpec[] {
+	const wrapped = items.map((item, position) => {
 		const hasSource = item.source !== '' && (item.current || columns >= minColumnsForSources);
 		const text = hasSource ? safeText`${item.text} (${item.source})` : item.text;
-		return wrapText(text, Math.max(columns - fieldLabelWidth - 2, 8)).map(part => ({...item, text: part}));
+		return wrapText(text, Math.max(columns - fieldLabelWidth - 2, 8)).map(part => ({
+			...item,
+			text: part,
+			position,
+		}));
 	});
 	const focus = Math.max(
 		items.findIndex(({current}) => current),
@@ -63,16 +75,19 @@ function renderItems(label: SafeText, items: Model['evidence'], rows: number, {c
 	const blocks =
 		wrapped.flat().length <= rows
 			? wrapped
-			: items.map((item, index) => (index === focus && wrapsFocus ? wrapped[index]! : [item]));
+			: items.map((item, index) =>
+					index === focus && wrapsFocus ? wrapped[index]! : [{...item, position: index}],
+				);
 	const top = clamp(
 		focus + (blocks[focus]?.length ?? 0) + 1 - rows,
 		0,
 		Math.min(focus, Math.max(blocks.flat().length - rows, 0)),
 	);
 	const visible = blocks.flat().slice(top, top + rows);
-	const hidden = blocks.filter(([first]) => !visible.includes(first!)).length;
-	return visible.map(({text, tone, current}, index) => ({
+	const hidden = blocks.filter(([part]) => !visible.includes(part!)).length;
+	return visible.map(({text, tone, current, position}, index) => ({
 		selected: current,
+		index: first + position,
 		...justifyLine(
 			[
 				current && top + index === focus ? piece(glyphs.cursor) : gap(1),
@@ -87,7 +102,7 @@ function renderItems(label: SafeText, items: Model['evidence'], rows: number, {c
 
 /** If rows are short, the selected and the recommended option are the last to go. */
 function renderOptions(
-	{options}: Model,
+	{options, evidence}: Model,
 	details: readonly LineSpec[],
 	rows: number,
 	{columns, glyphs}: Layout,
@@ -98,7 +113,8 @@ function renderOptions(
 		kept.length < options.length ? safeText`Options (${kept.length} of ${options.length})` : safeLiteral('Options');
 	const lines = options
 		.filter(option => kept.includes(option))
-		.flatMap(({title, risk, tone, recommended, current}) => {
+		.flatMap(option => {
+			const {title, risk, tone, recommended, current} = option;
 			const suffix = recommended ? [piece(safeLiteral(' (recommended)'), 'accent')] : [];
 			const text =
 				columns < narrowColumns ? title : truncateEnd(title, columns - riskWidth - 4 - measurePieces(suffix));
@@ -107,7 +123,10 @@ function renderOptions(
 				[piece(fitToWidth(risk, riskWidth), tone)],
 				columns,
 			);
-			return current ? [{...row, selected: true}, ...details] : [row];
+			return [
+				{...row, selected: current, index: evidence.length + options.indexOf(option)},
+				...(current ? details : []),
+			];
 		});
 	return rows < 2
 		? lines
@@ -135,6 +154,7 @@ const rowPriorities = [
 	['also', 1],
 	['title', 4],
 	['impact', 2],
+	['pods', 2],
 	['evidence', 2],
 	['selection', 5],
 	['detail', 1],
@@ -150,6 +170,7 @@ const rowPriorities = [
 	['command', Infinity],
 	['options', Infinity],
 	['also', 3],
+	['pods', 4],
 	['evidence', 6],
 	['title', Infinity],
 	['impact', Infinity],
@@ -169,8 +190,8 @@ function allocateRows(wanted: SectionRows, selection: keyof SectionRows, height:
 	for (const [step, limit] of rowPriorities) {
 		const name = step === 'selection' ? selection : step;
 		const missing = Math.min(limit, wanted[name]) - rows[name];
-		// Part of a command could be copied by mistake.
-		const added = name === 'command' && missing > free ? 0 : clamp(missing, 0, free);
+		// Part of a command could be copied by mistake, and a table needs more than its header.
+		const added = (name === 'command' || name === 'pods') && missing > free ? 0 : clamp(missing, 0, free);
 		rows[name] += added;
 		free -= added;
 	}
@@ -192,11 +213,20 @@ function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] 
 	const detail = model.detail.flatMap(text => renderParagraph(text, columns, {indent: 5, tone: 'quiet'}));
 	const command =
 		model.command === null ? [] : renderParagraph(model.command, columns, {indent: 5, hanging: 7, tone: 'accent'});
-	const evidence = (limit: number): LineSpec[] => renderItems(safeLiteral('Evidence'), model.evidence, limit, layout);
-	const also = (limit: number): LineSpec[] => renderItems(safeLiteral('Also'), model.also, limit, layout);
+	const evidence = (limit: number): LineSpec[] =>
+		renderItems(safeLiteral('Evidence'), model.evidence, {rows: limit, first: 0}, layout);
+	const also = (limit: number): LineSpec[] =>
+		renderItems(
+			safeLiteral('Also'),
+			model.also,
+			{rows: limit, first: model.evidence.length + model.options.length},
+			layout,
+		);
+	const pods = model.pods === null ? [] : renderTable(model.pods, columns, layout.glyphs);
 	const rows = allocateRows(
 		{
 			title: title.length,
+			pods: pods.length,
 			impact: impact.length,
 			changed: changed.length,
 			evidence: evidence(Infinity).length,
@@ -228,6 +258,7 @@ function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] 
 		...clipLines(changed, rows.changed),
 		...evidence(rows.evidence),
 		...clipLines(notes, rows.notes),
+		...pods.slice(0, rows.pods),
 		...space(1),
 		...(options.length === 0 ? [] : [...options, ...space(3)]),
 		...clipLines(wholeWarnings.flat(), rows.avoid),
@@ -236,6 +267,21 @@ function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] 
 }
 
 export const TriageView = ({model, columns, height}: ViewProperties<TriageModel>): ReactElement => {
-	const lines = renderTriage(model, height, {columns: clampToReadableWidth(columns), glyphs: useGlyphs()});
-	return <Lines lines={lines} columns={columns} height={height} />;
+	const glyphs = useGlyphs();
+	const {live} = model;
+	const renderLive = (resources: NonNullable<Model['live']>, width: number): LineSpec[] => {
+		const table = renderResources(resources, width, Math.floor(height / 2), glyphs);
+		return [...table, blankLine, ...renderLog(resources.log, width, height - table.length - 1)];
+	};
+
+	// The pane is reserved while it loads, so that the text does not move.
+	return (
+		<SplitPane
+			main={width => renderTriage(model, height, {columns: clampToReadableWidth(width), glyphs})}
+			detail={columns < minColumnsForLive ? null : width => (live === null ? [] : renderLive(live, width))}
+			share={0.53}
+			columns={columns}
+			height={height}
+		/>
+	);
 };

@@ -1,0 +1,121 @@
+import type {RowWithHealth} from '../../../health/releases/rows.ts';
+import {getReleaseRowKey} from '../../../release/history/summaries.ts';
+import {ok} from '../../../shared/result.ts';
+import {summarizeRelease, type Diagnosis} from '../../state/diagnosis.ts';
+import type {EffectReport, LoadedRelease} from '../../state/effect.ts';
+import {isWideLayout, type ScreenContext} from '../../state/environment.ts';
+import {nextState, type ScreenUpdate} from '../../state/screen.ts';
+import {getSelectedRow, sortAndSetRows} from './rows.ts';
+import {
+	findDiagnosis,
+	getReleaseListHeight,
+	getRowVersion,
+	getWatchStatus,
+	hasProblem,
+	type DiagnosisEntry,
+	type ReleasesState,
+} from './state.ts';
+
+/** Triages the visible releases one at a time, the selected one first. */
+
+/** The average rate of the API requests that nobody is waiting for. */
+const requestsPerSecond = 10;
+
+/** Scrolling past a release makes no requests. */
+const debounceMs = 150;
+
+/** Drift and logs can change without any sign in the list's watches. */
+const maxAgeMs = 300_000;
+
+type ListUpdate = ScreenUpdate<ReleasesState>;
+
+export function requestDiagnosis(state: ReleasesState, {size, height, now, backend}: ScreenContext): ListUpdate {
+	const {health, triaging, position, rows} = state;
+	if ((health.value === null && health.problem === null) || getWatchStatus(state).kind === 'offline') {
+		return nextState(state);
+	}
+
+	const isDue = (row: RowWithHealth): boolean =>
+		row.newest !== null && now - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
+	const selected = getSelectedRow(state);
+	const isAwaited = selected !== null && isWideLayout(size) && isDue(selected);
+	if (triaging !== null && (!isAwaited || (triaging.isAwaited && triaging.key === getReleaseRowKey(selected)))) {
+		return nextState(state);
+	}
+
+	// Problems that the list cannot see by itself come first.
+	const due = rows.slice(position.top, position.top + getReleaseListHeight(state, height)).filter(row => isDue(row));
+	const row = isAwaited
+		? selected
+		: (due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ?? due[0]);
+	if (row === undefined) {
+		return nextState(state);
+	}
+
+	const delayMs = isAwaited || backend !== 'cluster' ? debounceMs : Math.max(state.nextTriageAt - now, 1000);
+	return nextState({...state, triaging: {key: getReleaseRowKey(row), version: getRowVersion(row), isAwaited}}, [
+		{
+			use: 'summarize-release',
+			key: 'summary',
+			mode: 'watch',
+			input: {namespace: row.namespace, name: row.name, delayMs},
+		},
+	]);
+}
+
+function storeDiagnosis(
+	state: ReleasesState,
+	key: string,
+	entry: DiagnosisEntry,
+	context: ScreenContext,
+): ReleasesState {
+	const stored = {...state, diagnoses: new Map(state.diagnoses).set(key, entry), order: {...state.order}};
+	const hadProblem = hasProblem(state.diagnoses.get(key));
+	return hadProblem || hasProblem(entry) ? sortAndSetRows(stored, state.sorted, context) : stored;
+}
+
+export function applyDiagnosis(
+	state: ReleasesState,
+	report: EffectReport<Diagnosis>,
+	context: ScreenContext,
+): ReleasesState {
+	const {triaging} = state;
+	if (triaging === null || report.kind !== 'ended') {
+		return report.kind === 'stopped' ? {...state, triaging: null} : state;
+	}
+
+	const {result} = report;
+	const {now} = context;
+	const requests = result.ok ? result.value.requests : 5 * requestsPerSecond;
+	return storeDiagnosis(
+		{...state, triaging: null, nextTriageAt: now + (1000 * requests) / requestsPerSecond},
+		triaging.key,
+		{version: triaging.version, at: now, result},
+		context,
+	);
+}
+
+/** Takes over the diagnosis of a release that the user has opened. */
+export function adoptDiagnosis(state: ReleasesState, release: LoadedRelease, context: ScreenContext): ReleasesState {
+	const {
+		release: {namespace, name},
+		revisions,
+	} = release.history;
+	const row = state.sorted.find(other => other.name === name && other.namespace === namespace);
+	if (row === undefined || row.revision !== revisions[0]?.revision) {
+		return state;
+	}
+
+	const key = getReleaseRowKey(row);
+	const previous = state.diagnoses.get(key)?.result;
+	const changes = new Map(
+		previous?.ok === true ? previous.value.revisions.map(item => [item.revision, item.changes]) : [],
+	);
+	// The cheaper background triage must not replace this one.
+	return storeDiagnosis(
+		{...state, triaging: state.triaging?.key === key ? null : state.triaging},
+		key,
+		{version: getRowVersion(row), at: context.now, result: ok(summarizeRelease(release, changes))},
+		context,
+	);
+}

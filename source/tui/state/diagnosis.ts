@@ -1,0 +1,81 @@
+import {getRevisionVerdict} from '../../health/verdict.ts';
+import type {TriagedRelease} from '../../triage/pipeline.ts';
+import {describeChecks, getHealthVerdict} from '../../triage/render/view.ts';
+import type {Option, Triage} from '../../triage/types.ts';
+import type {Glyph} from './model.ts';
+
+/** What the list, the header and the tabs show of one diagnosis, so that they agree. */
+
+const getHealthGlyph = ({observed}: Triage): Glyph | null => verdictGlyphs[observed.status];
+
+export const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as const;
+
+/** Without a problem, the icon shows the state of the release: in progress, uninstalled or healthy. */
+export function getFindingGlyph({triage, history}: TriagedRelease, finding = triage.findings[0]): Glyph | null {
+	if (finding !== undefined && finding.severity !== 'info') {
+		const isFailing = finding === triage.findings[0] && triage.observed.status === 'failing';
+		return isFailing || (finding.severity === 'critical' && finding.confidence !== 'cannot-tell')
+			? 'broken'
+			: 'attention';
+	}
+
+	if (triage.verdict === 'held') {
+		return 'progress';
+	}
+
+	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : getHealthGlyph(triage);
+}
+
+/** `requests` is the number of API requests that it took. */
+export type Diagnosis = {
+	readonly glyph: Glyph | null;
+	/** Empty if nothing is wrong. */
+	readonly problem: string;
+	readonly title: string;
+	readonly impact: readonly string[];
+	readonly revisions: ReadonlyArray<{
+		readonly revision: number | null;
+		readonly glyph: Glyph | null;
+		readonly created: string | null;
+		readonly changes: string;
+	}>;
+	readonly option: Pick<Option, 'title' | 'risk'> | null;
+	readonly avoid: string | null;
+	readonly requests: number;
+};
+
+export const previewedRevisions = 5;
+
+/** Keeps only what the list shows, because it holds a diagnosis for every release that was on screen. */
+export function summarizeRelease(
+	release: TriagedRelease,
+	changes: ReadonlyMap<number | null, string>,
+	requests = 0,
+): Diagnosis {
+	const {triage, history} = release;
+	const verdict = getHealthVerdict(triage);
+	const finding = verdict === null ? triage.findings[0] : undefined;
+	return {
+		glyph: getFindingGlyph(release),
+		problem: finding?.title ?? (triage.observed.status === 'working' ? '' : triage.observed.reason),
+		title: finding?.title ?? `${verdict}.`,
+		impact: [
+			...(finding === undefined ? [describeChecks(triage) ?? '', ...triage.unproven] : [finding.meaning]),
+			...triage.unknown.slice(0, 2).map(({what}) => `Not checked: ${what}`),
+		].filter(Boolean),
+		revisions: history.revisions
+			.slice(0, previewedRevisions)
+			.map((item, index) => ({
+				revision: item.revision,
+				glyph:
+					item.status === 'failed'
+						? 'broken'
+						: verdictGlyphs[getRevisionVerdict(item, index === 0 ? triage.observed : null).status],
+				created: item.created,
+				changes: changes.get(item.revision) ?? item.description ?? '',
+			})),
+		option: triage.recommended && {title: triage.recommended.title, risk: triage.recommended.risk},
+		avoid: finding?.avoid[0] ?? null,
+		requests,
+	};
+}

@@ -1,0 +1,97 @@
+import {gzipSync} from 'node:zlib';
+import {describe, expect, it} from 'vitest';
+import {ok} from '../../../source/shared/result.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import type {Driver} from '../../support/ui/drive.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+
+const ownershipError =
+	'Error: UPGRADE FAILED: Unable to continue with update: ConfigMap "orders-config" in namespace "shop" exists and ' +
+	'cannot be imported into the current release: invalid ownership metadata; annotation validation error: key ' +
+	'"meta.helm.sh/release-name" must equal "catalog": current value is "orders"';
+
+async function openList() {
+	const {session} = await demoSession();
+	const ui = openInTest({
+		...session,
+		files: {
+			...session.files,
+			readInput: async (path, ...rest) =>
+				path === 'deploy.log' ? ok(Buffer.from(ownershipError)) : session.files.readInput(path, ...rest),
+		},
+	});
+	await ui.see('payments/api');
+	return {ui};
+}
+
+/** Sends a bracketed paste, with line breaks as a terminal sends them. */
+const paste = (ui: Driver, text: string): void => {
+	ui.type(`\u{1B}[200~${text.replaceAll('\n', '\r')}\u{1B}[201~`);
+};
+
+describe('pasted Helm errors', () => {
+	it('explains the error and leads to the plan', async () => {
+		const {ui} = await openList();
+		paste(ui, `Deploying\n${ownershipError}\n`);
+		await ui.see('1 error in the pasted text', 'Press Enter to check shop/catalog');
+		ui.press('open');
+		await ui.see('1 Triage', 'orders-config', 'Options');
+		expect(await ui.frame()).not.toContain('Nothing to do');
+		ui.press('adopt');
+		await ui.see('adopt', 'ConfigMap', 'digest');
+	});
+
+	it('reads a log file, and says so if the text has no known error', async () => {
+		const {ui} = await openList();
+		ui.type('!deploy.log\r');
+		await ui.see('1 error in deploy.log');
+		ui.type('q!hello world\r');
+		await ui.see('neither a release record nor a known Helm error');
+		ui.type('q!-\r');
+		await ui.see('cannot read standard input');
+	});
+});
+
+describe('release Secrets', () => {
+	it.each([
+		['a filter', '/sh.helm.release.v1.api.v1\r\r'],
+		['the prompt', '!secret/sh.helm.release.v1.api.v1\r'],
+	])('opens the record that is named in %s', async (_, keys) => {
+		const {ui} = await openList();
+		ui.type(keys);
+		await ui.see('payments › api', 'Values of revision 1 (1 before latest)');
+		ui.type('q');
+		await ui.see('RELEASE');
+	});
+
+	it('reports a record that does not exist', async () => {
+		const {ui} = await openList();
+		paste(ui, 'sh.helm.release.v1.api.v9\n');
+		await ui.see('sh.helm.release.v1.api.v9 was not found');
+	});
+
+	it.each([
+		[
+			'YAML',
+			(payload: string) =>
+				`apiVersion: v1\nkind: Secret\ntype: helm.sh/release.v1\nmetadata:\n  name: sh.helm.release.v1.far.v3\ndata:\n  release: ${payload}\n`,
+		],
+		['payload', (payload: string) => payload],
+	])('decodes pasted %s without showing its secrets', async (_, format) => {
+		const record = {
+			name: 'far',
+			version: 3,
+			info: {status: 'failed'},
+			config: {password: 'correct-horse', workers: '4x'},
+		};
+		const payload = Buffer.from(gzipSync(JSON.stringify(record)).toString('base64')).toString('base64');
+		const {ui} = await openList();
+		ui.press('input');
+		await ui.see('paste or file:');
+		paste(ui, format(payload));
+		await ui.see('decode', 'rev 3 failed', 'gzip ✔', 'workers: 4x');
+		expect(ui.terminal.written()).not.toContain('correct-horse');
+		ui.press('rollback');
+		await ui.see('works in an open release');
+	});
+});
