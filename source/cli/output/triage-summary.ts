@@ -2,6 +2,7 @@ import type {TeamNotes} from '../../config/types.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, indentLines} from '../../shared/text-layout.ts';
 import {describeChanges, describeChecks, formatUnchecked, isListed, listOptions} from '../../triage/render/view.ts';
+import {listKeyEvidence} from '../../triage/render/key-evidence.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
 import {
 	formatBlocks,
@@ -65,8 +66,10 @@ export function formatTriageSummary(triage: Triage, output: Output, notes: TeamN
 		);
 	}
 
-	const {seen = [], unseen = []} = Object.groupBy(finding.evidence, item => (item.seen ? 'seen' : 'unseen'));
-	const evidence = seen.map(({what, where, revision}) => (revision === null ? what : `${where}: ${what}`));
+	const unseen = finding.evidence.filter(({seen}) => !seen);
+	const evidence = listKeyEvidence(finding).map(({what, where, revision}) =>
+		revision === null ? what : `${where}: ${what}`,
+	);
 	const checked = finding.severity === 'info' && triage.lock === null ? describeChecks(triage) : null;
 	const blocks = [
 		[

@@ -40,7 +40,7 @@ export const isFailure = (facts: Pick<Facts, 'drift'>, finding: Finding): boolea
 const labelCause = ({reason, summary}: Pick<Cause, 'reason' | 'summary'>): string =>
 	reason === null || ['Error', 'Failed', 'Unhealthy', 'ContainersNotReady'].includes(reason) ? summary : reason;
 
-function judgeWorkloads(facts: Facts, failures: readonly Diagnosis[]): Triage['workloads'] {
+function judgeWorkloads(facts: Facts, failures: readonly Diagnosis[], all: readonly Diagnosis[]): Triage['workloads'] {
 	const causes = failures
 		.flatMap(({root, effects}) => [root, ...effects])
 		.filter(({impact}) => impact.level !== 'info');
@@ -51,7 +51,12 @@ function judgeWorkloads(facts: Facts, failures: readonly Diagnosis[]): Triage['w
 				causes.find(({resource}) => isSameResource(resource, workload)) ??
 				causes.find(({explains}) => explains?.some(resource => isSameResource(resource, workload)));
 			const doubt = findDoubt(facts, workload);
-			const unconfirmed = doubt === null ? working : unknown(doubtLabels[doubt]);
+			// Errors that nothing shows to be harmful are no proof of health either.
+			const logsErrors = all.some(
+				({root}) => root.code === 'log-errors' && isSameResource(root.resource, workload),
+			);
+			const quiet = logsErrors ? unknown('errors in the log, with unknown effect') : working;
+			const unconfirmed = doubt === null ? quiet : unknown(doubtLabels[doubt]);
 			return {...toReference(workload), ...(cause === undefined ? unconfirmed : failing(labelCause(cause)))};
 		});
 }
@@ -88,6 +93,7 @@ export function judgeRelease(
 	const workloads = judgeWorkloads(
 		facts,
 		diagnoses.filter((_, index) => failures.includes(observed.findings[index]!)),
+		diagnoses,
 	);
 	const unproven = Map.groupBy(
 		workloads.filter(({status}) => status === 'unknown'),
