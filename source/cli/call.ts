@@ -72,7 +72,7 @@ export type CommandSessions = {
 export type SessionFactories = CommandSessions & {
 	readonly startInterface: (
 		session: Session,
-		options: SessionOptions & {readonly release?: ReleaseArgument},
+		options: SessionOptions & {readonly release?: ReleaseArgument & {readonly isRecord?: boolean}},
 	) => Promise<ExitCode>;
 };
 

@@ -1,3 +1,4 @@
+import {parseRecordName} from '../release/record/storage-object.ts';
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, type AppError} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
@@ -95,7 +96,12 @@ export const openRelease = async (
 	}
 
 	const options = unwrap(parseSessionOptions(flags, host.environment));
-	const release = resolveReleaseArgument({positionals, flags, options, output}, status, {revisions: true});
+	const record = parseRecordName(positionals[0]!.replace(/^(?:secrets?|configmaps?|cm)\//u, ''));
+	const release = resolveReleaseArgument(
+		{positionals: record === null ? positionals : [`${record.release}@${record.revision}`], flags, options, output},
+		status,
+		{revisions: true},
+	);
 	if (!release.ok && !mayNameResource(parsed.value)) {
 		return output.problem(release.problem);
 	}
@@ -113,14 +119,21 @@ export const openRelease = async (
 		signal: new AbortController().signal,
 	});
 	if (!found.ok) {
-		const mayBeCommand = /^[\w\-]+$/u.test(name) && (resemblesCommand || found.problem.code === 'not-found');
+		const mayBeCommand = /^[\w-]+$/u.test(name) && (resemblesCommand || found.problem.code === 'not-found');
 		return output.problem(mayBeCommand ? createUnknownCommandError(name, commands, found.problem) : found.problem);
 	}
 
 	if (found.value === null || !hasTerminal(run) || flags.given('output') || flags.given('log')) {
 		// Reuse the session: standard input can be read only once, and a login may have prompted.
-		return invokeCommand(status, argv, {...run, backends: {...backends, compose: async () => session}});
+		return invokeCommand(
+			status,
+			record === null ? argv : argv.map(token => (token === positionals[0] ? record.release : token)),
+			{...run, backends: {...backends, compose: async () => session}},
+		);
 	}
 
-	return backends.startInterface(session.value, {...withColorSetting(options, flags), release: found.value});
+	return backends.startInterface(session.value, {
+		...withColorSetting(options, flags),
+		release: {...found.value, isRecord: record !== null},
+	});
 };

@@ -13,7 +13,7 @@ const openHistory = async (scenario: string, size = defaultSize): Promise<Driver
 	ui.press('open');
 	await ui.see('1 Triage');
 	ui.press('tab-history');
-	await ui.see('STATUS', 'web-1.0.0');
+	await ui.see('RESULT', 'web-1.0.0');
 	return ui;
 };
 
@@ -26,8 +26,8 @@ describe.each([
 		release.press('mark');
 		await release.see(
 			'▸*  2',
-			'Marked revision 2. Mark another revision to compare them.',
-			'* revision 2 marked',
+			'Marked revision 2. The diff now compares with it.',
+
 			'space unmark',
 		);
 		release.press('down');
@@ -50,8 +50,8 @@ describe.each([
 		release.press('all');
 		await release.see('Computed values', 'u user values');
 		release.press('back');
-		await release.see('2 History', 'Last successful revision: 1', 'space mark');
-		await release.gone('2 marked');
+		await release.see('2 History', '◂ target', 'space mark');
+		await release.gone('*  2');
 	});
 });
 
@@ -59,9 +59,9 @@ describe('History tab', () => {
 	it('unmarks a marked revision', async () => {
 		const release = await openHistory('image-changed-helm4');
 		release.press('mark');
-		await release.see('* revision 2 marked');
+		await release.see('▸*  2');
 		release.press('mark');
-		await release.gone('2 marked');
+		await release.gone('*  2');
 	});
 
 	it('diffs against the previous revision, or reports that there is none', async () => {

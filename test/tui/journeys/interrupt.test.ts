@@ -36,7 +36,7 @@ describe('declaring the Helm client dead', () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
-		await ui.see('may still be running');
+		await ui.see('Is its Helm client still running?');
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
 		await ui.see('was interrupted', 'stated by you');
@@ -49,7 +49,7 @@ describe('declaring the Helm client dead', () => {
 		await clock.pass(10_000);
 		await ui.see('did not succeed');
 		ui.press('back');
-		await ui.see('3 pending-rollback', 'may still be running');
+		await ui.see('3 pending-rollback', 'Is its Helm client still running?');
 		await ui.gone('the Helm client is no longer running: the CI job was cancelled');
 	});
 });
