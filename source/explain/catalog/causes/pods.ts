@@ -79,7 +79,6 @@ export const podCauses: CauseEntries = {
 		rules: ['not-ready'],
 		pattern: /pod sandbox/iu,
 	},
-	'limit-range': {title: 'A LimitRange rejects the pods', fix: 'Adjust the requests and limits'},
 	'pod-rejected': {title: 'The API server rejects the pods', fix: 'Resolve the quoted error'},
 	'missing-secret': {title: 'A referenced Secret does not exist', fix: 'Create it or correct the name'},
 	'missing-configmap': {title: 'A referenced ConfigMap does not exist', fix: 'Create it or correct the name'},

@@ -56,10 +56,6 @@ export const rolloutCauses: CauseEntries = {
 		title: 'A create failed because the chart renders the resource twice',
 		fix: 'Rename or disable one',
 	},
-	'namespace-missing': {
-		title: 'A resource is rendered into a namespace that was not found',
-		fix: 'Create it, or change the value',
-	},
 	'duplicate-env': {title: 'A repeated env name made an apply fail', fix: 'Remove the duplicate'},
 	'duplicate-env-erased': {title: 'Removing one duplicate deleted both', fix: 'Apply the revision again'},
 	'resource-deleted': {
