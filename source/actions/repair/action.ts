@@ -61,7 +61,7 @@ const formatLogBackupName = (pod: string, container: string): string => `_log_${
  * unless the user acknowledged that.
  */
 const collectJobLogBackups = async (
-	{cluster}: Pick<Session, 'cluster'>,
+	{cluster, redactor}: Pick<Session, 'cluster' | 'redactor'>,
 	plan: Plan,
 	signal: AbortSignal,
 ): Promise<Result<readonly BackupFile[]>> => {
@@ -79,7 +79,12 @@ const collectJobLogBackups = async (
 			continue;
 		}
 
-		const {logs, isUnreadable: hasReadError} = await readJobLogs(cluster, patch.target, logBackupLimits, signal);
+		const {logs, isUnreadable: hasReadError} = await readJobLogs(
+			{cluster, redactor},
+			patch.target,
+			logBackupLimits,
+			signal,
+		);
 		if (hasReadError && !isAcknowledged) {
 			return fail(
 				'forbidden',

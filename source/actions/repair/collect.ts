@@ -1,4 +1,5 @@
 import {commonChartKinds} from '../../drift/related-objects.ts';
+import {LogReader} from '../../health/logs/reader.ts';
 import {getName, listAt, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
@@ -10,7 +11,7 @@ import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/pipeline.ts';
@@ -57,12 +58,12 @@ const listPodContainerNames = (pod: JsonValue): readonly string[] =>
  * 1.27.
  */
 export const readJobLogs = async (
-	cluster: Pick<Cluster, 'list' | 'log'>,
+	session: Pick<Session, 'redactor'> & {readonly cluster: Cluster},
 	{namespace, name}: ObjectName,
 	{lines, bytes}: LogTailLimits,
 	signal: AbortSignal,
 ): Promise<JobLogs> => {
-	const pods = await cluster.list(
+	const pods = await session.cluster.list(
 		buildListQuery('v1', 'Pod', namespace, {labelSelector: `job-name=${name}`}),
 		signal,
 	);
@@ -70,19 +71,20 @@ export const readJobLogs = async (
 		return {logs: [], isUnreadable: pods.problem.code !== 'not-found'};
 	}
 
+	const reader = new LogReader(session);
 	const logs: JobLog[] = [];
 	let hasReadError = false;
-	for (const pod of pods.value) {
+	for (const pod of pods.value.filter(item => isApiObject(item))) {
 		const podName = getName(pod);
 		for (const container of listPodContainerNames(pod)) {
-			const read = await cluster.log(
-				{namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes},
+			const read = await reader.readUnredacted(
+				{namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes, live: pod},
 				signal,
 			);
 			if (!read.ok) {
 				hasReadError = true;
-			} else if (read.value !== null && read.value.length > 0) {
-				logs.push({pod: podName, container, text: `${read.value.join('\n')}\n`});
+			} else if (read.value.lines !== null && read.value.lines.length > 0) {
+				logs.push({pod: podName, container, text: `${read.value.lines.join('\n')}\n`});
 			}
 		}
 	}
@@ -143,11 +145,11 @@ export const findFinalizerController = async (
 const logProbeLimits = {lines: 1, bytes: 1024};
 
 const checkJobLogAvailability = async (
-	cluster: Cluster,
+	session: Parameters<typeof readJobLogs>[0],
 	name: ObjectName,
 	signal: AbortSignal,
 ): Promise<RepairTarget['logs']> => {
-	const {logs, isUnreadable: unread} = await readJobLogs(cluster, name, logProbeLimits, signal);
+	const {logs, isUnreadable: unread} = await readJobLogs(session, name, logProbeLimits, signal);
 	return unread ? 'unreadable' : logs.length === 0 ? 'none' : 'there';
 };
 
@@ -187,7 +189,10 @@ const readRepairTargets = async (
 				address: formatResourceAddress(name),
 				name,
 				live: response.value.value,
-				logs: choice.fix === 'hook-jobs' ? await checkJobLogAvailability(cluster, name, signal) : null,
+				logs:
+					choice.fix === 'hook-jobs'
+						? await checkJobLogAvailability({cluster, redactor}, name, signal)
+						: null,
 			});
 		}
 	}

@@ -1,10 +1,9 @@
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {listContainers} from '../../health/containers.ts';
-import {logLimits} from '../../health/logs/collect.ts';
-import {learnPodSecrets} from '../../health/logs/secrets.ts';
+import {learnLogSecrets, logLimits, LogReader} from '../../health/logs/reader.ts';
 import {listRelated} from '../../health/related.ts';
 import {objectAt} from '../../kubernetes/fields.ts';
-import {parseLogLine, selectLogLines} from '../../kubernetes/log-lines.ts';
+import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, LogQuery} from '../../kubernetes/types.ts';
 import {createRedactor} from '../../redact/redactor.ts';
@@ -132,9 +131,9 @@ class Recorder {
 					return result;
 				}
 
-				const log = result.value.map(line => parseLogLine(line).text).join('\n');
-				this.bytes += log.length;
-				redactor.learnJson({log});
+				this.bytes += result.value.join('\n').length;
+				// More is saved than the caller asked for.
+				learnLogSecrets(redactor, result.value);
 				return ok(selectLogLines(result.value, request));
 			},
 			checkAccess: async (queries, signal) => {
@@ -184,9 +183,10 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 					restarts > 0 || lastRun !== null || 'running' in objectAt(status, 'state'),
 			),
 		);
-	const logs = pods.flatMap(pod => listFurtherLogs(pod));
+	const logs = pods.flatMap(pod => listFurtherLogs(pod).map(query => ({...query, live: pod})));
+	const reader = new LogReader(session);
 	const [secretErrors] = await Promise.all([
-		learnPodSecrets(session, pods, signal),
+		reader.learnSecrets(pods, signal),
 		...facts.history.revisions
 			.flatMap(({record}) => record.decoded?.release ?? [])
 			.map(async release => {
@@ -199,7 +199,7 @@ async function readBeyondTriage(session: CachedSession, facts: Facts, signal: Ab
 			['events'],
 			signal,
 		),
-		...logs.slice(0, maxExtraLogsPerRelease).map(async query => cluster.log(query, signal)),
+		...logs.slice(0, maxExtraLogsPerRelease).map(async query => reader.readUnredacted(query, signal)),
 	]);
 	return secretErrors.map(({what}) => `The saved ${what}.`);
 }

@@ -1,5 +1,6 @@
 /** The effects behind the log viewer, the History tab, the namespace picker and the report prompt. */
 import {describeRevisionChanges} from '../../diff/revision-changes.ts';
+import {LogReader} from '../../health/logs/reader.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {History} from '../../release/history/types.ts';
@@ -17,26 +18,25 @@ const followIntervalMs = 1000;
 
 /**
  * Reads the end of a log. Following polls, which, unlike a log stream, continues when the container restarts.
- * The text is redacted as a whole, because a secret can span lines and a search must not match it.
  * @yields The log each time it changes.
  */
 export async function* readLog(
-	{cluster, clock, redactor}: Session,
+	session: Session,
 	{source, follow, lines: maxLines = logTail.lines}: EffectSignatures['read-log']['input'],
 	signal: AbortSignal,
 ): AsyncTask<EffectSignatures['read-log']['value']> {
+	const reader = new LogReader(session);
 	let lastText: string | null = null;
 	while (!signal.aborted) {
-		const result = (await cluster?.log({...source, ...logTail, lines: maxLines}, signal)) ?? ok(null);
+		const result = await reader.read({...source, ...logTail, lines: maxLines}, signal);
 		if (!result.ok) {
 			return result;
 		}
 
-		const text = result.value?.join('\n') ?? '';
+		const lines = result.value.lines ?? [];
+		const text = lines.join('\n');
 		if (text !== lastText) {
 			lastText = text;
-			redactor.learnJson({log: text});
-			const lines = text === '' ? [] : redactor.text(text).split('\n');
 			if (!follow) {
 				return ok(lines);
 			}
@@ -44,7 +44,7 @@ export async function* readLog(
 			yield {kind: 'partial', value: lines};
 		}
 
-		await clock.sleep(followIntervalMs, signal);
+		await session.clock.sleep(followIntervalMs, signal);
 	}
 
 	return fail('interrupted', 'Reading the log was interrupted.');
