@@ -73,7 +73,7 @@ const readSelector = (from: ApiObject): Target | null =>
 		: {apiVersion: 'v1', kind: 'Pod', name: ''};
 
 /** Lists the listeners of a Gateway that a route's `parentRefs` entry selects. */
-const listSelectedListeners = ({sectionName, port}: ApiObject, parent: ApiObject): readonly ApiObject[] =>
+export const listSelectedListeners = ({sectionName, port}: ApiObject, parent: ApiObject): readonly ApiObject[] =>
 	listAt(parent, 'spec.listeners').filter(
 		item => (sectionName ?? item['name']) === item['name'] && (port ?? item['port']) === item['port'],
 	);

@@ -20,7 +20,7 @@ import type {CachedSession} from '../../session/types.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown} from '../../shared/result.ts';
 import {getLiveHookOutcome} from '../facts/hook-runs.ts';
-import {prefetchNodes} from '../resources/read-nodes.ts';
+import {prefetchPodInputs} from '../resources/read-pod-inputs.ts';
 import type {Facts, LiveHook} from '../types.ts';
 import {collectWorkloads} from './workloads.ts';
 
@@ -145,7 +145,7 @@ export async function* readLiveFacts(
 	const objects = report.objects.flatMap(({address, kind, name, health, state}) =>
 		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
 	);
-	void prefetchNodes(session.cluster, report.objects, signal);
+	void prefetchPodInputs(session.cluster, report.objects, signal);
 	const {hooks, targets} = await liveHooks;
 	const workloads = await collectWorkloads(session, {resources: report.objects, hooks: targets, sampleLogs}, signal);
 	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, ...workloads})});

@@ -30,7 +30,7 @@ import {
 	listReleaseResources,
 	listRevisionsLiveAt,
 } from './lookup.ts';
-import {readNodes} from './read-nodes.ts';
+import {readPodInputs} from './read-pod-inputs.ts';
 import {readServers, type ClientSearch} from './read-servers.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
 import type {RelatedResources} from './types.ts';
@@ -61,7 +61,7 @@ async function readReferences(reader: ResourceReader, facts: Facts): Promise<voi
 			...edges.filter(({state}) => state === 'unknown').map(({to}) => to),
 			...getWorkloads(facts).flatMap(workload => listAwaitedServices(workload)),
 		]),
-		readNodes(reader, pods),
+		readPodInputs(reader, pods),
 	]);
 }
 

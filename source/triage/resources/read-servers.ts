@@ -14,7 +14,7 @@ import type {Cause} from '../causes/types.ts';
 import type {Facts, ReleaseAddress} from '../types.ts';
 import {findDependencies, listClientAddresses} from './dependencies.ts';
 import {toStoredObjects, buildLiveGraph} from './graphs.ts';
-import {formatReleaseAddress} from './lookup.ts';
+import {formatReleaseAddress, listReleaseResources} from './lookup.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
 
 const maxFollowedDependencies = 5;
@@ -71,7 +71,11 @@ export async function readServers(
 		clients.map(({cause}) => cause.resource),
 		clients.flatMap(({addresses}) => addresses),
 	);
-	await Promise.all(namespaces.map(async namespace => reader.list('v1', 'Service', namespace)));
+	await Promise.all([
+		...namespaces.map(async namespace => reader.list('v1', 'Service', namespace)),
+		listReleaseResources(facts).some(({live}) => 'spec' in getPodTemplate(live)) &&
+			reader.list('v1', 'Service', getTargetNamespace(facts.release), {isOptional: true}),
+	]);
 
 	const graph = clients.length === 0 ? own : buildLiveGraph(facts, reader);
 	const dependencies = clients.flatMap(({cause}) => findDependencies(facts, cause, graph));

@@ -62,7 +62,13 @@ export class ResourceReader {
 		});
 	}
 
-	async list(apiVersion: string, kind: string, namespace: string | null = null): Promise<void> {
+	/** The failure of an optional list is not reported, because the list could only have added detail. */
+	async list(
+		apiVersion: string,
+		kind: string,
+		namespace: string | null = null,
+		{isOptional = false} = {},
+	): Promise<void> {
 		const query = buildListQuery(apiVersion, kind, namespace);
 		const result = await this.#cluster.list(query, this.#signal);
 		if (result.ok) {
@@ -70,7 +76,7 @@ export class ResourceReader {
 				buildListKey(kind, namespace),
 				result.value.filter(item => isApiObject(item)),
 			);
-		} else {
+		} else if (!isOptional) {
 			this.#recordFailure('list', query, result.problem);
 		}
 	}

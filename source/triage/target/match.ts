@@ -1,4 +1,7 @@
 /** Matches the names in an alert with resources. */
+import {buildGraph} from '../../graph/graph.ts';
+import {listSelectedListeners} from '../../graph/reference-kinds.ts';
+import type {ResourceGraph} from '../../graph/types.ts';
 import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getStringList} from '../../kubernetes/object-fields.ts';
 import type {Mapping} from '../../shared/json.ts';
@@ -46,12 +49,15 @@ export const isNamedAfter = ({kind, name}: NamedResource, owner: NamedResource):
 	return isCut || new RegExp(`^${suffix}$`, 'u').test(rest);
 };
 
-/** Parses a URL, or a dotted host name with an optional port and path. */
+/** Parses a URL, a dotted host name with an optional port and path, or a short name with a port. */
 export const parseHost = (text: string): URL | null => {
 	const url = text.includes('://') ? text : `http://${text}`;
 	const parsed = URL.canParse(url) ? new URL(url) : null;
 	// A plain number would parse as an IPv4 address.
-	return text.includes('.') && parsed?.hostname.includes('.') === true ? parsed : null;
+	return (text.includes('.') && parsed?.hostname.includes('.') === true) ||
+		/^(?:\w+:\/\/)?[a-z][\da-z-]*:\d+(?:\/|$)/u.test(text)
+		? parsed
+		: null;
 };
 
 type Route = {readonly object: Mapping; readonly host: string; readonly path: string; readonly service: string | null};
@@ -68,25 +74,44 @@ const listIngressRoutes = (object: Mapping): readonly Route[] =>
 		}));
 	});
 
-const listHttpRoutes = (object: Mapping): readonly Route[] =>
-	getStringList(objectAt(object, 'spec'), 'hostnames').flatMap(host =>
-		listAt(object, 'spec.rules').flatMap(rule =>
-			listAt(rule, 'matches').map(match => ({
+/** A route without hostnames has those of the listeners that it attaches to. */
+function listGatewayRoutes(graph: ResourceGraph, object: Mapping): readonly Route[] {
+	const own = getStringList(objectAt(object, 'spec'), 'hostnames');
+	const inherited = graph
+		.edgesFrom(object, 'gateway')
+		.flatMap(({source, targets}) => targets.flatMap(gateway => listSelectedListeners(source, gateway)))
+		.flatMap(listener => textAt(listener, 'hostname') ?? []);
+	return (own.length > 0 ? own : inherited).flatMap(host =>
+		listAt(object, 'spec.rules').flatMap(rule => {
+			const matches = listAt(rule, 'matches');
+			return (matches.length > 0 ? matches : [{}]).map(match => ({
 				object,
 				host,
 				path: textAt(match, 'path.value') ?? '/',
 				service: textAt(listAt(rule, 'backendRefs')[0], 'name'),
-			})),
-		),
+			}));
+		}),
 	);
+}
 
-/** An exact host wins over a wildcard. If the URL has a path, the longest prefix of it wins. */
+/** A wildcard stands for one label in an Ingress, and for one or more in the Gateway API. */
+const matchesHost = ({object, host}: Route, hostname: string): boolean =>
+	host === hostname ||
+	(object['kind'] === 'Ingress'
+		? host === hostname.replace(/^[^.]+/u, '*')
+		: host.startsWith('*.') && hostname.endsWith(host.slice(1)));
+
+/** The most specific host wins. If the URL has a path, the longest prefix of it wins. */
 export const findRoutes = (objects: readonly Mapping[], {hostname, pathname}: URL): readonly Route[] => {
-	const routes = objects.flatMap(object =>
-		object['kind'] === 'Ingress' ? listIngressRoutes(object) : listHttpRoutes(object),
-	);
-	const exact = routes.filter(({host}) => host === hostname);
-	const forHost = exact.length > 0 ? exact : routes.filter(({host}) => host === hostname.replace(/^[^.]+/u, '*'));
+	const graph = buildGraph(objects);
+	const routes = objects
+		.flatMap(object =>
+			object['kind'] === 'Ingress' ? listIngressRoutes(object) : listGatewayRoutes(graph, object),
+		)
+		.filter(route => matchesHost(route, hostname));
+	const getSpecificity = ({host}: Route): number => host.replace('*', '').length;
+	const best = Math.max(...routes.map(route => getSpecificity(route)));
+	const forHost = routes.filter(route => getSpecificity(route) === best);
 	const forPath = forHost.filter(
 		({path}) => pathname !== '/' && `${pathname}/`.startsWith(path.replace(/\/?$/u, '/')),
 	);

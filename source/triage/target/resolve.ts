@@ -1,93 +1,50 @@
 /** Finds the release behind what an alert names: a pod, another resource or a host. */
 import {readHelmOwnership} from '../../drift/desired.ts';
-import {commonChartKinds} from '../../drift/related-objects.ts';
-import {getLabels, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
+import {listAddresses} from '../../graph/addresses.ts';
+import {buildGraph} from '../../graph/graph.ts';
+import {getLabels, getPodTemplate, listAt, textAt, isPodActive} from '../../kubernetes/fields.ts';
+import {getStringList, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {isResourceAddress, resolveResourceArgument, type ResolvableKind} from '../../manifest/address.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import type {ReleaseQuery} from '../../session/find-release.ts';
 import {listReleases} from '../../session/list-releases.ts';
-import type {CachedSession, Session} from '../../session/types.ts';
+import type {Session} from '../../session/types.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {findRoutes, isNamedAfter, listOwnerKinds, looksLikePodName, parseHost} from './match.ts';
+import {readDriftRelatedResources} from '../../drift/related-objects.ts';
+import {
+	unwrap,
+	readBackends,
+	readOwners,
+	findObjects,
+	listKinds,
+	createSearch,
+	listObjects,
+	type Search,
+} from './search.ts';
 
 export type TriageTarget = {
 	/** The resource that was found, then each of its owners. */
 	readonly path: readonly ObjectName[];
 	/** The live objects of `path`, as far as they could be read. */
 	readonly objects: readonly Mapping[];
+	/** The release's other resources, if its records could not be read. */
+	readonly members?: readonly Mapping[];
 	/** Null if Helm does not manage the resource. */
 	readonly release: ReleaseQuery | null;
 	/** The resource itself was not found, and was matched by its name alone. */
 	readonly isInferred?: boolean;
-	/** A failed read that may have hidden the release. */
+	/** A failed read that may have hidden the release, or that of its records. */
 	readonly readError?: string;
 };
 
-type Search = {
-	readonly session: CachedSession;
-	readonly kinds: readonly ResolvableKind[];
-	readonly signal: AbortSignal;
-	/** Failed reads. With any of these, finding nothing proves nothing. */
-	readonly errors: AppError[];
-};
-
-const offlineKinds = [
-	...commonChartKinds,
-	{apiVersion: 'v1', kind: 'Pod'},
-	{apiVersion: 'apps/v1', kind: 'ReplicaSet'},
-];
-
 const bareNameKinds = ['pod', 'deployment', 'statefulset', 'daemonset', 'job', 'cronjob'];
 
-const maxOwnerDepth = 6;
 const maxListedChoices = 10;
-
-/** Offline input answers `not-found` for what it does not cover. */
-const unwrap = <T>({errors}: Search, result: Result<T> | undefined): T | null => {
-	if (result?.ok === false && result.problem.code !== 'not-found') {
-		errors.push(result.problem);
-	}
-
-	return result?.ok === true ? result.value : null;
-};
-
-const listObjects = async (
-	search: Search,
-	collection: Omit<ObjectName, 'name'>,
-	fieldSelector: string | null = null,
-): Promise<readonly Mapping[]> => {
-	const query = {...collection, labelSelector: null, fieldSelector, limit: null};
-	const listed = unwrap(search, await search.session.cluster?.list(query, search.signal));
-	return (listed ?? []).filter(item => isMapping(item));
-};
-
-const listKinds = async (
-	search: Search,
-	kinds: readonly string[],
-	namespace: string | null,
-): Promise<readonly Mapping[]> => {
-	const served = kinds.flatMap(name => search.kinds.find(({kind}) => kind === name) ?? []);
-	const lists = await Promise.all(
-		served.map(async ({apiVersion, kind}) => listObjects(search, {apiVersion, kind, namespace})),
-	);
-	return lists.flat();
-};
-
-/** Searches all namespaces if `target` has none. */
-const findObjects = async (search: Search, target: ObjectName): Promise<readonly Mapping[]> => {
-	if (target.namespace === null) {
-		return listObjects(search, target, `metadata.name=${target.name}`);
-	}
-
-	const [result] = (await search.session.cluster?.read([target], search.signal)) ?? [];
-	const lookup = unwrap(search, result);
-	return lookup?.found === 'here' && isMapping(lookup.value) ? [lookup.value] : [];
-};
 
 const listNamespaceReleases = async (search: Search, namespace: string | null): Promise<readonly ReleaseRow[]> => {
 	const listed =
@@ -138,28 +95,16 @@ const findReleaseByLabel = async (search: Search, object: Mapping): Promise<Rele
 	return rows.some(row => row.name === name) ? {namespace, name} : null;
 };
 
-const getOwnerName = (object: Mapping): ObjectName | null => {
-	const references = listAt(object, 'metadata.ownerReferences');
-	const owner = references.find(({controller}) => controller === true) ?? references[0];
-	return owner === undefined
-		? null
-		: getLiveObjectName({
-				...owner,
-				metadata: {name: owner['name'], namespace: textAt(object, 'metadata.namespace')},
-			});
+const findReleaseBehind = async (search: Search, object: Mapping): Promise<ReleaseQuery | null> => {
+	const backends = await readBackends(search, object);
+	const {release = null, namespace = null} =
+		backends.map(item => readHelmOwnership(item)).find(item => item.release !== null) ?? {};
+	return release === null ? null : {namespace, name: release};
 };
 
-/** Follows owner references to the top. Controllers copy annotations downwards, so the highest ones count. */
+/** Controllers copy annotations downwards, so the highest ones count. */
 const traceOwners = async (search: Search, start: Mapping): Promise<TriageTarget> => {
-	const objects = [start];
-	const path = [getLiveObjectName(start)];
-	for (let owner = getOwnerName(start); owner !== null && path.length < maxOwnerDepth;) {
-		const found = await findObjects(search, owner);
-		path.push(owner);
-		objects.push(...found);
-		owner = getOwnerName(found[0] ?? {});
-	}
-
+	const {path, objects} = await readOwners(search, start);
 	const ownership = objects.map(object => readHelmOwnership(object)).findLast(({release}) => release !== null);
 	if (ownership !== undefined) {
 		return {
@@ -172,7 +117,12 @@ const traceOwners = async (search: Search, start: Mapping): Promise<TriageTarget
 	const stored = await findInRecords(search, path.at(-1)!);
 	// A resource that has no owner was not created by a workload, however similar their names are.
 	const match = stored.find(candidate => candidate.path.length === 1 || objects.length < path.length);
-	return {path, objects, release: match?.release ?? (await findReleaseByLabel(search, start))};
+	return {
+		path,
+		objects,
+		release:
+			match?.release ?? (await findReleaseByLabel(search, start)) ?? (await findReleaseBehind(search, start)),
+	};
 };
 
 const traceEach = async (search: Search, objects: readonly Mapping[]): Promise<readonly TriageTarget[]> =>
@@ -201,12 +151,41 @@ const findResource = async (search: Search, target: ObjectName): Promise<readonl
 const findService = async (search: Search, namespace: string | null, name: string): Promise<readonly TriageTarget[]> =>
 	findResource(search, {apiVersion: 'v1', kind: 'Service', namespace, name});
 
+/** Resolves the DNS name of a Service, or the IP address of a pod or Service. */
+const findAddress = async (
+	search: Search,
+	host: string,
+	namespace: string | null,
+): Promise<readonly TriageTarget[]> => {
+	if (!/^[\d.]+$/u.test(host)) {
+		const service = listAddresses(`http://${host}`, namespace)[0]?.service;
+		return service ? findService(search, service.namespace, service.name) : [];
+	}
+
+	const [pods, services] = await Promise.all([
+		listObjects(search, {apiVersion: 'v1', kind: 'Pod', namespace}, `status.podIP=${host}`),
+		listKinds(search, ['Service'], namespace),
+	]);
+	// A finished pod keeps an address that another one may have now.
+	return traceEach(search, [
+		...pods.filter(pod => isPodActive(pod)),
+		...services.filter(item => textAt(item, 'spec.clusterIP') === host),
+	]);
+};
+
 /** A route and its backend can belong to different releases, and either may be at fault. */
 const findHost = async (search: Search, url: URL, namespace: string | null): Promise<readonly TriageTarget[]> => {
-	const [serviceName, serviceNamespace, zone] = url.hostname.split('.');
-	const routes = findRoutes(await listKinds(search, ['Ingress', 'HTTPRoute'], namespace), url);
-	if (routes.length === 0 && zone === 'svc') {
-		return findService(search, serviceNamespace!, serviceName!);
+	const objects = await listKinds(search, ['Ingress', 'HTTPRoute', 'GRPCRoute', 'TLSRoute'], namespace);
+	const graph = buildGraph([]);
+	const gateways = await Promise.all(
+		objects
+			.filter(object => getStringList(getSpec(object), 'hostnames').length === 0)
+			.flatMap(object => graph.edgesFrom(object, 'gateway'))
+			.map(async ({to}) => findObjects(search, to)),
+	);
+	const routes = findRoutes([...objects, ...gateways.flat()], url);
+	if (routes.length === 0) {
+		return findAddress(search, url.hostname, namespace);
 	}
 
 	const found = await Promise.all(
@@ -245,7 +224,10 @@ const findInScope = async (
 		...parseResources(search, text, namespace).map(async target => findResource(search, target)),
 		url === null ? Promise.resolve([]) : findHost(search, url, namespace),
 	]);
-	return found.flat();
+	// A Service often has the name of its workload, which then says more.
+	return found.flat().length === 0 && /^[\da-z-]+$/u.test(text) && namespace !== null
+		? findService(search, namespace, text)
+		: found.flat();
 };
 
 export const formatName = ({namespace, name}: ReleaseQuery): string =>
@@ -311,10 +293,8 @@ export const resolveTarget = async (
 	{namespace, allNamespaces}: Pick<SessionOptions, 'namespace' | 'allNamespaces'>,
 	signal: AbortSignal,
 ): Promise<Result<TriageTarget | null>> => {
-	const discovery = await session.cluster?.discover(signal);
-	const kinds = discovery?.ok === true ? discovery.value.kinds : offlineKinds;
-	const search: Search = {session: createCachedSession(session), kinds, signal, errors: []};
-	const form = classifyArgument(text, kinds);
+	const search = await createSearch(session, signal);
+	const form = classifyArgument(text, search.kinds);
 
 	const current = namespace ?? session.location.namespace;
 	const nearby = await findInScope(search, text, current);
@@ -347,3 +327,18 @@ export const resolveTarget = async (
 				error === undefined,
 			);
 };
+
+/** Finds the live resources of a release by their ownership metadata, for a user who cannot read its records. */
+export async function resolveReleaseResources(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): Promise<TriageTarget | null> {
+	const {cluster, location} = session;
+	const release = {namespace: query.namespace ?? location.namespace, name: query.name};
+	const scope = cluster && {cluster, discovery: null, release: release.name, namespace: release.namespace};
+	const {marked = []} = scope === null ? {} : await readDriftRelatedResources(scope, [], signal);
+	const members = marked.filter(object => isMapping(object));
+	const workload = members.find(object => hasPods(object));
+	return workload === undefined ? null : {path: [getLiveObjectName(workload)], objects: [workload], members, release};
+}

@@ -1,7 +1,8 @@
 /** Describes a resolved resource, and diagnoses a workload apart from any release. */
 import {Buffer} from 'node:buffer';
 import {releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
-import {getAnnotations, getLabels, objectAt, type Labels} from '../../kubernetes/fields.ts';
+import {buildGraph} from '../../graph/graph.ts';
+import {getAnnotations, getLabels, objectAt, getName, getNamespace, type Labels} from '../../kubernetes/fields.ts';
 import {parseFieldManagerEntries, parseStoredObject} from '../../kubernetes/object-metadata.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
@@ -19,6 +20,7 @@ import {triage} from '../evaluate.ts';
 import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../ownership/owner.ts';
 import type {Finding, Triage} from '../types.ts';
 import {formatName, hasPods, type TriageTarget} from './resolve.ts';
+import {readBackends, createSearch} from './search.ts';
 
 /** Names what manages a resource outside Helm, from the strongest evidence available. */
 export const findManager = ({path, objects}: TriageTarget): string | null => {
@@ -43,12 +45,15 @@ export const findManager = ({path, objects}: TriageTarget): string | null => {
 };
 
 export const describeTarget = (target: TriageTarget): string => {
-	const {path, release, isInferred = false, readError} = target;
+	const {path, release, isInferred = false, readError, members} = target;
 	const resource = formatResource(path[0]!);
 	const owner = path.length > 1 ? ` of ${formatResource(path.at(-1)!)}` : '';
 	const subject = `${resource}${owner}${isInferred ? ' (not found; matched by name)' : ''}`;
 	if (release !== null) {
-		return `${subject} belongs to release ${formatName(release)}.`;
+		const ownership = members === undefined ? `${subject} belongs to release ${formatName(release)}.` : '';
+		return readError === undefined
+			? ownership
+			: `${ownership} The records of release ${formatName(release)} cannot be read, so only live resources are checked: ${readError}`.trim();
 	}
 
 	return readError === undefined
@@ -58,13 +63,20 @@ export const describeTarget = (target: TriageTarget): string => {
 
 const standInName = 'unmanaged-resource';
 
-/** Detectors start from a manifest, so the resource is presented to them as the only content of a release. */
-const buildStandInHistory = (live: Mapping, defaultNamespace: string): History => {
+/** Detectors start from a manifest, so the resources are presented to them as a release. */
+const buildStandInHistory = (objects: readonly Mapping[], defaultNamespace: string): History => {
+	const [live] = objects;
 	const resource = getLiveObjectName(live);
 	const namespace = resource.namespace ?? defaultNamespace;
 	const name = standInName;
-	const {status: _status, ...fields} = live;
-	const manifest = JSON.stringify({...fields, metadata: {name: resource.name}});
+	const manifest = objects
+		.map(({status: _status, ...fields}) =>
+			JSON.stringify({
+				...fields,
+				metadata: {name: getName(fields), namespace: getNamespace(fields) ?? undefined},
+			}),
+		)
+		.join('\n---\n');
 	const body = JSON.stringify({name, namespace, version: 1, info: {status: 'deployed'}, manifest});
 	const labels = {owner: 'helm', name, version: '1', status: 'deployed'};
 	const {creationTimestamp} = objectAt(live, 'metadata');
@@ -77,9 +89,7 @@ const buildStandInHistory = (live: Mapping, defaultNamespace: string): History =
 	return buildHistory({namespace, name, revision: null, driver: object.driver}, [{object, decoded}]);
 };
 
-/** Detectors skip resources that have another owner, so reads return this one as the stand-in release's. */
-const withStandInOwner = (cluster: Cluster, live: Mapping, namespace: string | null): Cluster => {
-	const {kind, name} = getLiveObjectName(live);
+const claimForStandIn = (live: Mapping, namespace: string | null): Mapping => {
 	const {ownerReferences: _owners, managedFields: _fields, ...metadata} = objectAt(live, 'metadata');
 	const withoutTools = (entries: Labels): Labels =>
 		Object.fromEntries(
@@ -91,16 +101,20 @@ const withStandInOwner = (cluster: Cluster, live: Mapping, namespace: string | n
 		[releaseNameAnnotation]: standInName,
 		[releaseNamespaceAnnotation]: namespace,
 	};
-	const owned = ok({found: 'here' as const, value: {...live, metadata: {...metadata, labels, annotations}}});
+	return {...live, metadata: {...metadata, labels, annotations}};
+};
+
+/** Detectors skip resources that have another owner, so reads return these as the stand-in release's. */
+const withStandInOwner = (cluster: Cluster, objects: readonly Mapping[], namespace: string | null): Cluster => {
+	const owned = buildGraph(objects.map(live => claimForStandIn(live, namespace)));
 	return {
 		...cluster,
 		async read(targets, signal) {
 			const results = await cluster.read(targets, signal);
-			return targets.map((target, index) =>
-				target.kind === kind && target.name === name && target.namespace === namespace
-					? owned
-					: results[index]!,
-			);
+			return targets.map((target, index) => {
+				const value = owned.find(target);
+				return value ? ok({found: 'here', value: value as Mapping}) : results[index]!;
+			});
 		},
 	};
 };
@@ -130,14 +144,20 @@ const withoutRelease = (finding: Finding, resource: string): Finding => {
 	};
 };
 
-/** Runs the diagnosis of live resources on one of them. */
-export async function* triageResource(session: Session, live: Mapping, signal: AbortSignal): AsyncTask<Triage> {
-	const history = buildStandInHistory(live, session.location.namespace);
+/** Runs the diagnosis of live resources on one of them and what is behind it, or on `members`. */
+export async function* triageResource(
+	session: Session,
+	live: Mapping,
+	signal: AbortSignal,
+	members?: readonly Mapping[],
+): AsyncTask<Triage> {
+	const objects = members ?? [live, ...(await readBackends(await createSearch(session, signal), live))];
+	const history = buildStandInHistory(objects, session.location.namespace);
 	const listed = yield* forwardProgress(session.store.list(history.release, signal));
 	const {serverTime = null, serverTimeIsFloor = false} = listed.ok ? listed.value : {};
 	const loaded = {history, serverTime: serverTime ?? session.clock.now(), serverTimeIsFloor};
 	const query = {...history.release, live: true, sampleLogs: true};
-	const cluster = session.cluster && withStandInOwner(session.cluster, live, history.release.namespace);
+	const cluster = session.cluster && withStandInOwner(session.cluster, objects, history.release.namespace);
 	const read = yield* forwardProgress(
 		collectFactsForHistory(createCachedSession({...session, cluster}), loaded, query, signal),
 	);

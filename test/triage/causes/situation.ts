@@ -26,7 +26,7 @@ export type Situation = {
 
 export const now = 10_000;
 
-const isInRelease = ({kind}: Manifest): boolean => !/^(?:Pod|Event)$|Class$/v.test(kind);
+const isInRelease = ({kind}: Manifest): boolean => !/^(?:Pod|Event|Node)$|Class$/v.test(kind);
 const ownership = {
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 	annotations: {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'},
@@ -74,7 +74,7 @@ export async function collectFacts({
 		...item,
 		metadata: {
 			creationTimestamp: at(2000),
-			...(!item.kind.endsWith('Class') && {namespace: 'shop'}),
+			...(!/Class$|^(?:Node|PersistentVolume)$/v.test(item.kind) && {namespace: 'shop'}),
 			...(isInRelease(item) && ownership),
 			...item.metadata,
 		},

@@ -53,6 +53,26 @@ export const networkCauses: CauseEntries = {
 		fix: 'Send a request, then run triage again',
 	},
 	'connection-lost': {title: 'A client keeps failing after its server restarted', fix: 'Run helm-triage restart'},
+	'cluster-dns-bypassed': {
+		title: "A failing pod addresses a Service, but does not use the cluster's DNS",
+		fix: 'Set dnsPolicy',
+	},
+	'peers-not-published': {
+		title: 'Unready members of a StatefulSet cannot resolve each other',
+		fix: 'Patch publishNotReadyAddresses',
+	},
+	'webhook-certificate-stale': {
+		title: 'A webhook serves a certificate that was replaced',
+		fix: 'Run helm-triage restart',
+	},
+	'service-account-forbidden': {
+		title: "The API server denies a request of a pod's ServiceAccount",
+		fix: 'Restore the binding or rule',
+	},
+	'secret-not-produced': {
+		title: 'An ExternalSecret or Certificate has not written the Secret that a pod needs',
+		fix: 'Resolve the quoted error',
+	},
 	'autoscaler-target-missing': {title: 'scaleTargetRef cannot be resolved', fix: 'Patch the target'},
 	'autoscaler-request-missing': {title: 'A container lacks the measured request', fix: 'Set the request'},
 	'autoscaler-metrics-unavailable': {

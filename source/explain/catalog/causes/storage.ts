@@ -8,12 +8,16 @@ export const storageCauses: CauseEntries = {
 	'storage-class-unset': {title: 'A Pending claim has no class', fix: 'Patch the class, or provide a default'},
 	'provisioning-failed': {title: 'The provisioner reports an error or does nothing', fix: 'Repair the CSI driver'},
 	'volume-unavailable': {
-		title: 'A static volume is missing or reserved',
+		title: 'A static volume is missing, reserved or does not fit',
 		fix: 'Create it, or patch a stale claimRef',
 	},
 	'claim-not-mounted': {
 		title: '--wait timed out on a WaitForFirstConsumer claim without a pod',
 		fix: 'Mount or remove it',
+	},
+	'claim-unmounted': {
+		title: 'An upgrade removed the mount of a claim that still exists',
+		fix: 'Roll back, or mount it again',
 	},
 	'claim-shared': {
 		title: 'Two pods mount one claim, and the application locks its data',

@@ -1,9 +1,11 @@
 import {prefetchServices} from '../../resources/read-servers.ts';
-import {isSameResource} from '../../facts/workloads.ts';
+import {isSameResource, getWorkloads} from '../../facts/workloads.ts';
 import type {Cause, Subject} from '../../causes/types.ts';
 import type {Facts} from '../../types.ts';
+import {traceToDnsPolicy, detectMistypedAddress} from './addresses.ts';
 import {dependsOnServer} from './clients.ts';
 import {traceToConfig} from './config-files.ts';
+import {traceToProducer} from './producers.ts';
 import {traceToServer} from './servers.ts';
 import {traceToVolume} from './volumes.ts';
 
@@ -14,18 +16,32 @@ const isExplained = ({resource}: Cause, causes: readonly Cause[]): boolean =>
 const isRelayed = (facts: Facts, client: Cause, causes: readonly Cause[]): boolean =>
 	causes.some(other => dependsOnServer(facts, client, other) && !dependsOnServer(facts, other, client));
 
+function traceFailure(facts: Facts, cause: Cause, causes: readonly Cause[]): Cause | null {
+	if (!cause.error?.isApplication) {
+		return traceToProducer(facts, cause);
+	}
+
+	return (
+		(isRelayed(facts, cause, causes) ? null : traceToServer(facts, cause)) ??
+		traceToVolume(facts, cause) ??
+		traceToConfig(facts, cause) ??
+		traceToDnsPolicy(facts, cause)
+	);
+}
+
 export const dependencies: Subject = {
 	collect: prefetchServices,
 	detectors: [],
-	trace: (facts, causes) =>
-		causes
-			.filter(cause => cause.error?.isApplication && !isExplained(cause, causes))
-			.flatMap(
-				cause =>
-					(isRelayed(facts, cause, causes) ? null : traceToServer(facts, cause)) ??
-					traceToVolume(facts, cause) ??
-					traceToConfig(facts, cause) ??
-					[],
-			),
+	trace: (facts, causes) => [
+		...causes
+			.filter(cause => !isExplained(cause, causes))
+			.flatMap(cause => traceFailure(facts, cause, causes) ?? []),
+		...getWorkloads(facts)
+			.filter(
+				workload =>
+					!causes.some(({resource, impact}) => impact.level !== 'info' && isSameResource(resource, workload)),
+			)
+			.flatMap(workload => detectMistypedAddress(facts, workload) ?? []),
+	],
 	dependsOn: dependsOnServer,
 };

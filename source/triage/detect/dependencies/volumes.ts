@@ -24,6 +24,7 @@ import {buildChartFix, buildInspection, formatResource, observe} from '../../cau
 import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
 import type {Cause} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
+import {findLogEntry} from './log-search.ts';
 
 /** A failing pod, and the claim that its error is about. */
 type ClaimFailure = {readonly cause: Cause; readonly text: string; readonly pod: ApiObject; readonly claim: string};
@@ -44,7 +45,11 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 	const holder = listLive(facts, 'Pod', workload.namespace)?.find(
 		other => getName(other) !== getName(pod) && isPodReady(other) && listClaimNames(other).includes(claim),
 	);
-	if (holder === undefined || !lockErrorPattern.test(text)) {
+	// Programs often name the lock first, and then exit with a more general error.
+	if (
+		holder === undefined ||
+		!(lockErrorPattern.test(text) || findLogEntry(facts, workload, line => lockErrorPattern.test(line)))
+	) {
 		return null;
 	}
 

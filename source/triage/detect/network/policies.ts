@@ -205,42 +205,6 @@ function detectSuspendedCronJob(facts: Facts, cronJob: ReleaseResource): Cause |
 		: null;
 }
 
-/** Many StatefulSets never use pod DNS names, so the Service must have been removed or be in use. */
-function detectMissingGoverningService(facts: Facts, statefulSet: ReleaseResource): Cause | null {
-	const {live, health} = statefulSet;
-	const {to: service, state} = getLiveGraph(facts).edgesFrom(live, 'governing-service')[0] ?? {};
-	if (service === undefined || state !== 'broken' || isInManifest(facts, service)) {
-		return null;
-	}
-
-	const usesPodDns = (text: string): boolean =>
-		text
-			.split(`${statefulSet.name}-`)
-			.slice(1)
-			.some(rest => /^\d+\.[a-z]/u.test(rest));
-	const isFailing = health !== null && health.status !== 'ready' && health.log.some(line => usesPodDns(line));
-	const isUsed = isFailing || listManifestResources(facts).some(({document}) => usesPodDns(document!.text));
-	return isUsed || findStored(facts, service) !== null
-		? createCause({
-				code: 'governing-service-missing',
-				rule: 'traffic-blocked',
-				resource: statefulSet,
-				summary: `${formatResource(statefulSet)} needs headless ${formatResource(service)}, which does not exist`,
-				impact: {level: isUsed ? 'degraded' : 'risk', summary: 'The DNS names of its pods do not resolve.'},
-				evidence: [observe(statefulSet, `spec.serviceName is ${service.name}`)],
-				suspects: [suspect(service)],
-				fixes: [
-					buildChartFix(
-						`Add a headless Service named ${service.name}`,
-						'serviceName is immutable, so the Service has to take that name.',
-					),
-				],
-				symptoms: findStored(facts, service) === null ? [] : ['objects-deleted-by-upgrade'],
-				explains: isFailing ? [statefulSet] : [],
-			})
-		: null;
-}
-
 /** Checks the resources that scale, protect and schedule workloads. */
 export const detectPolicyProblems: Detector = facts =>
 	[
@@ -249,5 +213,4 @@ export const detectPolicyProblems: Detector = facts =>
 			item => detectUnmatchedSelector(facts, item) ?? detectBlockedEvictions(facts, item),
 		),
 		...listReleaseResources(facts, 'CronJob').map(item => detectSuspendedCronJob(facts, item)),
-		...listReleaseResources(facts, 'StatefulSet').map(item => detectMissingGoverningService(facts, item)),
 	].filter(cause => cause !== null);

@@ -1,16 +1,12 @@
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
-import {listControllers} from '../../../graph/queries.ts';
 import type {Edge, Reference} from '../../../graph/types.ts';
 import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getConditions, hasStatus, parseConditions} from '../../../kubernetes/object-fields.ts';
 import {getApiGroup, type ObjectName} from '../../../kubernetes/resource-name.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {
-	findStored,
-	isInManifest,
 	isPastGracePeriod,
 	listLive,
 	listReleaseResources,
@@ -23,7 +19,6 @@ import {
 	buildDescribeCommand,
 	buildInspection,
 	buildPatchFix,
-	buildReapplyFix,
 	createCause,
 	formatNames,
 	formatResource,
@@ -35,7 +30,7 @@ import {
 import {isSameResource} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 
-const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks|spec\.service)/u;
+export const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks|spec\.service)/u;
 
 const isIngress = ({apiVersion, kind}: ObjectName): boolean =>
 	kind === 'Ingress' && getApiGroup(apiVersion) === 'networking.k8s.io';
@@ -53,7 +48,7 @@ const updateBackends = (
 ): readonly FieldUpdate[] =>
 	edges.filter(({to}) => isSameBackend(to, backend)).map(({path}) => [[...path, key], value]);
 
-function describeBackendImpact(facts: Facts, route: ReleaseResource, backend: Reference): Cause['impact'] {
+export function describeBackendImpact(facts: Facts, route: ReleaseResource, backend: Reference): Cause['impact'] {
 	const isOnlyBackend = listBackends(facts, route).every(({to}) => isSameBackend(to, backend));
 	return route.kind.endsWith('WebhookConfiguration')
 		? {
@@ -64,7 +59,7 @@ function describeBackendImpact(facts: Facts, route: ReleaseResource, backend: Re
 		: {level: isOnlyBackend ? 'outage' : 'degraded', summary: 'Requests routed to that backend fail.'};
 }
 
-function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Reference): Option {
+export function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Reference): Option {
 	const {kind, namespace} = reference;
 	const services = listReleaseResources(facts, 'Service').filter(
 		service =>
@@ -93,58 +88,6 @@ function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Ref
 				buildKubectlCommand(facts, ['get', kind.toLowerCase()], namespace),
 				'Lists the names that you can use.',
 			);
-}
-
-function reportMissingTarget(facts: Facts, route: ReleaseResource, {to: reference}: Edge): Cause | null {
-	const isDeclared = isInManifest(facts, reference);
-	const isSecret = reference.kind === 'Secret';
-	const isIssued =
-		/cert-manager\.io|tls-acme/u.test(Object.keys(getAnnotations(route.live)).join(',')) ||
-		listControllers(getLiveGraph(facts), reference).length > 0;
-	// An unfinished operation or a certificate issuer may not have created it yet.
-	if (
-		(isDeclared && getLastRevision(facts.history)?.status !== 'deployed') ||
-		(isSecret && isIssued && !isPastGracePeriod(facts, route.live))
-	) {
-		return null;
-	}
-
-	const [code, path, impact]: [string, RegExp, Cause['impact']] = isSecret
-		? [
-				'tls-secret-missing',
-				/^spec\.(?:tls|listeners)/u,
-				{level: 'risk', summary: "HTTPS fails or uses the controller's default certificate."},
-			]
-		: reference.kind === 'Service'
-			? ['backend-service-missing', backendFields, describeBackendImpact(facts, route, reference)]
-			: [
-					'gateway-missing',
-					/^spec\.(?:parentRefs|gatewayClassName)/u,
-					{level: 'outage', summary: 'No traffic arrives through that Gateway.'},
-				];
-	return createCause({
-		code,
-		rule: 'traffic-blocked',
-		resource: route,
-		summary: `${formatResource(route)} refers to ${isSecret ? 'TLS ' : ''}${formatResource(reference)}, which does not exist`,
-		impact,
-		evidence: [
-			observe(
-				reference,
-				`not found in ${reference.namespace === null ? 'the cluster' : `namespace ${reference.namespace}`}`,
-			),
-		],
-		suspects: [suspect(route, path), suspect(reference)],
-		fixes: isDeclared
-			? [buildReapplyFix(facts)]
-			: [
-					suggestReplacement(facts, route, reference),
-					buildChartFix(`Correct the ${reference.kind} name in ${formatResource(route)}`),
-				],
-		prefersFix: isDeclared,
-		explains: [route],
-		symptoms: isDeclared ? ['drift'] : findStored(facts, reference) === null ? [] : ['objects-deleted-by-upgrade'],
-	});
 }
 
 function reportMissingPort(facts: Facts, route: ReleaseResource, {to: backend, targets: [service]}: Edge): Cause {
@@ -219,14 +162,6 @@ function reportNoListener(route: ReleaseResource, {to: parent, targets: [gateway
 		],
 		explains: [route],
 	});
-}
-
-function reportBrokenEdge(facts: Facts, route: ReleaseResource, edge: Edge): Cause | null {
-	if (edge.problem === 'missing') {
-		return reportMissingTarget(facts, route, edge);
-	}
-
-	return edge.problem === 'port' ? reportMissingPort(facts, route, edge) : reportNoListener(route, edge);
 }
 
 /**
@@ -338,14 +273,18 @@ function detectControllerRejection(facts: Facts, route: ReleaseResource): Cause 
 
 export const detectBrokenRoutes: Detector = facts =>
 	listReleaseResources(facts).flatMap(route => {
+		const broken = getLiveGraph(facts)
+			.edgesFrom(route.live, 'backend', 'tls-secret', 'gateway', 'gateway-class')
+			.filter(({state}) => state === 'broken');
 		const causes = [
-			...getLiveGraph(facts)
-				.edgesFrom(route.live, 'backend', 'tls-secret', 'gateway', 'gateway-class')
-				.filter(({state}) => state === 'broken')
-				.map(edge => reportBrokenEdge(facts, route, edge)),
+			...broken
+				.filter(({problem}) => problem !== 'missing')
+				.map(edge =>
+					edge.problem === 'port' ? reportMissingPort(facts, route, edge) : reportNoListener(route, edge),
+				),
 			isIngress(route) ? detectIngressClass(facts, route) : null,
 		].filter(cause => cause !== null);
-		return causes.length === 0 &&
+		return broken.length + causes.length === 0 &&
 			(isIngress(route) || getApiGroup(route.apiVersion) === 'gateway.networking.k8s.io')
 			? (detectControllerRejection(facts, route) ?? [])
 			: [...new Map(causes.map(cause => [cause.summary, cause])).values()];

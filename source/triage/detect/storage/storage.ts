@@ -1,4 +1,4 @@
-import {listClaimNames} from '../../../graph/claims.ts';
+import {listClaimNames, listVolumeMismatches} from '../../../graph/claims.ts';
 import {
 	getAnnotations,
 	getName,
@@ -10,10 +10,18 @@ import {
 } from '../../../kubernetes/fields.ts';
 import {findCondition, getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
+import {joinWithAnd, chainComparisons} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
-import {findLive, isPastGracePeriod, listLive, listWarnings, type LiveResource} from '../../resources/lookup.ts';
+import {
+	findLive,
+	isPastGracePeriod,
+	listLive,
+	listWarnings,
+	isInManifest,
+	type LiveResource,
+} from '../../resources/lookup.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {
 	buildChartFix,
@@ -114,7 +122,15 @@ function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosi
 	const owner = objectAt(volume, 'spec.claimRef');
 	const uid = textAt(claim.live, 'metadata.uid');
 	if ((textAt(owner, 'uid') ?? uid) === uid) {
-		return null;
+		const reasons = volume === undefined ? [] : listVolumeMismatches(claim.live, volume);
+		return reasons.length === 0
+			? null
+			: {
+					code,
+					problem: `is Pending: PersistentVolume ${name} ${joinWithAnd(reasons)}`,
+					detail: `spec.volumeName is ${name}`,
+					fixes: [buildChartFix('Make the claim and the volume agree')],
+				};
 	}
 
 	const isSameName = owner['name'] === claim.name && owner['namespace'] === claim.namespace;
@@ -135,6 +151,22 @@ function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosi
 	};
 }
 
+/** Says why the most suitable of the static volumes does not fit. One of the same release was probably meant. */
+function describeClosestVolume(facts: Facts, claim: Claim): string | null {
+	const [closest] = (listLive(facts, 'PersistentVolume') ?? [])
+		.filter(volume => !Object.hasOwn(getAnnotations(volume), 'pv.kubernetes.io/provisioned-by'))
+		.map(volume => ({resource: getLiveObjectName(volume), reasons: listVolumeMismatches(claim.live, volume)}))
+		.toSorted((a, b) =>
+			chainComparisons(
+				Number(isInManifest(facts, b.resource)) - Number(isInManifest(facts, a.resource)),
+				a.reasons.length - b.reasons.length,
+			),
+		);
+	return closest === undefined || closest.reasons.length === 0
+		? null
+		: `${formatResource(closest.resource)} ${joinWithAnd(closest.reasons)}`;
+}
+
 function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObject[] | undefined): Diagnosis {
 	// Kubernetes allows setting an unset class once. An empty string requests a static volume and is final.
 	const isUnset = objectAt(claim.live, 'spec')['storageClassName'] !== '';
@@ -145,7 +177,7 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 			'is Pending: it has no storage class, and ' +
 			(isUnset && classes !== undefined && findDefaultClass(classes) === undefined
 				? 'the cluster has no default'
-				: 'no PersistentVolume matches it'),
+				: (describeClosestVolume(facts, claim) ?? 'no PersistentVolume matches it')),
 		detail:
 			classes === undefined
 				? 'no storage class is set'
@@ -203,7 +235,7 @@ function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObjec
 	return isStatic
 		? {
 				code: 'volume-unavailable',
-				problem: 'is Pending: no PersistentVolume matches, and its class has no provisioner',
+				problem: `is Pending: its class has no provisioner, and ${describeClosestVolume(facts, claim) ?? 'no PersistentVolume matches'}`,
 				detail,
 				fixes: [inspectClaim(facts, claim, 'Create a PersistentVolume that matches the claim')],
 			}

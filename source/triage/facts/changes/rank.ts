@@ -289,6 +289,9 @@ function getBaseScore(field: FieldChange): number {
 	return path.endsWith('.image') ? 1.5 : field.edit.before === null || path.includes('.resources') ? 0.5 : 0.75;
 }
 
+const isUnmentionedNewVariable = ({change, path, reason}: FieldChange & Clue): boolean =>
+	change === 'added' && reason === '' && /\.env(?:\[[^\]]+\])?$/u.test(formatFieldPath(path));
+
 const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
 
 function scoreChange(field: FieldChange, error: ParsedError, isApplicationError: boolean): Clue {
@@ -348,7 +351,10 @@ export function rankChanges(
 		return likely.map(field => ({...field, confidence: isAmbiguous ? 'cannot-tell' : 'likely'}));
 	}
 
-	const candidates = ranked.filter(({suspect}) => suspect.relation !== 'neighbor');
+	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
+	const inputs = ranked.filter(({suspect}) => suspect.relation !== 'neighbor');
+	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
+	const candidates = others.some(({score}) => score > 0) ? others : inputs;
 	return candidates.map(field =>
 		candidates.length === 1 && field.score > 0
 			? {...field, confidence: 'likely', reason: 'it is the only change to the failing container'}

@@ -2,29 +2,36 @@ import type {ObjectDrift} from '../../drift/types.ts';
 import {buildGraph} from '../../graph/graph.ts';
 import {isPodReady, textAt, getName} from '../../kubernetes/fields.ts';
 import {findCondition} from '../../kubernetes/object-fields.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {compareText} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {ResourceReader, listNamespaces} from './reader.ts';
 
-const maxReadNodes = 10;
+const maxReadsPerKind = 10;
 
-/** Reads the nodes of pods that are not ready, and all nodes if a taint or cordon keeps a pod from being scheduled. */
-export async function readNodes(reader: ResourceReader, pods: readonly ApiObject[]): Promise<void> {
+/** Reads the nodes and ConfigMaps of unready pods, and all nodes if a taint or cordon keeps one from being scheduled. */
+export async function readPodInputs(reader: ResourceReader, pods: readonly ApiObject[]): Promise<void> {
 	const unready = pods.filter(
 		pod => !isPodReady(pod) && !['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? ''),
 	);
 	const graph = buildGraph([]);
-	const nodes = new Map(unready.flatMap(pod => graph.edgesFrom(pod, 'node')).map(({to}) => [to.name, to]));
+	const edges = unready.flatMap(pod => graph.edgesFrom(pod, 'node', 'config'));
+	const select = (kind: string): readonly ObjectName[] =>
+		[...new Map(edges.filter(({to}) => to.kind === kind).map(({to}) => [to.name, to])).values()]
+			// Every pod mounts this one with its token.
+			.filter(({name}) => name !== 'kube-root-ca.crt')
+			.toSorted((a, b) => compareText(a.name, b.name))
+			.slice(0, maxReadsPerKind);
 	await Promise.all([
-		reader.get([...nodes.values()].toSorted((a, b) => compareText(a.name, b.name)).slice(0, maxReadNodes)),
+		reader.get([...select('Node'), ...select('ConfigMap')]),
 		unready.some(pod => /taint|unschedulable/u.test(findCondition(pod, 'PodScheduled')?.message ?? '')) &&
 			reader.list('v1', 'Node'),
 	]);
 }
 
-/** Reads nodes into the session's cache while logs are read, which saves a round trip. Pods are already cached. */
-export async function prefetchNodes(
+/** Reads them into the session's cache while logs are read, which saves a round trip. Pods are already cached. */
+export async function prefetchPodInputs(
 	cluster: Cluster,
 	resources: readonly ObjectDrift[],
 	signal: AbortSignal,
@@ -33,7 +40,7 @@ export async function prefetchNodes(
 	const unready = resources.flatMap(({health}) => health?.pods ?? []).filter(({ready}) => !ready);
 	await Promise.all(listNamespaces(unready).map(async namespace => reader.list('v1', 'Pod', namespace)));
 	const names = new Set(unready.map(({name}) => name));
-	await readNodes(
+	await readPodInputs(
 		reader,
 		[...reader.lists.values()].flat().filter(pod => names.has(getName(pod))),
 	);

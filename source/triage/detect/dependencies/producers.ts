@@ -1,0 +1,57 @@
+import {findConditionWithStatus} from '../../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
+import {formatResource, observe, suspect, buildInspection, buildDescribeCommand} from '../../causes/cause.ts';
+import type {Cause} from '../../causes/types.ts';
+import {getLiveGraph} from '../../resources/graphs.ts';
+import type {Facts} from '../../types.ts';
+import {shortenError} from '../pods/crash-output.ts';
+import {explainFailure} from './explain-failure.ts';
+
+/** Traces a pod that lacks a Secret or one of its keys to the resource that should produce it. */
+export function traceToProducer(facts: Facts, cause: Cause): Cause | null {
+	const graph = getLiveGraph(facts);
+	const workload = ['missing-secret', 'missing-key'].includes(cause.code) ? graph.find(cause.resource) : null;
+	const edge = (workload ? graph.edgesFrom(workload, 'config') : [])
+		.filter(
+			({to}) =>
+				cause.summary.includes(`${formatResource(to)},`) || cause.summary.includes(`${formatResource(to)} `),
+		)
+		.flatMap(({to}) => graph.edgesTo(to, 'produces'))[0];
+	if (edge === undefined) {
+		return null;
+	}
+
+	const producer = getLiveObjectName(edge.from);
+	const condition = findConditionWithStatus(edge.from, 'Ready', 'False');
+	if (condition === null && cause.code === 'missing-key') {
+		return null;
+	}
+
+	return explainFailure(cause, {
+		code: 'secret-not-produced',
+		resource: producer,
+		reason: condition?.reason ?? null,
+		confidence: condition === null ? 'likely' : 'certain',
+		summary:
+			`${formatResource(producer)} has not written ${formatResource(edge.to)}, which ${formatResource(cause.resource)} needs` +
+			(condition === null ? '' : `: ${shortenError(condition.message || condition.reason)}`),
+		evidence: [
+			observe(
+				producer,
+				condition === null
+					? 'reports no error; its controller may not be running'
+					: `${condition.reason}: ${condition.message}`,
+			),
+		],
+		suspects: [suspect(producer, /^spec/u)],
+		fixes: [
+			buildInspection(
+				`Resolve the error of ${formatResource(producer)}`,
+				buildDescribeCommand(facts, producer),
+				'Shows what its controller reports. The pods start once the Secret exists.',
+			),
+		],
+		explains: [cause.resource, producer],
+		avoid: [`Do not create ${formatResource(edge.to)} by hand: its controller owns it.`],
+	});
+}

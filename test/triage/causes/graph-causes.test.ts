@@ -1,0 +1,203 @@
+import {describe, expect, it} from 'vitest';
+import {listRiskyChanges} from '../../../source/triage/blame/risk.ts';
+import {resource, type Manifest} from '../../support/builders/manifests.ts';
+import {collectFacts, condition, diagnose, listCodes, run, waiting} from './situation.ts';
+
+const deployment = (container: object = {}, pod: object = {}): Manifest =>
+	resource('apps/v1', 'Deployment', 'web', {
+		spec: {
+			replicas: 1,
+			selector: {matchLabels: {app: 'web'}},
+			template: {
+				metadata: {labels: {app: 'web'}},
+				spec: {containers: [{name: 'main', image: 'web:1', ...container}], ...pod},
+			},
+		},
+	});
+
+const service = (name: string, ...ports: object[]): Manifest =>
+	resource('v1', 'Service', name, {spec: {selector: {app: 'web'}, ports}});
+
+const node = (name: string, fields: object, pool = 'a'): Manifest =>
+	resource('v1', 'Node', name, {metadata: {labels: {pool}}, ...fields});
+
+describe('nodes', () => {
+	const onDeadNode = [
+		...run(deployment(), {status: {}}),
+		node('a', {status: condition('Ready', 'Unknown', 'NodeStatusUnknown', 'Kubelet stopped posting node status.')}),
+	];
+
+	it('names the NotReady node of an unready pod', async () => {
+		const {findings} = await diagnose({live: onDeadNode});
+		expect(findings[0]).toMatchObject({
+			cause: {code: 'node-not-ready', resource: {kind: 'Node', name: 'a'}},
+			severity: 'critical',
+		});
+	});
+
+	it('reports the workload if its node cannot be read', async () => {
+		const {findings, unknown} = await diagnose({live: onDeadNode, denied: 'Node'});
+		expect(findings[0]?.cause?.resource.kind).toBe('Deployment');
+		expect(unknown.map(({verb}) => verb)).toContain('get nodes');
+	});
+
+	it('names the cordon when the selected pool has no other node', async () => {
+		const message =
+			"0/2 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) were unschedulable.";
+		const {findings, recommended} = await diagnose({
+			live: [
+				...run(deployment({}, {nodeSelector: {pool: 'a'}}), {
+					spec: {nodeName: undefined},
+					status: {
+						phase: 'Pending',
+						containerStatuses: [],
+						...condition('PodScheduled', 'False', 'Unschedulable', message),
+					},
+				}),
+				node('a', {spec: {unschedulable: true}}),
+				node('b', {}, 'b'),
+			],
+		});
+		expect(findings[0]?.title).toBe('Deployment/web cannot be scheduled: node a is cordoned.');
+		expect(recommended?.title).toMatch(/^Uncordon a\b/v);
+	});
+});
+
+describe('volumes', () => {
+	const spec = {storageClassName: '', accessModes: ['ReadWriteOnce']};
+	const claim = (phase: string, fields: object = {}): Manifest =>
+		resource('v1', 'PersistentVolumeClaim', 'data', {
+			spec: {...spec, resources: {requests: {storage: '1Gi'}}, ...fields},
+			status: {phase},
+		});
+
+	it.each([
+		[{resources: {requests: {storage: '3Gi'}}}, 'has a capacity of 2Gi, less than the requested 3Gi'],
+		[{accessModes: ['ReadWriteMany']}, 'lacks access mode ReadWriteMany'],
+		[{selector: {matchLabels: {disk: 'ssd'}}}, "does not match the claim's selector"],
+	])('says why no volume fits %j', async (fields, reason) => {
+		const volume = resource('v1', 'PersistentVolume', 'disk', {spec: {...spec, capacity: {storage: '2Gi'}}});
+		const {findings} = await diagnose({live: [claim('Pending', fields), volume]});
+		expect(findings[0]?.title).toContain(`PersistentVolume/disk ${reason}`);
+	});
+
+	const mounting = (claimName: string): Manifest =>
+		deployment(
+			{volumeMounts: [{name: 'data', mountPath: '/data'}]},
+			{volumes: [{name: 'data', persistentVolumeClaim: {claimName}}]},
+		);
+
+	it('reports a claim that the upgrade no longer mounts, and recommends the rollback', async () => {
+		const {findings} = await diagnose({
+			before: [mounting('data'), claim('Bound')],
+			live: [...run(deployment()), claim('Bound')],
+		});
+		expect(findings[0]).toMatchObject({cause: {code: 'claim-unmounted'}, recommended: 'rollback'});
+		expect(findings[0]?.changes?.[0]?.path).toContain('volume');
+	});
+
+	it('accepts another claim at the same path', async () => {
+		expect(await listCodes({before: [mounting('old')], live: [...run(mounting('data')), claim('Bound')]})).toEqual(
+			[],
+		);
+	});
+});
+
+describe('configuration', () => {
+	it('names the ExternalSecret behind a missing Secret', async () => {
+		const {findings} = await diagnose({
+			live: [
+				...run(
+					deployment({envFrom: [{secretRef: {name: 'login'}}]}),
+					waiting('CreateContainerConfigError', 'secret "login" not found'),
+				),
+				resource('external-secrets.io/v1', 'ExternalSecret', 'vault', {
+					spec: {target: {name: 'login'}},
+					status: condition('Ready', 'False', 'SecretSyncedError', 'the provider is sealed'),
+				}),
+			],
+		});
+		expect(findings.map(({cause}) => cause?.code)).toEqual(['secret-not-produced']);
+		expect(findings[0]?.title).toMatch(/^ExternalSecret\/vault .* the provider is sealed/v);
+	});
+
+	const reader = deployment({envFrom: [{configMapRef: {name: 'settings'}}]});
+	const deletion = {
+		before: [reader, resource('v1', 'ConfigMap', 'settings', {}), resource('v1', 'ConfigMap', 'other', {})],
+		live: [...run(reader), resource('v1', 'ConfigMap', 'other', {})],
+	};
+
+	it('blames the deletion of a ConfigMap that running pods will need again', async () => {
+		const {findings} = await diagnose(deletion);
+		expect(findings[0]).toMatchObject({
+			cause: {code: 'missing-configmap'},
+			changes: [{resource: {name: 'settings'}, path: ''}],
+		});
+	});
+
+	it('does not call a ConfigMap missing if it cannot be read', async () => {
+		expect(await listCodes({...deletion, denied: 'ConfigMap'})).not.toContain('missing-configmap');
+	});
+});
+
+describe('Services', () => {
+	const udp = service('web', {port: 80, protocol: 'UDP'});
+
+	it('reports UDP for a port that is probed over TCP', async () => {
+		const web = deployment({ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}});
+		const {findings} = await diagnose({live: [...run(web), udp]});
+		expect(findings[0]?.title).toContain('for protocol UDP');
+	});
+
+	it('accepts UDP for a port that only omits its protocol', async () => {
+		const web = deployment({ports: [{containerPort: 80}], args: ['--listen=udp:80']});
+		expect(await listCodes({live: [...run(web), udp]})).toEqual([]);
+	});
+
+	it('accepts a missing TLS Secret if the load balancer has the certificate', async () => {
+		const ingress = resource('networking.k8s.io/v1', 'Ingress', 'web', {
+			spec: {ingressClassName: 'alb', tls: [{secretName: 'absent'}]},
+			status: {loadBalancer: {ingress: [{hostname: 'lb.example.test'}]}},
+		});
+		expect(await listCodes({live: [ingress]})).toEqual([]);
+	});
+});
+
+describe('risky changes', () => {
+	const web = (image: string, level: string, host = 'cache'): Manifest =>
+		deployment({
+			image,
+			ports: [{containerPort: 53}, {containerPort: 53, protocol: 'UDP'}],
+			env: [
+				{name: 'LOG_LEVEL', value: level},
+				{name: 'CACHE_URL', value: `redis://${host}:53`},
+			],
+		});
+	const udp = {name: 'udp', port: 53, protocol: 'UDP'};
+	const tcp = {name: 'tcp', port: 53};
+
+	it('ranks a dropped port above an image, and that above a log level', async () => {
+		const changes = listRiskyChanges(
+			await collectFacts({
+				before: [web('web:1', 'info'), service('dns', udp, tcp)],
+				live: [...run(web('web:2', 'debug')), service('dns', udp)],
+			}),
+		);
+		expect(changes.map(({reason}) => reason)).toEqual([
+			'Service/dns no longer has port 53/TCP',
+			'it changes the program',
+			'it changes logging',
+		]);
+	});
+
+	it('finds the change that broke an address', async () => {
+		const [first] = listRiskyChanges(
+			await collectFacts({
+				before: [web('web:1', 'info'), service('cache', tcp)],
+				live: [...run(web('web:2', 'debug', 'store')), service('cache', tcp)],
+			}),
+		);
+		expect(first?.path).toContain('CACHE_URL');
+		expect(first?.reason).toBe('Deployment/web no longer connects to Service/cache');
+	});
+});
