@@ -292,8 +292,8 @@ export function evaluateContainer(container: ContainerContext, now: number | nul
 function parseRun(terminated: ApiObject): ContainerRun {
 	const startedAt = timeAt(terminated, 'startedAt');
 	const finishedAt = timeAt(terminated, 'finishedAt');
-	// A container that could not start reports the epoch as its start time.
-	const hasDuration = startedAt !== null && finishedAt !== null && startedAt > 0 && finishedAt >= startedAt;
+	// A container that could not start reports the epoch as its start time. One that exits at once may end before it starts.
+	const hasDuration = startedAt !== null && finishedAt !== null && startedAt > 0;
 	return {
 		exitCode: getIntegerField(terminated, 'exitCode'),
 		signal: getIntegerField(terminated, 'signal') ?? 0,
@@ -301,7 +301,7 @@ function parseRun(terminated: ApiObject): ContainerRun {
 		message: textAt(terminated, 'message') ?? '',
 		startedAt,
 		finishedAt,
-		durationMs: hasDuration ? finishedAt - startedAt : null,
+		durationMs: hasDuration ? Math.max(0, finishedAt - startedAt) : null,
 	};
 }
 

@@ -50,6 +50,12 @@ describe('recommendations', () => {
 			'Revert the change in Git',
 			withSpec({upgrade: {remediation: {strategy: 'uninstall'}}}),
 		],
+		[
+			'retry-loop',
+			/retry loop/v,
+			'Suspend HelmRelease shop/web',
+			withSpec({upgrade: {strategy: {name: 'RetryOnFailure'}, remediation: {strategy: 'uninstall'}}}),
+		],
 		['retries-exhausted', /stopped retrying after 2 failed upgrades.*missing/v, 'Revert the change in Git'],
 		['slow-upgrade', /now fully applied and ready/v, 'Reset HelmRelease shop/web'],
 		['target-namespace-failed', /cannot pull/v, 'Undo the rollout of Deployment/web'],

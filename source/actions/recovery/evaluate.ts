@@ -3,36 +3,27 @@ import {findDecisiveJob, findLatestJob, usesCurrentTemplate} from '../../health/
 import {findErrorTrend} from '../../health/logs/trends.ts';
 import {isBatchKind, mayHavePods} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
-import {
-	getContainerStatuses,
-	getName,
-	isPodActive,
-	isPodReady,
-	listAt,
-	objectAt,
-	textAt,
-	timeAt,
-} from '../../kubernetes/fields.ts';
-import {getIntegerField} from '../../kubernetes/object-fields.ts';
+import {isPodReady} from '../../kubernetes/fields.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
 import {formatResource} from '../../triage/causes/cause.ts';
 import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
 import {doubtLabels, findDoubt} from '../../triage/facts/doubts.ts';
-import {
-	evaluateWorkloadPods,
-	getWorkloadReadErrors,
-	getWorkloads,
-	isSameResource,
-	listLiveResources,
-} from '../../triage/facts/workloads.ts';
+import {getWorkloadReadErrors, getWorkloads, isSameResource, listLiveResources} from '../../triage/facts/workloads.ts';
 import {affectsUsers, isFailure, isOnlyFailedStatus} from '../../triage/render/verdict.ts';
-import type {Facts, Finding, ResourceReference, Triage, Workload} from '../../triage/types.ts';
+import type {Facts, Finding, ResourceReference, Triage} from '../../triage/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
+import {
+	countRestarts,
+	getPodUid,
+	listActivePods,
+	listLongRunning,
+	measureSurvival,
+	measureWorkloads,
+} from './uptime.ts';
 
 export type Sample = {
 	readonly facts: Pick<Facts, 'history' | 'drift' | 'health' | 'now' | 'redactor'>;
@@ -57,46 +48,10 @@ export type Assessment = Pick<Recheck, 'verdict' | 'status'> & {
 	readonly uptime?: Uptime;
 };
 
-/** The kubelet resets its restart back-off after this time. */
-const recentCrashMs = 600_000;
-const minMarginSeconds = 10;
-
-/** Errors in a new pod's log need some time to count as sustained. */
-const logWindowSeconds = 30;
 const fadedErrorMs = 12_000;
 
 export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
 	findings.filter(({severity}) => severity !== 'info');
-
-const listLongRunning = (facts: Sample['facts']): readonly Workload[] =>
-	getWorkloads(facts).filter(({kind, isHook}) => !isHook && !isBatchKind(kind));
-
-const listActivePods = ({pods}: Workload): readonly ApiObject[] => (pods ?? []).filter(pod => isPodActive(pod));
-
-const getPodUid = (pod: ApiObject): string => textAt(pod, 'metadata.uid') ?? getName(pod);
-
-const listNewPods = (workload: Workload, {podUids}: Symptoms): readonly ApiObject[] =>
-	listActivePods(workload).filter(pod => !podUids.includes(getPodUid(pod)));
-
-const countRestarts = (pods: readonly ApiObject[]): number =>
-	pods
-		.flatMap(pod => getContainerStatuses(pod))
-		.reduce((sum, status) => sum + (getIntegerField(status, 'restartCount') ?? 0), 0);
-
-/** The longest run that ended recently, in seconds. Init containers that completed do not count. */
-function measureSurvival(pods: readonly ApiObject[], now: number | null): number | null {
-	const runs = pods.flatMap(pod => [
-		...getContainerStatuses(pod).map(status => objectAt(status, 'lastState.terminated')),
-		...listAt(pod, 'status.containerStatuses').map(status => objectAt(status, 'state.terminated')),
-	]);
-	return findMaxOrNull(
-		runs.map(run => {
-			const [start, end] = [timeAt(run, 'startedAt') ?? 0, timeAt(run, 'finishedAt')];
-			// A container that could not be started reports 1970.
-			return end === null || (now ?? end) - end > recentCrashMs ? null : start === 0 ? 0 : (end - start) / 1000;
-		}),
-	);
-}
 
 /** A single restart of a healthy pod, as after a node reboot, is not a symptom. */
 export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms {
@@ -117,45 +72,6 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 		survivedSeconds: Object.fromEntries(survived),
 		podUids: workloads.flatMap(({pods}) => (pods ?? []).map(pod => getPodUid(pod))),
 	};
-}
-
-type WorkloadState = {
-	readonly name: string;
-	readonly restarts: number;
-	readonly survived: number | null;
-	readonly uptime: Uptime | null;
-	readonly isFailing: boolean;
-	readonly pods: PodProgress;
-};
-
-/** Covers the workloads that crashed before the action or have new pods since. */
-function measureWorkloads({facts}: Sample, {symptoms, settleSeconds}: Expectation): readonly WorkloadState[] {
-	const minSeconds = symptoms.findings.some(({row}) => row === 'log-errors') ? logWindowSeconds : settleSeconds;
-	return listLongRunning(facts).flatMap(workload => {
-		const name = formatResource(workload);
-		const [pods, newPods] = [listActivePods(workload), listNewPods(workload, symptoms)];
-		const survived = findMaxOrNull([symptoms.survivedSeconds[name] ?? null, measureSurvival(newPods, facts.now)]);
-		if (survived === null && newPods.length === 0) {
-			return [];
-		}
-
-		const starts = pods
-			.flatMap(pod => getContainerStatuses(pod))
-			.map(status => timeAt(status, 'state.running.startedAt'));
-		const youngest = findMaxOrNull(starts);
-		const passed =
-			youngest === null || facts.now === null ? 0 : Math.max(Math.floor((facts.now - youngest) / 1000), 0);
-		const total = survived === null ? minSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
-		const failing = evaluateWorkloadPods(facts, workload).filter(({isFailing}) => isFailing);
-		return {
-			name,
-			survived,
-			restarts: countRestarts(newPods),
-			uptime: settleSeconds === null || total === null ? null : {workload: name, passed, total},
-			isFailing: failing.some(({live}) => newPods.includes(live)),
-			pods: {ready: pods.filter(pod => isPodReady(pod)).length, total: pods.length},
-		};
-	});
 }
 
 export const describeWorkloads = (sample: Sample, expectation: Expectation): readonly string[] =>

@@ -85,6 +85,13 @@ it('does not let a starting pod explain an operation that never waited for it', 
 	expect(findings[0]?.cause).toBeUndefined();
 });
 
+it('reports a container that a liveness probe has restarted, even without the events', async () => {
+	const livenessProbe = {httpGet: {port: 8080}, initialDelaySeconds: 30, periodSeconds: 5};
+	const lastState = {terminated: {exitCode: 0, startedAt: at(now - 50), finishedAt: at(now - 5)}};
+	const pod = container({running: {startedAt: at(now - 5)}}, {restartCount: 1, lastState});
+	expect(await listCodes({live: run(workload({container: {livenessProbe}}), pod)})).toEqual(['liveness-probe']);
+});
+
 describe('pods that their node stopped', () => {
 	const stopped = (created: number, ended: number, reason = 'Evicted'): Manifest =>
 		run(workload(), {

@@ -28,6 +28,7 @@ import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait
 import {unreadySymptoms} from '../pods/pods.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
+import {isMissingSetup} from './setup-tasks.ts';
 
 function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	const service = listAwaitedServices(workload).find(
@@ -59,27 +60,17 @@ function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 
 const setupTasks = ['migrat', 'schema', 'bootstrap'];
 
-/** Errors about something that has not been set up, and the names of hooks that would do it. */
-const missingSetup: ReadonlyArray<readonly [error: RegExp, task: RegExp]> = [
-	[/no matches for kind|could not find the requested resource|\bCRDs?\b/u, /crd/u],
-	[
-		/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such table|(?:pending|unapplied) migration/iu,
-		/migrat|schema|init|setup|db/u,
-	],
-];
-
 /** An init container or an error names the hook's task. A new database cluster is instead unready until it is initialized. */
 function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean {
 	const container = findRunningInitContainer(workload);
+	const {status, log} = workload.health;
+	if (status !== 'ready' && log.some(line => isMissingSetup(line, hook.name))) {
+		return true;
+	}
+
 	if (container !== undefined) {
 		const text = `${textAt(container, 'name')} ${getCommandLine(container)}`;
 		return [hook.name, ...setupTasks].some(task => hook.name.includes(task) && text.includes(task));
-	}
-
-	const isMissingSetup = (line: string): boolean =>
-		missingSetup.some(([error, task]) => error.test(line) && task.test(hook.name));
-	if (workload.health.status !== 'ready' && workload.health.log.some(line => isMissingSetup(line))) {
-		return true;
 	}
 
 	const statuses = (workload.pods ?? []).flatMap(pod => getContainerStatuses(pod));

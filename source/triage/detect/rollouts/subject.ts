@@ -7,6 +7,7 @@ import {detectFailedCreates} from './failed-creates.ts';
 import {detectResourceFailures} from './resource-status.ts';
 import {detectRolloutDeadlocks, detectRejectedStrategy} from './rollout-deadlock.ts';
 import {detectStalledRollouts} from './rollouts.ts';
+import {dependsOnSetupJob} from './setup-tasks.ts';
 
 export const rollouts: Subject = {
 	detectors: [
@@ -21,4 +22,5 @@ export const rollouts: Subject = {
 		detectConfigurationChanges,
 		detectResourceFailures,
 	],
+	dependsOn: dependsOnSetupJob,
 };
