@@ -1,12 +1,13 @@
 import {findRelease} from '../session/find-release.ts';
 import type {Session} from '../session/types.ts';
-import {ok, type AppErrorCode, type Result} from '../shared/result.ts';
-import {resolveTarget, type TriageTarget} from '../triage/target/resolve.ts';
+import {ok, type AppErrorCode, type Result, type AppError} from '../shared/result.ts';
+import {resolveTarget, resolveReleaseResources, type TriageTarget} from '../triage/target/resolve.ts';
 import {describeTarget} from '../triage/target/workload.ts';
 import type {CommandContext} from './command.ts';
 import type {ReleaseArgument} from './parse/arguments.ts';
 
-type Lookup<T> = {readonly target: TriageTarget | null; readonly found: T | null};
+/** `denial` is set if the release's records cannot be read, and `target` then leads to its live resources. */
+type Lookup<T> = {readonly target: TriageTarget | null; readonly found: T | null; readonly denial?: AppError};
 
 /** As a release name, `deploy/api` is in a namespace `deploy` that is missing, denied or in conflict with `-n`. */
 const notAReleaseCodes: ReadonlySet<AppErrorCode> = new Set(['not-found', 'forbidden', 'usage']);
@@ -40,12 +41,22 @@ export const readReleaseOrOwner = async <T>(
 	}
 
 	const target = resolved.value;
+	const withoutRecords = (found: TriageTarget, denial: AppError): Result<Lookup<T>> =>
+		ok({target: {...found, readError: denial.message}, found: null, denial});
 	if (target === null) {
-		return direct;
+		const isDenied = release.ok && direct.problem.code === 'forbidden';
+		const live = isDenied ? await resolveReleaseResources(session, release.value, signal) : null;
+		return live === null ? direct : withoutRecords(live, direct.problem);
 	}
 
 	const owner = target.release === null ? ok(null) : await read(target.release);
-	return owner.ok ? ok({target, found: owner.value}) : owner;
+	if (owner.ok) {
+		return ok({target, found: owner.value});
+	}
+
+	return owner.problem.code === 'forbidden' && target.objects.length > 0
+		? withoutRecords(target, owner.problem)
+		: owner;
 };
 
 /** Finds the release to open in the UI. Returns null for a resource without one. */

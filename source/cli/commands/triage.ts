@@ -76,7 +76,7 @@ const diagnose = async (
 	context: CommandContext,
 ): Promise<Diagnosis> => {
 	const {output, signal} = context;
-	const {target, found} = unwrap(
+	const {target, found, denial} = unwrap(
 		await readReleaseOrOwner(session, release, context, async ({namespace, name}) =>
 			output.drain(
 				triageAndWatchLock(
@@ -95,7 +95,12 @@ const diagnose = async (
 	}
 
 	// A healthy release says nothing about a workload that is not in its manifest, such as an operator's.
-	const own = await output.finish(triageResource(session, workload ?? target!.objects[0]!, signal));
+	const own = await output.finish(triageResource(session, workload ?? target!.objects[0]!, signal, target?.members));
+	// Working pods say nothing about a release whose records may show a lock or a failure.
+	if (denial !== undefined && !needsAttention(own)) {
+		return unwrap({ok: false, problem: denial});
+	}
+
 	return ofRelease !== null && !needsAttention(own) ? ofRelease : {result: own, target, isRelease: false};
 };
 
@@ -112,7 +117,7 @@ const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson 
 
 const formatResourceVerdict = ({release, live, unproven, unknown}: Triage): string =>
 	[
-		live?.ready === 1
+		live !== null && live.ready === live.objects
 			? `${release.name} is ready. No problem was found in what was checked.`
 			: `No cause was found, but ${release.name} is not known to be ready.`,
 		...unproven,
