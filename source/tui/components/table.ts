@@ -9,8 +9,11 @@ type Table = SafeModel<TableModel>;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
-/** Returns the width of each column, or 0 for a hidden one. Columns shrink from right to left. */
-function allocateColumns({columns, rows}: Table, available: number, spacing: number): readonly number[] {
+/** `widths` has 0 for a hidden column. `isCramped` means that a column has less than its comfortable width. */
+type Allocation = {readonly widths: readonly number[]; readonly spacing: number; readonly isCramped: boolean};
+
+/** Columns shrink from right to left. */
+function allocateColumns({columns, rows}: Table, available: number, spacing: number): Allocation {
 	const cellRows = rows.filter(({note}) => note === undefined);
 	const natural = columns.map(({title, width, max = Infinity}, index) =>
 		Math.max(
@@ -37,7 +40,11 @@ function allocateColumns({columns, rows}: Table, available: number, spacing: num
 		}
 	}
 
-	return widths;
+	const isCramped = columns.some(
+		({min, comfortable = min ?? 0, isOptional}, index) =>
+			isOptional !== true && widths[index]! < Math.min(comfortable, natural[index]!),
+	);
+	return {widths, spacing, isCramped};
 }
 
 function fitCell(text: SafeText, kind: Table['columns'][number]['kind'], width: number): SafeText {
@@ -52,8 +59,8 @@ export function renderTable(table: Table, columns: number, glyphs: Glyphs): [Lin
 	const iconWidth = table.rows.some(({glyph}) => glyph !== undefined) ? glyphs.statusWidth + 1 : 0;
 	const hasMarks = iconWidth === 0 || table.rows.some(({marked}) => marked === true);
 	const gutter = (hasMarks ? 2 : 1) + iconWidth;
-	const spacing = columns < 10 * table.columns.length ? 1 : 2;
-	const widths = allocateColumns(table, columns - gutter - 1, spacing);
+	const spacious = allocateColumns(table, columns - gutter - 1, 2);
+	const {widths, spacing} = spacious.isCramped ? allocateColumns(table, columns - gutter - 1, 1) : spacious;
 	const renderCells = (cells: readonly TextPiece[]): TextPiece[] =>
 		cells
 			.flatMap(({text, tone}, index) =>

@@ -49,7 +49,7 @@ const keyGroupTitles: Readonly<Record<KeyGroup, string>> = {
 /** Related commands that share one line in help. */
 const relatedCommands: ReadonlyArray<readonly KeyCommand[]> = [
 	['down', 'up'],
-	['page-down', 'page-up'],
+
 	['first', 'last'],
 	['left', 'right'],
 	['next-tab', 'previous-tab'],
@@ -82,7 +82,12 @@ const listHelpEntries = ({bindings}: HelpState): readonly HelpEntry[] =>
 			? []
 			: [
 					{keys: '', label: keyGroupTitles[group], unavailable: null, heading: true},
-					...mergeRelatedBindings(groupBindings),
+					// A reason gets its own line, so that a narrow terminal does not cut it off.
+					...mergeRelatedBindings(groupBindings).flatMap(entry =>
+						entry.unavailable === null
+							? [entry]
+							: [entry, {...entry, keys: '', label: `  unavailable: ${entry.unavailable}`}],
+					),
 				];
 	});
 
@@ -119,7 +124,7 @@ export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'b
 	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'q', '?']}],
 };
 
-const helpKeyColumnWidth = 20;
+const helpKeyColumnWidth = 19;
 
 export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): ReactElement => {
 	const title = justifyLine(
@@ -134,9 +139,6 @@ export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): R
 					gap(3),
 					piece(fitToWidth(entry.keys, helpKeyColumnWidth), entry.unavailable === null ? 'accent' : 'quiet'),
 					piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'),
-					...(entry.unavailable === null
-						? []
-						: [piece(safeLiteral('  unavailable: '), 'quiet'), piece(entry.unavailable, 'attention')]),
 				),
 	);
 	return <Lines lines={[title, blankLine, ...entries]} columns={columns} height={height} />;

@@ -42,7 +42,7 @@ describe('table', () => {
 	});
 
 	it('hides optional columns before it shortens a name, and the namespace before the name', () => {
-		expect(draw(39)[1]).toBe('▸✖ payments/fraud   4 readiness probe…');
+		expect(draw(39)[1]).toBe('▸✖ payments/fraud    4  readiness pro…');
 		expect(draw(27)[1]).toBe('▸✖ pay…/fraud   4 readine…');
 	});
 });

@@ -73,7 +73,8 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 	}
 
 	const request = opens.kind === 'plan' ? opens.request : findSuggestedAction(state, verb);
-	if (request !== null && !(opens.kind === 'prompt' && opens.alwaysAsk === true)) {
+	// Flux has several operations, and the suggested one stays available as an option of its finding.
+	if (request !== null && verb !== 'flux' && !(opens.kind === 'prompt' && opens.alwaysAsk === true)) {
 		return withIntents(state, openPlan(state, request));
 	}
 
@@ -87,7 +88,12 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 				question: {
 					id: verb,
 					title: opens.title(release.name),
-					lines: [opens.help],
+					lines: [
+						opens.help,
+						...(verb === 'restart' || verb === 'delete-pod'
+							? ['Or press Escape and 3 to select it on the Live tab.']
+							: []),
+					],
 					steps: [{prompt: opens.prompt, expected: null}],
 				},
 			})

@@ -128,7 +128,7 @@ const defineColumns = (nameWidth: number): ReadonlyArray<Column<ListedRow>> => [
 		kind: 'qualified',
 		width: nameWidth,
 		min: 14,
-		comfortable: 18,
+		comfortable: 17,
 		cell: item => withTone([item.row.namespace, item.row.name].filter(Boolean).join('/'), getRowTone(item)),
 	},
 	{
@@ -145,7 +145,7 @@ const defineColumns = (nameWidth: number): ReadonlyArray<Column<ListedRow>> => [
 	{
 		title: 'PROBLEM',
 		min: 8,
-		comfortable: 21,
+		comfortable: 20,
 		reserved: 36,
 		cell: item => withTone(item.status.what, getRowTone(item) === 'plain' ? 'quiet' : 'plain'),
 	},

@@ -1,6 +1,7 @@
 import {getTeamNoteLines, type TeamNote} from '../../../config/types.ts';
 import {getRule, listRuleSections} from '../../../explain/catalog/runbook.ts';
 import type {RuleId} from '../../../explain/types.ts';
+import {capitalize} from '../../../shared/format.ts';
 import {describeOption, listFindingSections, listOptions} from '../../../triage/render/view.ts';
 import type {Finding} from '../../../triage/types.ts';
 import {clampToReadableWidth} from '../../components/span.ts';
@@ -62,7 +63,8 @@ const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null)
 	return {
 		kind: 'page',
 		name: finding === undefined ? 'runbook' : 'finding',
-		title: finding === undefined ? getRule(row).title : `${row} (${finding.severity})`,
+		title:
+			finding === undefined ? getRule(row).title : `${capitalize(finding.severity)} finding, runbook rule ${row}`,
 		lines,
 		pane: setPaneLines(
 			{...emptyPane, wrap: true},

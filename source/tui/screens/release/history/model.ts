@@ -6,7 +6,7 @@ import type {Revision} from '../../../../release/history/types.ts';
 import {createStyledLine} from '../../../../shared/styled-line.ts';
 import {formatAge, formatDuration} from '../../../../shared/time.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
-import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
+import {estimateServerTime, isWideLayout, type ScreenContext} from '../../../state/environment.ts';
 import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state/model.ts';
 import {buildTable, type Column, type TableModel} from '../../../state/table.ts';
 import {toDiffRow, type DiffRow} from '../../../state/text-pane.ts';
@@ -168,10 +168,12 @@ const findRevisionGap = (upper: number | null, lower: number | null): HistoryRow
 const formatRevisionDetails = (
 	{revision, description, fault, completed, chart, chartVersion, appVersion, writer}: Revision,
 	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
+	changes = '',
 ): string => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
 	const message = fault === null ? (description ?? '') : fault.message;
 	const parts = [
+		changes,
 		message.replaceAll(/\s+/gu, ' ').trim(),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
 		...(completed === null && skipReason === null && fault === null && message !== ''
@@ -198,7 +200,7 @@ function selectDiff(state: ReleaseState, height: number): HistoryModel['diff'] {
 }
 
 /** Returns null until the release has loaded. */
-export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext): HistoryModel | null => {
+export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenContext): HistoryModel | null => {
 	const loadedRelease = state.opened.value;
 	if (loadedRelease === null) {
 		return null;
@@ -248,7 +250,15 @@ export const selectHistory = (state: ReleaseState, {now, height}: ScreenContext)
 			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
 			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
-		detail: current === undefined ? '' : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
+		detail:
+			current === undefined
+				? ''
+				: formatRevisionDetails(
+						current,
+						loadedRelease.triage.target.passedOver,
+						// The table cuts these off, and a pane below it has room for only the start of the diff.
+						isWideLayout(size) ? '' : state.changes.value?.get(current.revision ?? -1),
+					),
 		diff: selectDiff(state, height),
 		machine: current === undefined ? [] : drawRevisionPath(state, loadedRelease, current),
 	};

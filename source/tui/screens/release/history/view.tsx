@@ -39,7 +39,7 @@ function renderRevisions(
 }
 
 function renderDetails({detail, diff}: Model, columns: number, height: number): LineSpec[] {
-	const description = clipLines(renderParagraph(detail, columns), height > 12 ? 8 : 2);
+	const description = clipLines(renderParagraph(detail, columns), height > 12 ? 8 : 3);
 	const changes = diff === null ? [] : [renderHeading(diff.title), ...renderDiffRows(diff.rows, columns)];
 	return clipLines([...description, ...(height > 12 ? [blankLine] : []), ...changes], height);
 }

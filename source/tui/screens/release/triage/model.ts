@@ -1,5 +1,6 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
 import {parseOptionRequest} from '../../../../actions/arguments.ts';
+import {listKeyEvidence} from '../../../../triage/render/key-evidence.ts';
 import {isListed, listOptions} from '../../../../triage/render/view.ts';
 import type {Evidence, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
@@ -33,13 +34,6 @@ export const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
 /** Evidence that arrives while the tab is open comes first, so that the user sees it without scrolling. */
 const rankEvidence = ({kind}: Evidence): number => (kind === 'statement' || kind === 'activity' ? 0 : 1);
 
-/** Keeps the first line of each log, which is its most telling. The others are in the finding's details. */
-const condenseLogs = (evidence: readonly Evidence[]): readonly Evidence[] =>
-	evidence.filter(
-		({kind, where}, index) =>
-			kind !== 'log' || evidence[index - 1]?.kind !== 'log' || evidence[index - 1]?.where !== where,
-	);
-
 /** Only the user can know whether the client of a young lock has stopped, unless it was seen to run. */
 export function isLockQuestion(state: ReleaseState): boolean {
 	const finding = getSelectedFinding(state);
@@ -54,19 +48,23 @@ export function isLockQuestion(state: ReleaseState): boolean {
 /** Lists the selectable lines in display order: evidence, unchecked items, options and other findings. */
 export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const finding = getSelectedFinding(state);
+	const {findings = [], lastUpgrade = null} = state.opened.value?.triage ?? {};
+	// If nothing visible fails, the rollback of the last upgrade is offered but not recommended.
+	const offered =
+		lastUpgrade?.rollback && findings.every(({isNote}) => isNote)
+			? [{kind: 'option' as const, option: lastUpgrade.rollback, best: false}]
+			: [];
 	if (finding === null) {
-		return [];
+		return offered;
 	}
 
-	const findings = state.opened.value?.triage.findings ?? [];
 	const {evidence} = finding;
-	const observed = condenseLogs(evidence)
-		.filter(item => item.seen)
-		.toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
+	const observed = listKeyEvidence(finding).toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
 		...listOptions(finding).map(option => ({kind: 'option' as const, option, best: option.isRecommended})),
+		...offered,
 		...(isLockQuestion(state)
 			? [{kind: 'client-dead' as const, title: 'It has stopped (job canceled, process killed): clear the lock…'}]
 			: []),

@@ -7,6 +7,7 @@ import {
 	describeChecks,
 	describeOption,
 	getHealthVerdict,
+	listLastChanges,
 } from '../../../../triage/render/view.ts';
 import type {Evidence} from '../../../../triage/types.ts';
 import {nameKeys} from '../../../keys/name-keys.ts';
@@ -124,8 +125,12 @@ function askAboutLock(
 	return `Revision ${triage.lock!.revision} has held the lock for ${formatShortDuration(age, 'sentence')}. Is its Helm client still running?`;
 }
 
-function selectHealthy(state: ReleaseState, release: LoadedRelease): Omit<TriageModel, 'pods' | 'live'> {
+function selectHealthy(
+	state: ReleaseState,
+	release: LoadedRelease,
+): Omit<TriageModel, 'pods' | 'live' | 'options' | 'detail' | 'command'> {
 	const {last, deployed} = release.history.believed;
+	const lastChanges = listLastChanges(release.triage, 6);
 	const liveSummary = describeChecks(release.triage);
 	const verdict = getHealthVerdict(release.triage);
 	const records =
@@ -141,7 +146,7 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): Omit<Triage
 		watch: null,
 		impactLabel: 'Health',
 		impact: liveSummary === null ? [] : [liveSummary, ...release.triage.unproven],
-		changes: describeLastChange(release),
+		changes: lastChanges === null ? describeLastChange(release) : [`${lastChanges.label}:`, ...lastChanges.lines],
 		evidence: [
 			...listMissingEvidence(state).map(item => toEvidenceItem(item, false)),
 			{
@@ -155,43 +160,17 @@ function selectHealthy(state: ReleaseState, release: LoadedRelease): Omit<Triage
 			},
 		],
 		notes: [],
-		options: [],
-		detail: [],
-		command: null,
 		avoid: [],
 		also: [],
 	};
 }
 
-/** Returns null until the release has loaded. */
-export function selectTriage(state: ReleaseState, context: ScreenContext): TriageModel | null {
-	const release = state.opened.value;
-	const finding = getSelectedFinding(state);
-	if (release === null || finding === null) {
-		return release === null ? null : {...selectHealthy(state, release), ...selectResources(state, context)};
-	}
-
+function selectOptions(state: ReleaseState): Pick<TriageModel, 'options' | 'detail' | 'command'> {
 	const isQuestion = isLockQuestion(state);
 	const lines = listTriageLines(state);
 	const selected = lines[getTriageCursor(state)];
 	const option = selected?.kind === 'option' ? selected.option : null;
-	const note = context.notes.get(finding.row);
-	const healthy = getHealthVerdict(release.triage) === null ? null : selectHealthy(state, release);
-	const position = state.finding === 0 ? [] : [`${state.finding + 1} of ${release.triage.findings.length}`];
 	return {
-		kind: 'decision',
-		...withGlyphTone(getFindingGlyph(release, finding)),
-		title: isQuestion ? askAboutLock(state, release, context.now) : finding.title,
-		aside: isQuestion ? '' : [confidenceLabels[finding.confidence], ...position].join(', '),
-		...selectResources(state, context),
-		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
-		impactLabel: 'Impact',
-		impact: [nameKeys(finding.meaning)],
-		changes: describeChanges(finding),
-		evidence: lines
-			.filter(line => line.kind === 'evidence')
-			.map(line => toEvidenceItem(line.evidence, line === selected)),
-		notes: note === undefined ? [] : getTeamNoteLines(note),
 		options: lines
 			.filter(line => line.kind === 'option' || line.kind === 'client-dead')
 			.map(line => ({
@@ -213,6 +192,41 @@ export function selectTriage(state: ReleaseState, context: ScreenContext): Triag
 				? []
 				: describeOption(isQuestion ? {...option, needs: null} : option).map(text => nameKeys(text)),
 		command: option?.command ?? null,
+	};
+}
+
+/** Returns null until the release has loaded. */
+export function selectTriage(state: ReleaseState, context: ScreenContext): TriageModel | null {
+	const release = state.opened.value;
+	const finding = getSelectedFinding(state);
+	if (release === null || finding === null) {
+		return release === null
+			? null
+			: {...selectHealthy(state, release), ...selectOptions(state), ...selectResources(state, context)};
+	}
+
+	const isQuestion = isLockQuestion(state);
+	const lines = listTriageLines(state);
+	const selected = lines[getTriageCursor(state)];
+
+	const note = context.notes.get(finding.row);
+	const healthy = getHealthVerdict(release.triage) === null ? null : selectHealthy(state, release);
+	const position = state.finding === 0 ? [] : [`${state.finding + 1} of ${release.triage.findings.length}`];
+	return {
+		kind: 'decision',
+		...withGlyphTone(getFindingGlyph(release, finding)),
+		title: isQuestion ? askAboutLock(state, release, context.now) : finding.title,
+		aside: isQuestion ? '' : [confidenceLabels[finding.confidence], ...position].join(', '),
+		...selectResources(state, context),
+		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
+		impactLabel: 'Impact',
+		impact: [nameKeys(finding.meaning)],
+		changes: describeChanges(finding),
+		evidence: lines
+			.filter(line => line.kind === 'evidence')
+			.map(line => toEvidenceItem(line.evidence, line === selected)),
+		notes: note === undefined ? [] : getTeamNoteLines(note),
+		...selectOptions(state),
 		avoid: finding.avoid,
 		also: lines
 			.filter(line => line.kind === 'finding')
@@ -221,6 +235,7 @@ export function selectTriage(state: ReleaseState, context: ScreenContext): Triag
 			title: healthy.title,
 			aside: position.join(''),
 			impactLabel: healthy.impactLabel,
+			changes: healthy.changes,
 			impact: [...healthy.impact, `Note: ${finding.title}`],
 		}),
 	};
