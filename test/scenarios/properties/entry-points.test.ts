@@ -3,19 +3,20 @@ import {expect, it} from 'vitest';
 import {textAt} from '../../../source/kubernetes/fields.ts';
 import type {ApiObject} from '../../../source/shared/json.ts';
 import type {Triage} from '../../../source/triage/types.ts';
-import {runCli} from '../../cli/host.ts';
-import {loadRecording, recordings, summarize} from './recordings.ts';
+import {cli} from '../../cli/command-line.ts';
+import {loadRecording, openRecording, recordings, summarize} from './recordings.ts';
 
 type Diagnosis = Pick<Triage, 'findings' | 'release'>;
 
 it.each(recordings)('diagnoses the same from a Service or a pod in %s', {timeout: 180_000}, async folder => {
+	const {scenario, releases} = await loadRecording(folder);
+	const backend = await openRecording(folder, scenario);
 	const triage = async (namespace: string, target: string): Promise<Diagnosis> => {
-		const {stdout, stderr} = await runCli(['triage', target, `-n=${namespace}`, `--from=${folder}`, '-o=json']);
+		const {stdout, stderr} = await cli(['triage', target, `--namespace=${namespace}`, '--output=json'], backend);
 		expect(stdout, stderr).not.toBe('');
 		return JSON.parse(stdout) as Diagnosis;
 	};
 
-	const {scenario, releases} = await loadRecording(folder);
 	for (const {namespace, name} of releases) {
 		const objects = scenario.objects.filter(object => object.namespace === namespace);
 		const owned = objects.filter(({value}) => {

@@ -10,7 +10,7 @@ export const recordings = globSync('fixtures/{demo,flux,real,scenarios}/*/scenar
 	.map(file => path.dirname(file))
 	.toSorted();
 
-export const toScenarioName = (folder: string) => path.relative('fixtures/scenarios', folder);
+const toScenarioName = (folder: string) => path.relative('fixtures/scenarios', folder);
 
 export async function loadRecording(folder: string): Promise<{scenario: Scenario; releases: ReleaseAddress[]}> {
 	let loaded!: Scenario;
@@ -34,8 +34,12 @@ export async function loadRecording(folder: string): Promise<{scenario: Scenario
 	};
 }
 
+/** Recordings of real containers do not say which Helm made them. */
+export const openRecording = async (folder: string, scenario: Scenario) =>
+	demoSession({}, () => ({...scenario, helmVersion: scenario.helmVersion ?? 'v4.3.1'}), toScenarioName(folder));
+
 export async function diagnose(folder: string, scenario: Scenario, release: ReleaseAddress): Promise<Triage> {
-	const {session} = await demoSession({}, () => scenario, toScenarioName(folder));
+	const {session} = await openRecording(folder, scenario);
 	const {triage} = await valueOf(triageRelease(session, {...release, live: true}, new AbortController().signal));
 	return triage;
 }
