@@ -50,7 +50,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			ui.type('screen\r');
 			await ui.see('1 of 2');
 			ui.press('open');
-			await ui.see('may still be running');
+			await ui.see('Is its Helm client still running?');
 			// The lock is only seconds old, so it counts as held until the user confirms that Helm is dead.
 			ui.press('client-dead');
 			await ui.see('Is the Helm client that wrote revision 2');
