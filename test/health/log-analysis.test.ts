@@ -84,10 +84,41 @@ describe('log entries', () => {
 		]);
 	});
 
+	it('reads an Erlang crash report as one error', () => {
+		const lines = [
+			'=CRASH REPORT==== 2-Jan-2026::03:04:05.678 ===',
+			'  crasher:',
+			'    exception exit: nxdomain',
+			'    links: []',
+		];
+		expect(parse(lines)).toMatchObject([{level: 'error', message: 'nxdomain'}]);
+	});
+
 	it('drops the frames of a stack trace whose start was cut off', () => {
 		expect(parse(['    raise error', '  File "/app.py", line 1', 'KeyError: 1'])).toMatchObject([
 			{message: 'KeyError: 1'},
 		]);
+	});
+
+	it('finds a message in any JSON entry', () => {
+		const key = fc.constantFrom('msg', 'err', 'stack', 'message', 'level', 'status', 'path');
+		const piece = fc.constantFrom(
+			'\n',
+			'#1 ',
+			'  at a',
+			'Caused by: ',
+			'Traceback (most recent call last):',
+			'x',
+			':',
+		);
+		const text = fc.array(piece).map(pieces => pieces.join(''));
+		const entry = fc.dictionary(key, fc.oneof(text, fc.dictionary(key, text), fc.jsonValue()), {minKeys: 1});
+		fc.assert(
+			fc.property(entry, fields => {
+				expect(parse([JSON.stringify(fields)])[0]?.message).toMatch(/\S/v);
+			}),
+			{seed: 1, numRuns: 1000},
+		);
 	});
 
 	it('keeps the order of lines and puts none in two entries', () => {
@@ -361,6 +392,15 @@ describe('errors of a running container', () => {
 		['calls-fail', times(15, 'WARN will retry: dial tcp 10.0.0.9:80: no route to host'), []],
 		['calls-fail', times(8, 'ERROR relation "baskets" does not exist', success), []],
 		['nothing-succeeds', times(8, 'INFO taking a job', 'ERROR job failed: no price'), []],
+		[null, times(15, 'ERROR traces export: connection refused'), []],
+		['new', times(15, 'ERROR traces export: connection refused'), times(50, success)],
+		[null, times(15, 'ERROR failed to read the greeting: EOF'), []],
+		[null, times(15, 'WARN NoMethodError: undefined method total'), []],
+		[
+			null,
+			['INFO a done', 'INFO b done', 'INFO c done', 'INFO d done', ...times(15, 'ERROR no platform name')],
+			[],
+		],
 		[null, times(8, error, success), []],
 		[null, times(8, error, success), [success]],
 		[null, times(15, 'ERROR platform name is empty'), []],
@@ -372,12 +412,9 @@ describe('errors of a running container', () => {
 		expect(findSupport(trend, log, [parse(earlier)])).toBe(support);
 	});
 
-	it.each(['context canceled', 'the object has been modified', 'traces export: connection refused'])(
-		'are routine if they say %s',
-		text => {
-			expect(findTrend(times(20, `ERROR ${text}`))?.isSustained).toBe(false);
-		},
-	);
+	it.each(['context canceled', 'the object has been modified'])('are routine if they say %s', text => {
+		expect(findTrend(times(20, `ERROR ${text}`))?.isSustained).toBe(false);
+	});
 
 	it('are sustained if a few long stack traces fill the sample', () => {
 		expect(findTrend(times(3, error, ...times(60, '  at a.B.c(B.java:1)')))?.isSustained).toBe(true);

@@ -125,7 +125,7 @@ function continuesEntry(group: Group, {text: line, time}: LogLine, split: SplitL
 
 	// A logger that stamps its entries writes all lines of a message at once.
 	const isSameWrite =
-		group.first.hasTime &&
+		(group.first.hasTime || (lines.length === 1 && /^\w+(?:Error|Exception): /u.test(line))) &&
 		(group.first.level === 'error' || group.first.level === 'fatal') &&
 		(time ?? Infinity) - (group.time ?? 0) <= maxWriteDurationMs &&
 		!texts.some(text => stackFramePattern.test(text)) &&
@@ -175,7 +175,7 @@ function toEntry({time, first, lines, texts, excerpt}: Group): LogEntry {
 	return {
 		time,
 		level: hasFrames && (level === null || lines[0]!.startsWith('Error:')) ? 'fatal' : level,
-		message: (message === '' ? lines[0]! : message).slice(0, maxLineLength).replaceAll(/\s+/gu, ' ').trim(),
+		message: (message.trim() === '' ? lines[0]! : message).slice(0, maxLineLength).replaceAll(/\s+/gu, ' ').trim(),
 		lines,
 		context: [...(fields?.context ?? []), ...excerpt, ...details.filter(line => !stackFramePattern.test(line))],
 		hasStackTrace: hasFrames || fields?.hasStackTrace === true,

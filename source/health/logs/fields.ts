@@ -76,7 +76,8 @@ const isStackTrace = (value: string): boolean =>
 /** Returns null for a stack trace that has only frames. */
 function summarizeStackTrace(trace: string): string | null {
 	const lines = trace.split('\n').filter(line => /\p{Letter}/u.test(line));
-	return findInnermostCause(lines) ?? (stackFramePattern.test(lines[0]!) ? null : lines[0]!);
+	const [first] = lines;
+	return findInnermostCause(lines) ?? (first === undefined || stackFramePattern.test(first) ? null : first);
 }
 
 /** Of nested errors, the deepest is the cause. */

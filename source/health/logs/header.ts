@@ -28,6 +28,7 @@ const date = String.raw`(?:\d{2,4}[-/.]\d\d[-/.]\d{2,4}[ T,]+|\d\d[ /-]\w{3}[ /-
 const timePattern = new RegExp(String.raw`${date}?${clock}(?: 20\d\d\b)?`, 'uy');
 const clockPattern = /\d\d:\d\d:\d\d/u;
 const klogPattern = /([EFIW])\d{4} [^\]]+\] ?/uy;
+const erlangReportPattern = /^=([A-Z]+) REPORT=+ .* ===$/u;
 const separatorPattern = /(?:\s|[|:](?=\s|$)|(?:-+|=*>|[#*])(?=\s))*/uy;
 const bracketsPattern = /\[(?!Errno)([^[\]]{0,120})\]|<([\w.]+)>|\(([\w .#-]{1,40})\)/uy;
 const wordPattern = /[^\s|]{1,80}/uy;
@@ -151,6 +152,16 @@ export function splitHeader(line: string): SplitLine {
 	const klog = matchAt(klogPattern, line, 0);
 	if (klog !== null) {
 		return {header: klog[0], level: parseLevel(klog[1]), hasTime: true, text: line.slice(klog[0].length).trim()};
+	}
+
+	const report = erlangReportPattern.exec(line)?.[1];
+	if (report !== undefined) {
+		return {
+			header: line,
+			level: parseLevel(report) ?? (report === 'PROGRESS' ? 'info' : 'error'),
+			hasTime: true,
+			text: '',
+		};
 	}
 
 	const {end, level, hasTime} = /^\s*\{|^[\w.@]+=/u.test(line)

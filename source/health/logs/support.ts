@@ -1,7 +1,7 @@
 /** Healthy programs log errors too. A trend of errors is a failure only if something else supports that. */
-import {getTemplate, type LogEntry} from './entries.ts';
+import {getTemplate, groupByTemplate, type LogEntry} from './entries.ts';
 import {isError} from './errors.ts';
-import {isRoutine, type ErrorTrend} from './trends.ts';
+import {isAboutOptionalFeature, isRoutine, type ErrorTrend} from './trends.ts';
 import {mentionsError, unreachablePattern} from './wording.ts';
 
 export type Support = 'requests-fail' | 'new' | 'calls-fail' | 'nothing-succeeds';
@@ -13,6 +13,10 @@ const handlerErrorPattern =
 /** A database, API or disk rejects what the program asks of it. */
 const rejectionPattern =
 	/authentication failed|access denied|unauthorized|forbidden|permission denied|NOAUTH|WRONGPASS|x509|certificate|PKIX|(?:relation|column|table|database) \S+ (?:does(?: not|n't) exist|not found)|(?:no such|unknown) (?:table|column)|no space left|read.?only|too many (?:open|conn|clients)|out of ?memory|(?:HTTP|status|code)\D{1,8}5\d\d\b/iu;
+
+/** Probes and clients that go away cause these in a healthy server. */
+const hangUpPattern =
+	/\bEOF\b|end of (?:file|stream|input)|hang up|reset by peer|ECONNRESET|handshake|connection (?:reset|closed|aborted)/iu;
 
 const completionPattern =
 	/(?<!not )\b(?:succe\w+|done|ok|complete[d]?|finished|processed|handled|served|saved|sent|stored|written|synced|reconciled|flushed)\b/iu;
@@ -47,6 +51,12 @@ function areNew({errors, total}: ErrorTrend, earlierLogs: ReadonlyArray<readonly
 export const listSuccesses = ({errors}: ErrorTrend, log: readonly LogEntry[]): readonly LogEntry[] =>
 	log.slice(log.indexOf(errors[0]!)).filter(entry => !isRoutine(entry) && isSuccess(entry));
 
+/** The messages of a start report success too, but only once. */
+const listRepeatedSuccesses = (log: readonly LogEntry[]): readonly LogEntry[] =>
+	groupByTemplate(log.filter(entry => isSuccess(entry)))
+		.toSorted((a, b) => b.length - a.length)
+		.find(({length}) => length >= minExpectedErrors) ?? [];
+
 /** `earlierLogs` are from before the latest revision. Returns null if the logs alone give no support. */
 export function findSupport(
 	trend: ErrorTrend,
@@ -58,6 +68,10 @@ export function findSupport(
 		return 'requests-fail';
 	}
 
+	if (isAboutOptionalFeature(errors[0]!)) {
+		return areNew(trend, earlierLogs) ? 'new' : null;
+	}
+
 	// The log itself can show the time before the first error.
 	const before = log.slice(
 		0,
@@ -66,7 +80,7 @@ export function findSupport(
 			log.findIndex(entry => getTemplate(entry) === getTemplate(errors[0]!)),
 		),
 	);
-	if (areNew(trend, [...earlierLogs, before.filter(entry => isSuccess(entry))])) {
+	if (areNew(trend, [...earlierLogs, listRepeatedSuccesses(before)])) {
 		return 'new';
 	}
 
@@ -88,5 +102,6 @@ export function findSupport(
 
 	const isFailedWork =
 		cause.hasStackTrace || /\b(?:fail|cannot|unable|could ?n.t|error \w+ing\b)/iu.test(cause.message);
-	return isFailedWork && successes.length === 0 ? 'nothing-succeeds' : null;
+	const isCertain = cause.level !== 'warning' && !hangUpPattern.test(cause.message);
+	return isFailedWork && isCertain && successes.length === 0 ? 'nothing-succeeds' : null;
 }

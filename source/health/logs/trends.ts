@@ -21,18 +21,27 @@ const clockToleranceMs = 10_000;
 const clientErrorPattern =
 	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:has )?(?:closed|disconnected)|^(?:role|database) "|^duplicate key|Invalid HTTP_HOST|DisallowedHost|ClientAbort/iu;
 
-/** Errors that programs expect and retry or ignore, and those of telemetry and update checks, which users never see. */
-const expectedErrorPattern =
-	/context cancell?ed|object has been modified|too old resource version|OptimisticLock|\b(?:otel|otlp|opentelemetry|telemetry|jaeger|zipkin|tracing|statsd|sentry|profiler|usage (?:report|stats))|export\w* (?:\w+ )?(?:traces?|spans?)|traces? export|for updates?\b|update check/iu;
+/** Programs expect these and try again. */
+const expectedErrorPattern = /context cancell?ed|object has been modified|too old resource version|OptimisticLock/iu;
+
+/** Most programs work without their telemetry and update checks. */
+const optionalFeaturePattern =
+	/\b(?:otel|otlp|opentelemetry|telemetry|jaeger|zipkin|tracing|statsd|sentry|profiler|usage (?:report|stats))|export\w* (?:\w+ )?(?:traces?|spans?)|traces? export|for updates?\b|update check/iu;
 const probePathPattern = /(?:^|\/)_?(?:health|ready|readi|live|ping|metrics)(?:[yz]|ness|check)?(?:[/?]|$)/u;
 
 export const isRoutine = ({level, request, lines}: LogEntry): boolean =>
 	request === null ? level === 'debug' : probePathPattern.test(request.path) || lines[0]!.includes('kube-probe');
 
-/** Clients that retry forever often log each attempt only as a warning. */
+/** Clients and job runners that retry often log each failed attempt only as a warning. */
+const isFailedAttempt = ({level, message, hasStackTrace}: LogEntry): boolean =>
+	level === 'warning' &&
+	(hasStackTrace || unreachablePattern.test(message) || /^[\w.:]+(?:Error|Exception): /u.test(message));
+
 export const isApplicationError = (entry: LogEntry): boolean =>
-	(isError(entry) || (entry.level === 'warning' && unreachablePattern.test(entry.message))) &&
+	(isError(entry) || isFailedAttempt(entry)) &&
 	(entry.request !== null || ![entry.message, entry.lines[0]!].some(text => clientErrorPattern.test(text)));
+
+export const isAboutOptionalFeature = ({message}: LogEntry): boolean => optionalFeaturePattern.test(message);
 
 export type ErrorTrend = {
 	/** Whether errors are frequent and still occur. */
@@ -157,31 +166,24 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const entries = relevant.filter(({time}) => time === null || time >= (window.now ?? 0) - windowMs);
 	const requests = entries.filter(({request}) => request !== null);
 	const failedRequests = requests.filter(request => isError(request));
-	const isLoggedError = (entry: LogEntry): boolean => entry.request === null && isApplicationError(entry);
-	const logged = entries.filter(entry => isLoggedError(entry));
-	const causes = relevant.filter(entry => isLoggedError(entry));
-	const cause =
-		logged.length === 0
-			? null
-			: (findCause(causes.filter(({message}) => !expectedErrorPattern.test(message))) ?? findCause(causes));
+	const logged = entries.filter(entry => entry.request === null && isApplicationError(entry));
+	const unexpected = logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message));
+	const {essential = [], optional = []} = Object.groupBy(unexpected, entry =>
+		isAboutOptionalFeature(entry) ? 'optional' : 'essential',
+	);
+	const sustained = [essential, optional].find(series => areErrorsSustained(entries, series, window));
 	const isFailing = areRequestsFailing(requests, failedRequests, window);
-	const [series, errors] = isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, logged];
-	if (errors.length === 0) {
-		return null;
-	}
-
-	return {
-		isSustained:
-			isFailing ||
-			areErrorsSustained(
-				entries,
-				logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message)),
-				window,
-			),
-		errors,
-		total: series.length - series.indexOf(errors[0]!),
-		cause,
-	};
+	const [series, errors] =
+		isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, sustained ?? logged];
+	const causes = [isFailing ? essential : sustained, essential, logged].find(items => (items?.length ?? 0) > 0);
+	return errors.length === 0
+		? null
+		: {
+				isSustained: isFailing || sustained !== undefined,
+				errors,
+				total: series.length - series.indexOf(errors[0]!),
+				cause: findCause(causes ?? []),
+			};
 }
 
 /** Whether an earlier log already had the same errors until its end, at no less than half the rate. */
