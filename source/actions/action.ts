@@ -65,10 +65,10 @@ export const describeToggle = (
 	isOn
 		? {
 				hint: `without ${flag.split('-', 1)[0]!}`,
-				label: `plan again without --${flag}`,
-				message: `Planned without --${flag}.`,
+				label: `plan again without "${hint}"`,
+				message: `Planned without "${hint}".`,
 			}
-		: {hint, label: `plan again with --${flag}`, message: `Planned with --${flag}: ${effect}.`};
+		: {hint, label: `plan again and ${hint}`, message: `Planned with "${hint}": ${effect}.`};
 
 /** A short label for a request, and the title of its run while it lasts and after it succeeds. */
 export type RequestText = Readonly<Record<'label' | 'running' | 'done', string>>;

@@ -166,7 +166,7 @@ describe('policy precedence', () => {
 		});
 		expect(getPolicyValues(resolveFromConfig(text)).onFailure).toBe('keep');
 		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe(
-			'timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)',
+			'timeout 5m 0s, waits until ready (config.yaml:1 release.wait.strategy)',
 		);
 	});
 

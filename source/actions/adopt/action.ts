@@ -201,7 +201,7 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 					{
 						verb: 'keep-history',
 						request: {...request, keep: !keep},
-						...describeToggle('keep', keep, 'with keep', 'an uninstall keeps the resources'),
+						...describeToggle('keep', keep, 'keep on uninstall', 'an uninstall keeps the resources'),
 					},
 				],
 };

@@ -22,6 +22,13 @@ const appendSettingSource = (label: string, {source}: PolicySetting<unknown>): s
 const formatBooleanSetting = (setting: PolicySetting<boolean>, on: string, off: string): string | null =>
 	setting.value || setting.source.kind !== 'built-in' ? appendSettingSource(setting.value ? on : off, setting) : null;
 
+const waitLabels: Readonly<Record<Policy['wait']['value'], string>> = {
+	watcher: 'waits until ready',
+	legacy: 'polls until ready',
+	hookOnly: 'waits only for hooks',
+	ordered: 'waits for each batch',
+};
+
 const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy[Name]) => string | null} = {
 	// Helm honors fractional seconds, which a duration in whole seconds would hide.
 	timeout: setting =>
@@ -29,7 +36,7 @@ const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy
 			`timeout ${Number.isSafeInteger(setting.value) ? formatDuration(setting.value) : `${setting.value} s`}`,
 			setting,
 		),
-	wait: setting => appendSettingSource(`wait ${setting.value}`, setting),
+	wait: setting => appendSettingSource(waitLabels[setting.value], setting),
 	readinessTimeout: setting => appendSettingSource(`readiness timeout ${formatDuration(setting.value)}`, setting),
 	historyMax: setting =>
 		appendSettingSource(setting.value === 0 ? 'all revisions kept' : `${setting.value} revisions kept`, setting),

@@ -44,18 +44,8 @@ export type Question = {
 	readonly steps: readonly QuestionStep[];
 };
 
-type QuestionStep = {readonly prompt: string; readonly expected: string | null};
-
-/** The user confirms the protected context, then each paused GitOps owner, and finally the target of the action. */
-export const buildConfirmationSteps = (
-	context: string | null,
-	owners: readonly string[],
-	targetStep: QuestionStep,
-): readonly QuestionStep[] => [
-	...(context === null ? [] : [{prompt: 'context:', expected: context}]),
-	...owners.map(expected => ({prompt: 'paused GitOps owner:', expected})),
-	targetStep,
-];
+/** `instruction` is shown only during its step. */
+type QuestionStep = {readonly instruction?: string; readonly prompt: string; readonly expected: string | null};
 
 /**
  * The user's confirmation that the Helm client that wrote a pending revision is dead. It applies only to that revision,

@@ -555,7 +555,7 @@ describe('rollback policy', () => {
 		});
 		expect(getPolicyFlags(policy)).toEqual({timeout: 60, historyMax: 0});
 		expect(formatPlanPolicy(buildRollbackPolicy({}), {method: 'csa', action: 'rollback'})).toBe(
-			'timeout 5m 0s, wait watcher, all revisions kept, client-side apply',
+			'timeout 5m 0s, waits until ready, all revisions kept, client-side apply',
 		);
 		expect(
 			formatPlanPolicy(buildRollbackPolicy({timeout: 60, historyMax: 3, noHooks: false, forceConflicts: true}), {
@@ -563,7 +563,7 @@ describe('rollback policy', () => {
 				action: 'rollback',
 			}),
 		).toBe(
-			'timeout 1m 0s (flag --timeout), wait watcher, 3 revisions kept (flag --history-max), hooks run (flag --no-hooks), field conflicts forced (flag --force-conflicts), server-side apply',
+			'timeout 1m 0s (flag --timeout), waits until ready, 3 revisions kept (flag --history-max), hooks run (flag --no-hooks), field conflicts forced (flag --force-conflicts), server-side apply',
 		);
 	});
 });

@@ -61,7 +61,7 @@ describe('adopt in the UI', () => {
 			'1 live resource changed; no release records written',
 			'ConfigMap/shop/loose',
 			'meta.helm.sh/release-name',
-			'H with keep',
+			'H keep on uninstall',
 		);
 		ui.press('keep-history');
 		await ui.see('helm.sh/resource-policy', 'H without keep');

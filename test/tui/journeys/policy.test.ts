@@ -25,7 +25,7 @@ describe('release policy in the UI', () => {
 		await driver.see('GO', '--wait=legacy --timeout=10m0s');
 		driver.press('last');
 		await driver.see(
-			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), wait legacy',
+			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), polls until ready',
 			'(entry 1, config.yaml:5), all revisions kept',
 		);
 	});

@@ -26,7 +26,7 @@ describe('uninstall in the UI', () => {
 		ui.type('orders\r');
 		await ui.see('◷ run helm uninstall');
 		ui.press('back');
-		await ui.see('Unavailable: Helm is running; press ctrl-c to interrupt it');
+		await ui.see('ctrl-o shows it');
 		ui.press('stop');
 		await ui.see('Interrupt Helm?', 'stay uninstalling');
 		ui.key('escape');

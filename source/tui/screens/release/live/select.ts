@@ -1,5 +1,7 @@
+import type {LogSource} from '../../../../health/types.ts';
 import {formatCount} from '../../../../shared/format.ts';
 import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
+import type {LoadState} from '../../../state/loading.ts';
 import {withTone, type TonedText} from '../../../state/model.ts';
 import {buildTable, type TableModel} from '../../../state/table.ts';
 import {createLoadingNotice, type NoticeModel} from '../../../state/text-pane.ts';
@@ -25,14 +27,11 @@ export type LiveModel = {
 export const getTreeTime = ({live: {tree}}: ReleaseState, {now, backend}: ScreenContext): number | null =>
 	estimateServerTime({time: tree.value?.now ?? null, floor: backend === 'folder', at: tree.at ?? now}, now);
 
-function selectLog(state: ReleaseState, height: number): LogModel | null {
-	const source = getFocusedPod(state)?.log ?? null;
-	const {log} = state.live;
-	if (source === null || log?.pod !== source.pod) {
-		return null;
-	}
-
-	const {value, problem} = log.lines;
+export function toLogModel(
+	source: LogSource,
+	{value, problem}: LoadState<readonly string[]>,
+	height: number,
+): LogModel {
 	const notice = problem?.message ?? (value === null ? 'Loading …' : 'No output.');
 	return {
 		title: `Log of ${source.pod}/${source.container}${source.previous ? ' (previous run)' : ''}`,
@@ -41,6 +40,12 @@ function selectLog(state: ReleaseState, height: number): LogModel | null {
 				? [withTone(notice, 'quiet')]
 				: value.slice(-height).map(text => withTone(text, getLogLineTone(text))),
 	};
+}
+
+function selectLog(state: ReleaseState, height: number): LogModel | null {
+	const source = getFocusedPod(state)?.log ?? null;
+	const {log} = state.live;
+	return source === null || log?.pod !== source.pod ? null : toLogModel(source, log.lines, height);
 }
 
 /** On the Triage tab, the table has no cursor. */
