@@ -15,6 +15,13 @@ const maxLinesPerField = 24;
 /** Turns `Deployment.apps/shop/web` into `Deployment/web`. */
 export const shortenAddress = (address: string): string => address.replace(/[./](?:.*\/)?/u, '/');
 
+/** Leaves out the registry and path if they do not change. */
+export function formatImageChange(before: string, after: string): string {
+	const prefix = before.slice(0, before.lastIndexOf('/') + 1);
+	const isShared = prefix === after.slice(0, after.lastIndexOf('/') + 1);
+	return [before, after].map(image => (isShared ? image.slice(prefix.length) : image)).join(' → ');
+}
+
 export const limitItems = (items: readonly string[], limit: number): readonly string[] =>
 	items.length <= limit + 1 ? items : [...items.slice(0, limit), `and ${items.length - limit} more`];
 

@@ -9,6 +9,7 @@ import {
 	abbreviateChecksums,
 	condensedFormat,
 	findRepeatedChanges,
+	formatImageChange,
 	getMetadataChangeKey,
 	isCrdSchemaField,
 	limitItems,
@@ -137,8 +138,14 @@ function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): reado
 	];
 }
 
-const formatChartIdentity = ({name, version, appVersion}: ChartIdentity): string =>
-	`${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
+function formatChartChange({before, after}: RevisionDiff['chart']): string {
+	const describe = (format: (chart: ChartIdentity) => string): string =>
+		[...new Set([format(before), format(after)])].join(' → ');
+	const chart = describe(({name, version}) => `${name ?? 'unknown'} ${version ?? '(unknown version)'}`);
+	return before.appVersion === after.appVersion
+		? chart
+		: `${chart}, app version ${describe(({appVersion}) => appVersion ?? '(none)')}`;
+}
 
 function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): ReadonlyArray<readonly StyledLine[]> {
 	if (values.changes.length === 0 && values.why === null) {
@@ -207,13 +214,10 @@ const formatOverview = (diff: RevisionDiff, limit: number): readonly StyledLine[
 			'Added',
 			list(({state}) => state === 'added'),
 		),
-		...rows(
-			'Chart',
-			hasChartChanged(diff) ? [`${formatChartIdentity(chart.before)} → ${formatChartIdentity(chart.after)}`] : [],
-		),
+		...rows('Chart', hasChartChanged(diff) ? [formatChartChange(chart)] : []),
 		...rows(
 			'Images',
-			images.map(image => formatChange(image)),
+			images.map(({before, after}) => formatImageChange(String(before ?? '(none)'), String(after ?? '(none)'))),
 		),
 		...rows(
 			'Replicas',

@@ -146,7 +146,7 @@ const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], str
 ];
 
 /** Returns one line of resource counts by type of change. */
-export const summarizePlannedResources = (objects: readonly PlannedObject[]): string => {
+export const summarizePlannedResources = (objects: readonly PlannedObject[], withZeros = true): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
 	const count = (change: PlannedObject['change']): number =>
 		objects.filter(object => object.refusal === null && object.change === change).length;
@@ -154,9 +154,7 @@ export const summarizePlannedResources = (objects: readonly PlannedObject[]): st
 		...(rejectedCount === 0 ? [] : [`${rejectedCount} rejected`]),
 		...resourceChangeLabels
 			.map(([change, label]) => ({number: count(change), label}))
-			.filter(
-				({number, label}) => number > 0 || label === 'deleted' || label === 'created' || label === 'changed',
-			)
+			.filter(({number, label}) => number > 0 || (withZeros && ['deleted', 'created', 'changed'].includes(label)))
 			.map(({number, label}) => `${number} ${label}`),
 	].join(', ');
 };

@@ -1,5 +1,6 @@
 import {
 	findRepeatedChanges,
+	formatImageChange,
 	getMetadataChangeKey,
 	isCrdSchemaField,
 	limitItems,
@@ -32,12 +33,38 @@ const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): 
 	);
 	const known = new Set([...listWorkloadImages(live), ...replaced.map(({to}) => to)]);
 	return [
-		...replaced.map(({from, to}) => `${from} → ${to}`),
+		...replaced.map(({from, to}) => formatImageChange(from, to)),
 		...listWorkloadImages(wanted)
 			.filter(image => !known.has(image))
 			.map(image => `${image} (added)`),
 	];
 };
+
+/** Says "nothing" only if everything was checked and neither data nor a release record is lost. */
+function describeDeletions({objects, steps, prunes, consequences = []}: Plan, resources: readonly string[]): string {
+	const isUncertain =
+		steps.length === 0 ||
+		objects.some(({change}) => change === 'unknown') ||
+		consequences.some(({impact}) => impact === 'unknown');
+	const removedKeys = objects.flatMap(({kind, fields}) =>
+		kind === 'Secret' || kind === 'ConfigMap'
+			? fields.filter(
+					({path, wanted, outcome}) => path[0] !== 'metadata' && wanted === null && outcome !== 'survives',
+				)
+			: [],
+	);
+	const items = [
+		...resources,
+		...(removedKeys.length === 0 ? [] : ['keys of a Secret or ConfigMap']),
+		...(prunes.length === 0 ? [] : [formatCount(prunes.length, 'release record')]),
+	];
+	if (items.length > 0) {
+		return `${items.join(', ')}${isUncertain ? '; the rest is not fully checked' : ''}`;
+	}
+
+	const losesData = consequences.some(({impact}) => impact === 'data-loss');
+	return isUncertain ? 'not fully checked' : losesData ? 'no resource, but data may be lost' : 'nothing';
+}
 
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
@@ -59,20 +86,15 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	const deleted = [
 		...new Set([...lost, ...objects.filter(({change}) => change === 'delete').map(({address}) => address)]),
 	];
-	const isUncertain = consequences.some(({impact}) => impact === 'unknown');
 	const restarts = rollouts.map(
 		({workload: {kind, name}, pods: count, strategy}) =>
 			`${kind}/${name} (${formatCount(count, 'pod')}, ${strategy})`,
 	);
 	return [
 		...warningRows,
-		...toOverviewRows(
-			'Deletes',
-			join(
-				[...deleted.map(address => shortenAddress(address)), ...pods],
-				isUncertain ? 'not fully checked' : 'nothing',
-			),
-		),
+		...toOverviewRows('Deletes', [
+			describeDeletions(plan, limit([...deleted.map(address => shortenAddress(address)), ...pods])),
+		]),
 		...toOverviewRows('Keeps', join(listResources('keep'))),
 		...toOverviewRows(
 			'Chart',

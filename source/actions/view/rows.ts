@@ -10,7 +10,7 @@ import {getManifestDiffKey, summarizePlannedResources} from '../plan/format.ts';
 import {buildPlanOverview, type FormattedPlan} from '../plan/overview.ts';
 import {formatPlanPolicy} from '../plan/policy.ts';
 import {getPlanVerdict, type Plan, type PlanBlocker, type PlannedObject} from '../plan/types.ts';
-import {isGroupPlan, type ListedBlocker} from './summary.ts';
+import {isGroupPlan, sortBlockers, type ListedBlocker} from './summary.ts';
 
 export type PlanRow = {
 	readonly section:
@@ -47,6 +47,8 @@ const maxRepeatedChanges = 3;
 /** The listed resources share these lines, but each gets the minimum. */
 const resourceLines = {total: 30, min: 3};
 const maxListedPrunes = 5;
+
+const digestNote = 'The digest identifies this exact plan. If the release changes before you confirm, nothing runs.';
 
 const changeStyles: Readonly<Record<PlannedObject['change'], LineStyle>> = {
 	create: 'plain',
@@ -176,7 +178,7 @@ function listMemberRows(member: GroupMember, index: number, group: GroupPlan): r
 			member,
 		},
 		...[
-			...reasons.map(reason => toBlockerRow(reason, release)),
+			...sortBlockers(reasons).map(reason => toBlockerRow(reason, release)),
 			...toTextRows(
 				'overview',
 				risks.map(({label, text}) => `${label}: ${text}`),
@@ -193,7 +195,7 @@ export function listPlanRows(plan: FormattedPlan | GroupPlan, isFull: boolean): 
 
 	const prunes = plan.prunes.map(({name}) => name);
 	return [
-		...plan.reasons.map(reason => toBlockerRow(reason)),
+		...sortBlockers(plan.reasons).map(reason => toBlockerRow(reason)),
 		...listOverviewRows(plan, isFull),
 		...toNestedRows('values', limitLines(plan.valueLines, isFull ? Infinity : maxValueLines)),
 		...listResourceRows(plan, isFull),
@@ -201,6 +203,7 @@ export function listPlanRows(plan: FormattedPlan | GroupPlan, isFull: boolean): 
 		...listStepRows(plan, isFull),
 		...toTextRows('settings', listSettings(plan)),
 		...notes,
+		...toTextRows('notes', isFull ? [digestNote] : []),
 		...toTextRows('prunes', limitItems(prunes, isFull ? Infinity : maxListedPrunes)),
 	];
 }

@@ -25,6 +25,13 @@ export type PlanSummary = Pick<
 
 export const isGroupPlan = (plan: Plan | GroupPlan): plan is GroupPlan => 'members' in plan;
 
+const rankBlocker = ({code, acknowledge, acknowledged}: PlanBlocker): number =>
+	[code === 'refused' && !acknowledged, acknowledge === null, !acknowledged, true].indexOf(true);
+
+/** A rejected write, such as to an immutable field, comes first, and what the user can override comes last. */
+export const sortBlockers = (blockers: readonly PlanBlocker[]): readonly PlanBlocker[] =>
+	blockers.toSorted((a, b) => rankBlocker(a) - rankBlocker(b));
+
 export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSummary {
 	if (isGroupPlan(plan)) {
 		const members = getRemainingMembers(plan);
@@ -50,7 +57,7 @@ export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSumma
 		confirm: plan.release.name,
 		context: getContextToConfirm(plan),
 		owners: listOwnersToConfirm(plan),
-		blockers: plan.reasons.map(reason => ({...reason, release: null})),
+		blockers: sortBlockers(plan.reasons).map(reason => ({...reason, release: null})),
 		plans: [plan],
 	};
 }

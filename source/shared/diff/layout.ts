@@ -91,12 +91,17 @@ function layOutField({name, nameWidth, before, after, note}: FieldLineDiff<SafeT
 		return inline === undefined ? wrap(lead, [label, ...values, ...remark], columns) : [inline];
 	}
 
+	const heading = wrap(lead, [span(`${name}:`)], columns);
 	const below = [blank(6), ...values];
+	if (fits([...below, ...remark])) {
+		return [...heading, [...below, ...remark]];
+	}
+
+	const sides = [...wrap([marks.before, blank(2)], from, columns), ...wrap([marks.after, blank(2)], to, columns)];
 	return [
-		...wrap(lead, [span(`${name}:`), ...remark], columns),
-		...(fits(below)
-			? [below]
-			: [...wrap([marks.before, blank(2)], from, columns), ...wrap([marks.after, blank(2)], to, columns)]),
+		...heading,
+		...(fits(below) ? [below] : sides),
+		...(note === null ? [] : wrap([blank(5)], remark, columns)),
 	];
 }
 

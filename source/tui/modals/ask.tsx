@@ -26,20 +26,21 @@ type PromptModel = {
 	readonly before: string;
 	readonly after: string;
 	readonly inputError: string | null;
-	/** Progress such as `1 of 2`, or null if there is only one step. */
+	/** Progress such as `step 1 of 2`, or null if there is only one step. */
 	readonly step: string | null;
 };
 
 const selectPrompt = (state: PromptState): PromptModel => {
 	const {title, lines, steps} = state.question;
+	const instruction = steps[state.given.length]?.instruction;
 	return {
 		kind: 'ask',
 		title,
-		lines,
+		lines: [...lines, ...(instruction === undefined ? [] : [instruction])],
 		prompt: steps[state.given.length]?.prompt ?? '',
 		...splitAtCaret(state.line),
 		inputError: state.inputError,
-		step: steps.length > 1 ? `${state.given.length + 1} of ${steps.length}` : null,
+		step: steps.length > 1 ? `step ${state.given.length + 1} of ${steps.length}` : null,
 	};
 };
 
@@ -91,7 +92,8 @@ export const promptModal: Modal<
 		bind('open', {hint: 'submit', label: 'submit the answer'}),
 		bind('back', {hint: 'cancel', label: 'cancel'}),
 	],
-	footerRows({question: {title, lines}}, {columns, rows}) {
+	footerRows(state, {columns, rows}) {
+		const {title, lines} = selectPrompt(state);
 		const width = Math.max(columns - 3, 20);
 		const textRows = [title, ...lines].reduce((sum, text) => sum + Math.max(Math.ceil(text.length / width), 1), 0);
 		// The separator, the input and the validation message take one row each.

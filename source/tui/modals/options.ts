@@ -25,7 +25,7 @@ const listFields = ({request, policies}: OptionsInput): readonly FormField[] => 
 		label: 'Pods',
 		value: request['keepPods'] === true ? 'keep' : 'replace',
 		choices: ['replace', 'keep'],
-		help: 'keep (--keep-pods) does not delete stuck pods or restart workloads.',
+		help: 'keep does not delete stuck pods or restart workloads.',
 	};
 	return [
 		{
@@ -36,12 +36,12 @@ const listFields = ({request, policies}: OptionsInput): readonly FormField[] => 
 		{
 			label: 'Wait',
 			...readSetting(({wait}) => wait.value, waitStrategies),
-			help: 'hookOnly does not wait for resources. ordered needs a Helm with HIP-0025.',
+			help: 'watcher and legacy wait until resources are ready, and hookOnly does not. ordered deploys in batches, if Helm supports it.',
 		},
 		{
 			label: 'Hooks',
 			...readSetting(({noHooks}) => (noHooks.value ? 'skip' : 'run'), ['run', 'skip']),
-			help: 'skip passes --no-hooks.',
+			help: 'skip leaves out every hook, such as a migration or backup Job.',
 		},
 		...(getAction(request.kind).flags.some(({name}) => name === 'keep-pods') ? [pods] : []),
 	];

@@ -307,7 +307,7 @@ describe('text output', () => {
 			'payments/api, revision 1 → 2',
 			'4 resources: 1 changed, 3 unchanged; 2 values changed',
 			'',
-			'Images    registry.example.test/web:1.8.0 → registry.example.test/web:gone',
+			'Images    web:1.8.0 → web:gone',
 			'Restarts  Deployment/api',
 			'',
 			'User-supplied values',

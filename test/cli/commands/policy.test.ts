@@ -89,7 +89,7 @@ describe('release policy in a plan', () => {
 	it('prints the settings and their sources as text', async () => {
 		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: teamConfig});
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain(
-			'Helm settings timeout 30m 0s (policy slow, config.yaml:6), wait legacy (config.yaml:4 release.wait.strategy), 2 revisions kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), new resources deleted if applying fails (entry 1, config.yaml:11), client-side apply',
+			'Helm settings timeout 30m 0s (policy slow, config.yaml:6), polls until ready (config.yaml:4 release.wait.strategy), 2 revisions kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), new resources deleted if applying fails (entry 1, config.yaml:11), client-side apply',
 		);
 	});
 

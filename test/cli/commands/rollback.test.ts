@@ -61,7 +61,7 @@ describe('--dry-run', () => {
 			'\nResources: 0 deleted, 1 created, 0 changed, 1 unchanged\n  create ConfigMap/shop/web (missing from the cluster)\n',
 		);
 		expect(stdout).toContain(
-			'\nHelm settings\n  timeout 5m 0s, wait watcher, all revisions kept, client-side apply\n',
+			'\nHelm settings\n  timeout 5m 0s, waits until ready, all revisions kept, client-side apply\n',
 		);
 		expect(listRevisionStatuses(backend)).toHaveLength(3);
 		expect(backend.memory.files.journalled).toEqual([]);

@@ -22,7 +22,7 @@ describe('uninstall', () => {
 		expect(stdout).toContain(
 			'Release records to delete\n  sh.helm.release.v1.web.v2\n  sh.helm.release.v1.web.v1\n',
 		);
-		expect(stdout).toContain('  timeout 5m 0s, wait hookOnly\n');
+		expect(stdout).toContain('  timeout 5m 0s, waits only for hooks\n');
 		expect([listRevisionStatuses(backend), backend.memory.files.journalled]).toEqual([
 			['1 superseded', '2 deployed'],
 			[],

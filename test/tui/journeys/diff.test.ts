@@ -38,7 +38,7 @@ describe.each([
 			'Revision 1 → 2',
 			'4 resources: 1 changed, 3 unchanged; 2 values changed',
 			'▸ Images',
-			'registry.example.test/web:1.8.0 → registry.example.test/web:gone',
+			'web:1.8.0 → web:gone',
 			'User-supplied values',
 			'Deployment/api  changed',
 		);

@@ -143,16 +143,22 @@ describe('group rollback in the UI', () => {
 		}
 
 		ui.press('rollback');
-		await ui.see('STOP, 1 of 2 releases blocked', 'owned-elsewhere');
+		await ui.see('STOP, 1 of 2 releases blocked', 'Press F to force conflicts');
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
+		ui.press('down', 'down');
+		await ui.see('code: owned-elsewhere');
 		ui.press('acknowledge');
-		await ui.see('(acknowledged)', 'STOP, 1 of 2 releases blocked', 'conflict');
+		await ui.see(
+			'Acknowledged monitoring/prometheus:owned-elsewhere',
+			'STOP, 1 of 2 releases blocked',
+			'code: conflict',
+		);
 		ui.press('force');
-		await ui.see('Planned with --force-conflicts', 'F without force');
-		await ui.gone('conflict:', 'replanning');
+		await ui.see('Planned with "force conflicts"', 'F without force');
+		await ui.gone('code: conflict', 'replanning');
 		ui.press('force');
-		await ui.see('conflict:', 'F force conflicts');
+		await ui.see('code: conflict', 'F force conflicts');
 		await ui.gone('replanning');
 		ui.press('dependents');
 		await ui.see('5 releases in 5 namespaces', 'Replanning with dependent releases.');

@@ -4,7 +4,7 @@ import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
 describe('while Helm is running', () => {
-	it('blocks leaving the screen and asks before interrupting Helm', async () => {
+	it('lets the user leave and return, and asks before interrupting Helm', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
@@ -14,10 +14,8 @@ describe('while Helm is running', () => {
 		ui.type('rapi\r');
 		await ui.see('◷ run helm rollback');
 		ui.press('back');
-		await ui.see('Unavailable: Helm is running');
-		ui.press('quit');
-		await ui.see('Unavailable: Helm is running');
-		ui.press('stop');
+		await ui.see('1 Triage', 'Rolling back api to revision 1, 0s');
+		ui.type(':quit\r');
 		await ui.see('Interrupt Helm?', 'pending-rollback');
 		ui.key('escape');
 		await ui.gone('Interrupt Helm?');

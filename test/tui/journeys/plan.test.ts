@@ -154,7 +154,8 @@ describe('blocked rollback plan', () => {
 		await ui.see(
 			'STOP, 1 blocker',
 			'1 deleted, 1 created, 1 changed',
-			'autoscaled: Deployment.apps/shop/web',
+			'✖ Deployment/web: ',
+			'Blocker code: autoscaled',
 			'6 replicas',
 			'reduce it to 2',
 			'Press a to acknowledge this blocker',
@@ -191,7 +192,8 @@ describe('blocked rollback plan', () => {
 		ui.press('rollback');
 		await ui.see(
 			'STOP, 1 blocker',
-			'conflict: Deployment.apps/shop/web',
+			'✖ Deployment/web: Server-side apply',
+			'Press F to force conflicts',
 			'image is owned by',
 			'kubectl-set',
 			'F force conflicts',

@@ -39,3 +39,48 @@ it('shows the bar while Helm waits, and then the result in its place', async () 
 	await ui.see('The problem is gone');
 	expect(await ui.frame()).not.toContain('pods updated and ready');
 });
+
+it('names the cause while Helm waits for a revision that fails, and stops the timer afterward', async () => {
+	const {session, clock} = await demoSession({}, undefined, '../demo/recording');
+	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
+	const runPlan = async (): Promise<void> => {
+		await ui.see('GO');
+		ui.type('rfraud\r');
+		await ui.see('◷ run helm rollback');
+	};
+
+	await ui.see('RELEASE');
+	ui.type('/payments/fraud\r');
+	await ui.see('payments/fraud: 1 of');
+	ui.press('open');
+	await ui.see('Options');
+	ui.press('rollback');
+	await runPlan();
+	await clock.pass(1000);
+	await ui.see('RESTARTS', 'OOMKilled');
+	expect(await ui.frame()).not.toContain('is failing');
+	await clock.pass(30_000);
+	await ui.see('The problem is gone', '⏎ done');
+	expect(await ui.frame()).not.toMatch(/Interrupting|replan|OOMKilled/v);
+
+	ui.press('open', 'tab-history');
+	await ui.see('Rollback to 3');
+	ui.press('first', 'down', 'rollback');
+	await ui.see('roll back to revision 4');
+	await runPlan();
+	await clock.pass(40_000);
+	await ui.see('is failing (OOMKilled)', 'unlikely to succeed', 'loading model');
+	ui.press('logs');
+	await ui.see('starting fraud 1.9.0');
+	await ui.gone('is failing');
+	ui.press('back');
+	await ui.see('◷ run helm rollback');
+
+	await clock.pass(300_000);
+	await ui.see('did not succeed', '⏎ triage');
+	const readTitle = async (): Promise<string | undefined> => /.*did not succeed.*/v.exec(await ui.frame())?.[0];
+	const title = await readTitle();
+	await clock.pass(30_000);
+	ui.press('down');
+	expect(await readTitle()).toBe(title);
+});

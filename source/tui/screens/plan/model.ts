@@ -2,18 +2,21 @@ import {getRemainingMembers} from '../../../actions/group/plan.ts';
 import type {GroupPlan} from '../../../actions/group/types.ts';
 import {minDigestLength} from '../../../actions/plan/build.ts';
 import {summarizePlannedResources} from '../../../actions/plan/format.ts';
-import type {Plan, PlanBlocker} from '../../../actions/plan/types.ts';
+import type {Plan} from '../../../actions/plan/types.ts';
 import {getAction} from '../../../actions/registry.ts';
 import {isWatching} from '../../../actions/view/progress.ts';
 import type {PlanRow} from '../../../actions/view/rows.ts';
-import {isGroupPlan, listForcedFields, type PlanSummary} from '../../../actions/view/summary.ts';
+import {isGroupPlan, listForcedFields, type ListedBlocker, type PlanSummary} from '../../../actions/view/summary.ts';
+import {shortenAddress} from '../../../diff/condense.ts';
 import {formatCount, formatSafeCount} from '../../../shared/format.ts';
-import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
+import {bind, keyTable, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {createNotice, diffLineTones, toDiffRow, type DiffRow, type NoticeModel} from '../../state/text-pane.ts';
-import {selectRun, type RunModel} from './progress.ts';
+import {getRunningRelease} from './pods.ts';
+import {describeBackgroundRun, selectRun, type RunModel} from './progress.ts';
 import {
 	findBlockerToAcknowledge,
 	getPlanBusyReason,
@@ -26,6 +29,7 @@ import {
 	getRunDisabledReason,
 	getUndoBackupId,
 	initialFlow,
+	isRunSuccessful,
 	runsHelm,
 	type FlowState,
 	type PlanState,
@@ -45,16 +49,27 @@ function getRunBindings(state: FlowState): readonly Binding[] {
 	const noUndo = runsHelm(getReleasePlan(state))
 		? 'Helm applied this change; use an upgrade or rollback instead'
 		: 'there are no changes to undo';
+	const noRelease = getRunningRelease(state) === null ? 'no release has started' : null;
+	const isSuccessful = isRunSuccessful(state);
+	const openHint = isSuccessful ? 'done' : 'triage';
 	return [
+		...navigationBindings,
+		bind('open', {
+			hint: !busy && openHint,
+			label: isSuccessful ? 'go back' : 'open the release',
+			unavailable: busy ? noRelease : null,
+		}),
 		...(isGroup ? [] : [bindIf('skip-watch', canSkip, 'no watch is in progress')]),
+		bind('logs', {hint: true, label: 'show the log of the selected pod', unavailable: noRelease}),
+		bind('events', {hint: true, unavailable: noRelease}),
 		...(busy ? [bind('stop', {hint: !canSkip && !state.stopping && stopHint, label: `${stopHint} the run`})] : []),
 		bind('reload', {
-			hint: !busy && (isGroup && problem !== null ? 'resume' : 'replan'),
-			label: 'refresh the plan',
+			hint: problem !== null && (isGroup ? 'resume' : 'replan'),
+			label: 'plan this action again',
 			unavailable,
 		}),
 		...(isGroup ? [] : [bindIf('undo', getUndoBackupId(state) !== null, noUndo, 'plan an undo of this action')]),
-		bind('back', {hint: !busy, unavailable}),
+		bind('back', {hint: busy ? 'leave it running' : true, label: busy ? 'leave the action running' : 'back'}),
 	];
 }
 
@@ -91,7 +106,7 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 			? [
 					bindIf('client-dead', isLocked, 'the plan is not blocked by a pending operation'),
 					bind('fold', {
-						hint: hasFields && (state.expanded ? 'collapse' : 'expand'),
+						hint: (hasFields || state.expanded) && (state.expanded ? 'collapse' : 'expand'),
 						label: 'show or hide every changed field',
 					}),
 					options,
@@ -141,48 +156,50 @@ const changeLabels: Readonly<Record<string, string>> = {
 	keep: 'kept',
 };
 
-function toRowModel({
-	section,
-	cells = [],
-	text,
-	style = 'plain',
-	isNested = false,
-	command,
-	line,
-	blocker,
-}: PlanRow): RowModel {
-	const row = {
-		kind: section,
-		tone: diffLineTones[style],
-		cells,
-		text,
-		diff: undefined,
-		isNested,
-		command: command ?? null,
-	};
+function toRowModel(row: PlanRow, withKeys: (text: string) => string): RowModel {
+	const {section, cells = [], text, style = 'plain', isNested = false, command = null, line, blocker} = row;
+	const model = {kind: section, tone: diffLineTones[style], cells, text, diff: undefined, isNested, command};
 	if (line !== undefined) {
-		return {...row, ...toDiffRow(line)};
+		return {...model, ...toDiffRow(line)};
+	}
+
+	if (blocker !== undefined) {
+		const object = blocker.object?.includes('/') === true ? shortenAddress(blocker.object) : '';
+		const subject = blocker.message.includes(object) ? '' : `${object}: `;
+		return {
+			...model,
+			text: `${blocker.acknowledged ? '(acknowledged) ' : ''}${subject}${withKeys(blocker.message)}`,
+		};
 	}
 
 	if (section === 'resources' && cells.length > 0) {
-		return {...row, cells: cells.with(0, changeLabels[cells[0]!] ?? cells[0]!)};
+		return {...model, cells: cells.with(0, changeLabels[cells[0]!] ?? cells[0]!)};
 	}
 
-	if (section === 'settings') {
-		return {...row, kind: 'notes', text: `Helm runs with: ${text}.`};
-	}
-
-	return blocker?.acknowledged ? {...row, text: `(acknowledged) ${text}`} : row;
+	return section === 'settings'
+		? {...model, kind: 'notes', text: `Helm runs with: ${text}.`}
+		: {...model, text: withKeys(text)};
 }
 
-function getBlockerHint({acknowledge, acknowledged}: PlanBlocker): string {
-	if (acknowledged) {
+/** Names every key that gets past a blocker. */
+function describeBlocker(state: FlowState, blocker: ListedBlocker): string {
+	if (blocker.acknowledged) {
 		return 'You acknowledged this blocker.';
 	}
 
-	return acknowledge === null
+	const listAvailable = (blockers: readonly ListedBlocker[]) =>
+		getPlanToggles(state, blockers).filter(({unavailable = null}) => unavailable === null);
+	const general = new Set(listAvailable([]).map(({verb}) => verb));
+	const choices = [
+		...listAvailable([blocker])
+			.filter(({verb}) => !general.has(verb))
+			.map(({verb, hint}) => `${keyTable[verb].keys[0]} to ${hint}`),
+		...(blocker.code === 'lock-not-stale' && state.kind === 'plan' ? ['K if the Helm client has stopped'] : []),
+		...(blocker.acknowledge === null ? [] : ['a to acknowledge it']),
+	];
+	return choices.length === 0
 		? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.'
-		: 'Press a to acknowledge this blocker and replan.';
+		: `Press ${choices.join(', or ')}.`;
 }
 
 const formatPlanCounts = (plan: Plan): string => {
@@ -198,7 +215,7 @@ const formatPlanCounts = (plan: Plan): string => {
 
 	const forcedFieldCount = listForcedFields(plan).length;
 	return [
-		summarizePlannedResources(objects),
+		summarizePlannedResources(objects, false),
 		...(forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`]),
 
 		...(prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`]),
@@ -251,6 +268,10 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 
 	const rows = getPlanRows(state);
 	const {blocker, details = []} = rows[state.cursor] ?? {};
+	const keys = new Set(
+		getPreviewBindings(state).flatMap(({verb, unavailable}) => (unavailable === null ? [verb] : [])),
+	);
+	const withKeys = (text: string): string => nameKeys(text, keys);
 	return {
 		kind: 'planned',
 		...selectVerdict(plan, getPlanSummary(state)!),
@@ -258,9 +279,12 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		isReplanning: busy,
 		where: `${plan.where}: ${formatHeading(state)}`,
 		counts: isGroupPlan(plan) ? '' : formatPlanCounts(plan),
-		rows: rows.map(row => toRowModel(row)),
+		rows: rows.map(row => toRowModel(row, withKeys)),
 		cursor: state.cursor,
-		detail: blocker === undefined ? details : [getBlockerHint(blocker)],
+		detail:
+			blocker === undefined
+				? details.map(text => withKeys(text))
+				: [`${describeBlocker(state, blocker)} Blocker code: ${blocker.code}`],
 	};
 }
 
@@ -274,6 +298,7 @@ export const flowScreen = {
 	bindings: (state: FlowState): readonly Binding[] =>
 		state.startedAt === null ? getPreviewBindings(state) : getRunBindings(state),
 	busyReason: getPlanBusyReason,
+	backgroundStatus: describeBackgroundRun,
 };
 
 export const planScreen: Screen<
@@ -283,6 +308,7 @@ export const planScreen: Screen<
 > = {
 	...flowScreen,
 	open: input => ({...initialFlow, ...input, kind: 'plan'}),
+	watches: ({release}) => release,
 	helpTitle: ({startedAt}) => (startedAt === null ? 'plan' : 'action progress'),
 	header: state => ({
 		crumbs: getReleaseBreadcrumbs(state.release),

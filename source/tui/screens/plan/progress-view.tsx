@@ -1,8 +1,10 @@
-import {safeLiteral} from '../../../shared/safe-text.ts';
-import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
-import {renderParagraph} from '../../components/lines.tsx';
+import type {ReactElement} from 'react';
+import {safeLiteral, safeText} from '../../../shared/safe-text.ts';
+import {fitToWidth, getDisplayWidth, truncateEnd, wrapText} from '../../../shared/text-layout.ts';
+import {clipLines, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
 import {
 	blankLine,
+	clampToReadableWidth,
 	gap,
 	justifyLine,
 	line,
@@ -12,9 +14,13 @@ import {
 	type LineSpec,
 	type SafeModel,
 	type TextPiece,
+	type ViewProperties,
 } from '../../components/span.ts';
+import {SplitPane} from '../../components/split-pane.tsx';
+import {renderTable} from '../../components/table.ts';
 import {tonesByGlyph, type Glyph} from '../../state/model.ts';
-import type {Glyphs} from '../../theme.ts';
+import {useGlyphs, type Glyphs} from '../../theme.ts';
+import {renderLog} from '../release/live/view.tsx';
 import type {RunModel} from './progress.ts';
 
 type SafeRunModel = SafeModel<RunModel>;
@@ -62,43 +68,97 @@ const renderStatuses = ({statuses}: SafeRunModel, columns: number, glyphs: Glyph
 	});
 };
 
-const renderPhaseSummary = ({phases}: SafeRunModel, glyphs: Glyphs): LineSpec =>
+const renderPhases = ({phases}: SafeRunModel, glyphs: Glyphs): LineSpec =>
 	line(
 		gap(1),
-		...phases.flatMap(({glyph, text}) =>
-			glyph === null ? [gap(2), piece(text, 'quiet')] : [gap(2), renderIcon(glyph, glyphs), gap(1), piece(text)],
-		),
+		...phases.flatMap(({glyph, text}) => [
+			gap(2),
+			glyph === null ? piece(glyphs.separator, 'quiet') : renderIcon(glyph, glyphs),
+			gap(1),
+			piece(text, glyph === null ? 'quiet' : 'plain'),
+		]),
 	);
 
-/** Helm's output gets the rows that remain after the progress and the result. */
-export const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
+function renderCause({cause: [headline, ...evidence]}: SafeRunModel, columns: number, glyphs: Glyphs): LineSpec[] {
+	return headline === undefined
+		? []
+		: [
+				blankLine,
+				...renderParagraph(safeText`${glyphs.status.broken} ${headline}`, columns, {hanging: 3, tone: 'bad'}),
+				...evidence.flatMap(text =>
+					clipLines(renderParagraph(truncateEnd(text, 3 * columns), columns, {indent: 3}), 2),
+				),
+			];
+}
+
+/** Appends a section if there is room for its first two lines. */
+const appendSection = (
+	lines: readonly LineSpec[],
+	height: number,
+	render: (rows: number) => readonly LineSpec[],
+): readonly LineSpec[] => {
+	const section = height - lines.length < 3 ? [] : render(height - lines.length - 1);
+	return section.length === 0 ? lines : [...lines, blankLine, ...section];
+};
+
+/** The cause and the result come first. The pods, the records and Helm's output get the rows that remain. */
+function renderProgress(model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): readonly LineSpec[] {
 	const top = [
 		justifyLine(
 			[gap(1), renderIcon(model.glyph, glyphs), gap(1), piece(model.title, 'strong')],
 			[piece(model.took, 'quiet'), gap(1)],
 			columns,
 		),
-		...(model.phases.length === 0 ? [] : [renderPhaseSummary(model, glyphs)]),
+		...(model.phases.length === 0 ? [] : [renderPhases(model, glyphs)]),
 		...renderStatuses(model, columns, glyphs),
-		...(model.facts.length === 0
-			? []
-			: [
-					blankLine,
-					renderHeading(model.factsTitle),
-					...model.facts.flatMap(text => renderParagraph(text, columns, {indent: 3})),
-				]),
+		...(model.foot === null ? [] : renderParagraph(model.foot, columns, {indent: 3, tone: 'quiet'})),
+		...renderCause(model, columns, glyphs),
+		...(model.facts.length === 0 ? [] : [blankLine, renderHeading(model.factsTitle)]),
+		...model.facts.flatMap(text => renderParagraph(text, columns, {indent: 3})),
 		...(model.hint === null ? [] : renderParagraph(model.hint, columns, {indent: 3, tone: 'attention'})),
-		...(model.histories.length === 0 ? [] : [blankLine, ...renderHistoryComparison(model)]),
 	];
-	const bottom = model.foot === null ? [] : [blankLine, ...renderParagraph(model.foot, columns, {tone: 'attention'})];
-	const availableRows = height - top.length - bottom.length - 2;
-	const output =
-		model.output.length === 0 || availableRows < 1
+	const [header, ...pods] = model.pods === null ? [] : renderTable(model.pods, columns, glyphs);
+	const outputRows = model.output.length === 0 ? 0 : 3;
+	const withPods = appendSection(top, height, rows =>
+		header === undefined
+			? []
+			: renderPinnedLayout(
+					{top: [header], middle: pods, bottom: [], spaced: false},
+					Math.max(rows - outputRows, 2),
+				),
+	);
+	const withRecords = appendSection(withPods, height - outputRows, rows =>
+		renderHistoryComparison(model).slice(0, rows),
+	);
+	return appendSection(withRecords, height, rows =>
+		outputRows === 0
 			? []
 			: [
-					blankLine,
 					renderHeading(model.outputTitle),
-					...model.output.slice(-Math.max(availableRows, 0)).map(text => line(gap(3), piece(text))),
-				];
-	return [...top, ...output, ...bottom].slice(0, height);
-};
+					...model.output.slice(1 - rows).map(text => line(gap(3), piece(text))),
+				],
+	);
+}
+
+function renderPodDetails({details, log}: SafeRunModel, columns: number, height: number): readonly LineSpec[] {
+	const events = clipLines(
+		details.flatMap(text => renderParagraph(text, columns, {hanging: 3})),
+		Math.floor(height / 3),
+	);
+	return [...events, ...renderLog(log, columns, height - events.length)];
+}
+
+/** On a narrow terminal, the log gives way to the result once there is one. */
+export function RunView({model, columns, height}: ViewProperties<RunModel>): ReactElement {
+	const glyphs = useGlyphs();
+	return (
+		<SplitPane
+			main={(width, rows) => renderProgress(model, clampToReadableWidth(width), rows, glyphs)}
+			detail={model.pods === null ? null : (width, rows) => renderPodDetails(model, width, rows)}
+			share={0.58}
+			detailRows={model.glyph === 'progress' && model.histories.length === 0 ? 4 : 0}
+			columns={columns}
+			height={height}
+		/>
+	);
+}

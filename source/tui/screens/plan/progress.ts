@@ -14,9 +14,21 @@ import {
 import type {History, Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {formatDuration} from '../../../shared/time.ts';
-import type {ScreenContext} from '../../state/environment.ts';
-import type {Glyph} from '../../state/model.ts';
-import {getReleaseOutcome, runsHelm, type FlowState, type GroupState, type PlanState} from './state.ts';
+import {estimateServerTime, type ScreenContext} from '../../state/environment.ts';
+import {tonesByGlyph, withTone, type Glyph, type TonedText} from '../../state/model.ts';
+import {buildTable, type TableModel} from '../../state/table.ts';
+import {getLogLineTone} from '../logs/model.ts';
+import {getResourceIcon, podColumns} from '../release/live/columns.ts';
+import {toLogModel, type LogModel} from '../release/live/select.ts';
+import {findFailingPod, getSelectedPod, listRunPods} from './pods.ts';
+import {
+	getReleaseOutcome,
+	isRunSuccessful,
+	runsHelm,
+	type FlowState,
+	type GroupState,
+	type PlanState,
+} from './state.ts';
 
 type StatusLine = {readonly glyph: Glyph | null; readonly label?: string; readonly text: string};
 
@@ -25,10 +37,15 @@ export type RunModel = {
 	readonly glyph: Glyph;
 	readonly title: string;
 	readonly took: string;
-	/** The phases of a finished run, for one line. */
 	readonly phases: readonly StatusLine[];
-	/** The phases of a running action or the releases of a group, followed by the progress or the verdict. */
+	/** The releases of a group, followed by the progress or the verdict. */
 	readonly statuses: readonly StatusLine[];
+	/** Why a new pod is failing: a headline and its evidence. */
+	readonly cause: readonly string[];
+	readonly pods: TableModel | null;
+	/** The events and the log of the selected pod. */
+	readonly details: readonly string[];
+	readonly log: LogModel | null;
 	/** The last lines of Helm's output. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
@@ -39,6 +56,8 @@ export type RunModel = {
 	readonly histories: ReadonlyArray<{readonly before: string; readonly after: string; readonly fresh: boolean}>;
 	readonly foot: string | null;
 };
+
+type RunContext = Pick<ScreenContext, 'now' | 'height'>;
 
 type RunStatus = 'running' | 'failed' | 'done';
 
@@ -62,12 +81,12 @@ function findFailedPhase(outcome: ActionOutcome): ActionPhase {
 }
 
 function selectPhases(plan: Plan, outcome: ActionOutcome | null, status: RunStatus): readonly StatusLine[] {
-	const {backup = null, watch = null} = outcome ?? {};
+	const {watch = null} = outcome ?? {};
 	const current = outcome === null ? 'verify' : status === 'failed' ? findFailedPhase(outcome) : outcome.phase;
 	const skipped = watch?.skipped ? ' skipped' : '';
 	const phases = [
 		{id: 'verify', text: 'verify that the plan is still current'},
-		{id: 'backup', text: `back up the release records${backup === null ? '' : `: ${backup}`}`},
+		{id: 'backup', text: 'back up'},
 		{id: 'run', text: describeHelmRun(plan).step, short: 'Helm', applies: runsHelm(plan)},
 		{id: 'write', text: 'apply the changes', applies: !runsHelm(plan)},
 		{id: 'check', text: 'check the result'},
@@ -81,7 +100,7 @@ function selectPhases(plan: Plan, outcome: ActionOutcome | null, status: RunStat
 	const currentIndex = [...phases.map(({id}) => id), current].indexOf(current);
 	return phases.map(({id, text, short = id}, index) => ({
 		glyph: index > currentIndex ? null : statusGlyphs[index === currentIndex ? status : 'done'],
-		text: status === 'running' ? text : short,
+		text: status === 'running' && index === currentIndex ? text : short,
 	}));
 }
 
@@ -136,6 +155,52 @@ export function selectHealth(
 	return [{glyph: 'progress', text: total === null ? what : `[${bar}] ${done}/${total} ${what}`}];
 }
 
+const isHelmRunning = (outcome: ActionOutcome | null | undefined): boolean => outcome?.phase === 'run';
+
+const maxListedPods = 50;
+
+/** Says why a new pod is failing, without waiting for Helm to time out. */
+function selectCause(state: FlowState, isWaiting: boolean): readonly string[] {
+	const pod = findFailingPod(state);
+	if (pod === undefined) {
+		return [];
+	}
+
+	const lines = (state.pods.logOf === pod.name ? state.pods.log.value : null) ?? [];
+	const error =
+		lines.findLast(text => getLogLineTone(text) === 'bad') ?? ((pod.restarts ?? 0) > 0 ? lines.at(-1) : undefined);
+	return [
+		`New pod ${pod.name} is failing (${pod.label})${isWaiting ? ', so Helm is unlikely to succeed' : ''}.`,
+		...pod.details.slice(0, 1),
+		...(error === undefined ? [] : [error]),
+	];
+}
+
+function selectPods(state: FlowState, {now, height}: RunContext): Pick<RunModel, 'pods' | 'details' | 'log'> {
+	const {tree, log, logOf} = state.pods;
+	const selected = getSelectedPod(state);
+	const problems = tree.problem === null ? [] : [`Could not read the pods: ${tree.problem.message}`];
+	if (selected === undefined || isRunSuccessful(state)) {
+		return {pods: null, details: [], log: null};
+	}
+
+	const serverTime = estimateServerTime({time: tree.value?.now ?? null, floor: false, at: tree.at ?? now}, now);
+	const pods = listRunPods(state);
+	const listed = pods.slice(
+		Math.max(pods.indexOf(selected) - maxListedPods, 0),
+		pods.indexOf(selected) + maxListedPods,
+	);
+	return {
+		pods: buildTable(
+			podColumns,
+			listed.map(node => ({node, label: node.name, now: serverTime})),
+			({node}) => ({...getResourceIcon(node), selected: node === selected}),
+		),
+		details: [...problems, ...selected.details.slice(selected === findFailingPod(state) ? 1 : 0)],
+		log: selected.log !== null && logOf === selected.log.pod ? toLogModel(selected.log, log, height) : null,
+	};
+}
+
 type RunContent = Partial<RunModel> &
 	Pick<RunModel, 'title' | 'statuses' | 'foot'> & {readonly outcomes: readonly ActionOutcome[]};
 
@@ -146,14 +211,15 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 	const {running, done} = describeRequest(state.actionRequest, state.release.name, plan);
 	const phases = selectPhases(plan, outcome, status);
 	const facts = status === 'running' ? [] : (outcome?.facts ?? []);
-	const warning = runsHelm(plan)
-		? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
-		: null;
+	const warning =
+		isHelmRunning(outcome) && runsHelm(plan)
+			? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
+			: null;
 	return {
 		outcomes: outcome === null ? [] : [outcome],
 		title: {running, done, failed: `${running} ${neverStarted ? 'was not started' : 'did not succeed'}`}[status],
-		phases: status === 'running' ? [] : phases,
-		statuses: [...(status === 'running' ? phases : []), ...(problem === null ? selectHealth(outcome) : [])],
+		phases,
+		statuses: problem === null ? selectHealth(outcome) : [],
 		factsTitle: neverStarted ? 'Cause' : 'Result',
 		facts: facts.length === 0 && problem !== null ? problem.message.split('\n') : facts,
 		histories: outcome === null ? [] : compareHistories(outcome),
@@ -180,9 +246,10 @@ function selectGroupRun({run, stopping}: GroupState, plan: GroupPlan, status: Ru
 	};
 }
 
-export function selectRun(state: FlowState, {now, height}: ScreenContext): RunModel {
-	const {run, plan, startedAt} = state;
-	const isRunning = run.busy || (run.at === null && run.problem === null && run.value === null);
+export function selectRun(state: FlowState, context: RunContext): RunModel {
+	const {run, plan, startedAt, endedAt} = state;
+	const {now, height} = context;
+	const isRunning = endedAt === null;
 	const status = isRunning ? 'running' : run.problem === null ? 'done' : 'failed';
 	const {outcomes, foot, ...content} =
 		state.kind === 'group'
@@ -190,11 +257,16 @@ export function selectRun(state: FlowState, {now, height}: ScreenContext): RunMo
 			: selectReleaseRun(state, plan.value as Plan, status);
 	const latest = outcomes.at(-1);
 	const {lines, total} = latest !== undefined && 'output' in latest ? latest.output : {lines: [], total: 0};
-	const hasDoubts = outcomes.some(({recheck}) => recheck !== undefined && recheck.verdict !== 'recovered');
+	const isWaiting = isRunning && isHelmRunning(latest);
+	const timeout = isWaiting && state.kind === 'plan' ? (latest?.plan.policy?.timeout.value ?? 0) : 0;
 	return {
 		kind: 'run',
-		glyph: status === 'done' && hasDoubts ? 'attention' : statusGlyphs[status],
-		took: formatDuration(((run.at ?? now) - (startedAt ?? now)) / 1000),
+		glyph: status === 'done' && !isRunSuccessful(state) ? 'attention' : statusGlyphs[status],
+		took:
+			formatDuration(((endedAt ?? now) - (startedAt ?? now)) / 1000) +
+			(timeout > 0 ? `, timeout ${formatDuration(timeout)}` : ''),
+		cause: isRunSuccessful(state) ? [] : selectCause(state, isWaiting),
+		...selectPods(state, context),
 		phases: [],
 		factsTitle: '',
 		facts: [],
@@ -205,4 +277,13 @@ export function selectRun(state: FlowState, {now, height}: ScreenContext): RunMo
 		foot: isRunning ? foot : null,
 		...content,
 	};
+}
+
+/** One line for a run that the user has left. */
+export function describeBackgroundRun(state: FlowState, now: number): TonedText {
+	const {glyph, title, cause} = selectRun(state, {now, height: 1});
+	const elapsed = state.endedAt === null ? `, ${formatDuration((now - (state.startedAt ?? now)) / 1000)}` : '';
+	return cause.length === 0
+		? withTone(`${title}${glyph === 'attention' ? ', but it is not seen to work' : elapsed}`, tonesByGlyph[glyph])
+		: withTone(`${title}: a new pod is failing`, 'bad');
 }

@@ -15,9 +15,33 @@ import {
 } from '../../../actions/view/summary.ts';
 import {canUndo, listCompletedSteps} from '../../../actions/writes/outcome.ts';
 import type {Policy} from '../../../config/policy.ts';
+import type {ResourceTree} from '../../../drift/collect-tree.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {LockOverride} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
+
+/** The pods that are shown during a run. */
+export type PodsState = {
+	readonly release: ReleaseName | null;
+	readonly tree: LoadState<ResourceTree>;
+	readonly requestedAt: number;
+	/** The release changed during a read. */
+	readonly isOutdated: boolean;
+	/** The id of the pod that the user selected. */
+	readonly selected: string | null;
+	readonly log: LoadState<readonly string[]>;
+	readonly logOf: string | null;
+};
+
+export const initialPodsState: PodsState = {
+	release: null,
+	tree: notLoaded,
+	requestedAt: -Infinity,
+	isOutdated: false,
+	selected: null,
+	log: notLoaded,
+	logOf: null,
+};
 
 type SharedState = {
 	readonly actionRequest: ActionRequest;
@@ -29,6 +53,8 @@ type SharedState = {
 	readonly run: LoadState<ActionOutcome | GroupOutcome>;
 	/** Local time at which the run started; null before. */
 	readonly startedAt: number | null;
+	readonly endedAt: number | null;
+	readonly pods: PodsState;
 	/** The user asked to stop. A group reports that only after the current release. */
 	readonly stopping: boolean;
 };
@@ -50,7 +76,14 @@ export type GroupState = SharedState & {
 /** The state of a screen that plans, confirms and runs an action, for one release or for a group. */
 export type FlowState = PlanState | GroupState;
 
-export const notStarted = {acknowledged: [], run: notLoaded, startedAt: null, stopping: false} as const;
+export const notStarted = {
+	acknowledged: [],
+	run: notLoaded,
+	startedAt: null,
+	endedAt: null,
+	pods: initialPodsState,
+	stopping: false,
+} as const;
 
 export const initialFlow = {...notStarted, plan: notLoaded, cursor: 0, expanded: false} as const;
 
@@ -76,8 +109,8 @@ export const getPlanPolicies = (state: FlowState): readonly Policy[] =>
 		?.plans.filter(plan => runsHelm(plan))
 		.flatMap(({policy}) => policy ?? []) ?? [];
 
-export const getPlanToggles = (state: FlowState): readonly Toggle[] =>
-	getAction(state.actionRequest.kind).toggles?.(state.actionRequest, getPlanSummary(state)?.blockers ?? []) ?? [];
+export const getPlanToggles = (state: FlowState, blockers = getPlanSummary(state)?.blockers ?? []): readonly Toggle[] =>
+	getAction(state.actionRequest.kind).toggles?.(state.actionRequest, blockers) ?? [];
 
 export const getRequestLabel = (state: FlowState): string =>
 	state.kind === 'group'
@@ -127,6 +160,16 @@ export function getPlanBusyReason(state: FlowState): string | null {
 	return runsHelm(getReleasePlan(state))
 		? 'Helm is running; press ctrl-c to interrupt it'
 		: 'the plan is running and will finish shortly';
+}
+
+/** Whether the run has ended without an error and without doubts about the release's recovery. */
+export function isRunSuccessful({run: {value, problem}, endedAt}: FlowState): boolean {
+	const outcomes = value !== null && isGroupOutcome(value) ? value.members.map(({outcome}) => outcome) : [value];
+	return (
+		endedAt !== null &&
+		problem === null &&
+		outcomes.every(outcome => (outcome?.recheck?.verdict ?? 'recovered') === 'recovered')
+	);
 }
 
 /** Returns null if the run made no changes that can be undone. */

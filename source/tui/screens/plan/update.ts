@@ -10,15 +10,16 @@ import {applyOptions} from '../../modals/options.ts';
 import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {
-	buildConfirmationSteps,
 	buildLockOverridePrompt,
 	copyToClipboard,
 	formatExpiredOverride,
+	type Intent,
 	type Question,
 } from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {moveCursor} from '../../state/scroll.ts';
+import {applyPodEffect, getRunningRelease, getSelectedPod, listRunPods, refreshPods, selectPod} from './pods.ts';
 import {
 	findBlockerToAcknowledge,
 	getPlanPolicies,
@@ -30,6 +31,7 @@ import {
 	getRequestLabel,
 	getRunDisabledReason,
 	getUndoBackupId,
+	isRunSuccessful,
 	notStarted,
 	runsHelm,
 	type FlowState,
@@ -77,14 +79,31 @@ function askToConfirm(state: FlowState): FlowUpdate | undefined {
 	return ask(state, {
 		id: 'confirm',
 		title: `${where}: ${getRequestLabel(state)}`,
-		lines: [
-			...(forced.length === 0
+		lines:
+			forced.length === 0
 				? []
-				: [`Takes ownership of ${formatCount(forced.length, 'field')} from ${joinWithAnd([...managers])}.`]),
-			...(context === null ? [] : ['This context is protected: type its name first.']),
-			isGroup ? `To confirm, type: ${confirm}` : 'Type the release name to confirm.',
+				: [`Takes ownership of ${formatCount(forced.length, 'field')} from ${joinWithAnd([...managers])}.`],
+		steps: [
+			...(context === null
+				? []
+				: [
+						{
+							instruction: `This is a protected target. Type its context, ${context}, to continue.`,
+							prompt: 'context:',
+							expected: context,
+						},
+					]),
+			...owners.map(owner => ({
+				instruction: `Type ${owner} to confirm that you have paused it for this release.`,
+				prompt: 'paused GitOps owner:',
+				expected: owner,
+			})),
+			{
+				instruction: isGroup ? `To confirm, type: ${confirm}` : 'Type the release name to confirm.',
+				prompt: isGroup ? 'releases:' : 'release:',
+				expected: confirm,
+			},
 		],
-		steps: buildConfirmationSteps(context, owners, {prompt: isGroup ? 'releases:' : 'release:', expected: confirm}),
 	});
 }
 
@@ -177,7 +196,40 @@ const groupHandlers: KeyHandlers<GroupState> = {
 	},
 };
 
+/** The keys that look around during and after a run. */
+function handleRunKey(state: FlowState, verb: KeyCommand, height: number): FlowUpdate | undefined {
+	const [pods, pod, release] = [listRunPods(state), getSelectedPod(state), getRunningRelease(state)];
+	const moved = moveCursor(
+		{cursor: pod === undefined ? 0 : pods.indexOf(pod), top: 0},
+		verb,
+		pods.length,
+		Math.floor(height / 2),
+	);
+	if (moved !== null) {
+		return selectPod(state, pods[moved.cursor]?.id ?? null);
+	}
+
+	if (verb === 'open' && (release === null || isRunSuccessful(state))) {
+		return withIntents(state, {kind: 'back'});
+	}
+
+	const intents: Partial<Record<KeyCommand, Intent>> =
+		release === null
+			? {}
+			: {
+					logs: {kind: 'open-logs', release, ...(pod !== undefined && {pod: pod.name})},
+					events: {kind: 'open-events', release},
+					open: {kind: 'open-release', release, row: null, tab: 'decision', revision: null},
+				};
+	return intents[verb] && withIntents(state, intents[verb]);
+}
+
 function handleKey(state: FlowState, verb: KeyCommand, height: number): FlowUpdate | undefined {
+	const handled = state.startedAt === null ? undefined : handleRunKey(state, verb, height);
+	if (handled !== undefined) {
+		return handled;
+	}
+
 	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, getPlanRows(state).length, Math.max(height - 6, 1));
 	if (moved !== null) {
 		return nextState({...state, cursor: moved.cursor});
@@ -257,20 +309,25 @@ function receiveRun(state: FlowState, report: EffectReport<ActionOutcome | Group
 	}
 
 	const releases = state.kind === 'plan' ? [state.release] : getPlanSummary(state)!.plans.map(({release}) => release);
-	const changed = report.kind === 'ended' || report.kind === 'stopped' ? releases : [];
+	const hasEnded = report.kind === 'ended' || report.kind === 'stopped';
+	const run = applyEffectReport(state.run, report, now);
+	const refreshed = refreshPods({...state, run, endedAt: hasEnded ? now : null}, now, hasEnded);
 	return nextState(
-		{...state, run: applyEffectReport(state.run, report, now)},
-		[],
-		changed.map(({namespace, name}) => ({kind: 'changed', release: {namespace, name}})),
+		refreshed.state,
+		refreshed.effects,
+		(hasEnded ? releases : []).map(({namespace, name}) => ({kind: 'changed', release: {namespace, name}})),
 	);
 }
 
-function handleEffect(state: FlowState, {use, report}: EffectEvent, now: number): FlowUpdate | undefined {
+function handleEffect(state: FlowState, event: EffectEvent, now: number): FlowUpdate | undefined {
+	const {use, report} = event;
 	if (use === 'planAction' || use === 'plan-group') {
 		return receivePlan(state, applyEffectReport<FormattedPlan | GroupPlan>(state.plan, report, now));
 	}
 
-	return use === 'execute' || use === 'execute-group' ? receiveRun(state, report, now) : undefined;
+	return use === 'execute' || use === 'execute-group'
+		? receiveRun(state, report, now)
+		: applyPodEffect(state, event, now);
 }
 
 function handleEvent(state: FlowState, event: ScreenEvent, {height, now}: ScreenContext): FlowUpdate | undefined {
@@ -291,11 +348,17 @@ function handleEvent(state: FlowState, event: ScreenEvent, {height, now}: Screen
 			return handleEffect(state, event.event, now);
 		}
 
-		default: {
+		case 'changed': {
+			if (state.startedAt !== null) {
+				return refreshPods(state, now, true);
+			}
+
 			// A member can be changed from its own plan screen.
-			return event.kind === 'changed' && state.kind === 'group' && state.startedAt === null
-				? restart(state)
-				: undefined;
+			return state.kind === 'group' ? restart(state) : undefined;
+		}
+
+		default: {
+			return undefined;
 		}
 	}
 }

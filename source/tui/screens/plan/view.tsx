@@ -21,10 +21,16 @@ import {NoticeView} from '../../components/text-pane.tsx';
 import {tonesByGlyph} from '../../state/model.ts';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
 import type {PlanModel, PlanPreviewModel, RowModel} from './model.ts';
-import {renderRun} from './progress-view.tsx';
+import {RunView} from './progress-view.tsx';
 
 type Row = SafeModel<RowModel>;
-type Layout = {readonly columns: number; readonly height: number; readonly glyphs: Glyphs};
+/** Text is limited to a readable width, but a diff uses all of `fullColumns`. */
+type Layout = {
+	readonly columns: number;
+	readonly fullColumns: number;
+	readonly height: number;
+	readonly glyphs: Glyphs;
+};
 
 const headings: Readonly<Partial<Record<Row['kind'], SafeText>>> = {
 	values: safeLiteral('Values'),
@@ -50,10 +56,15 @@ function measureCells(rows: readonly Row[], columns: number): readonly number[] 
 	return widths;
 }
 
-function renderRow(row: Row, widths: readonly number[], selected: boolean, {columns, glyphs}: Layout): LineSpec[] {
+function renderRow(
+	row: Row,
+	widths: readonly number[],
+	selected: boolean,
+	{columns, fullColumns, glyphs}: Layout,
+): LineSpec[] {
 	const {kind, tone, cells, text, isNested, command} = row;
 	if (isNested && kind !== 'blockers' && kind !== 'overview') {
-		return renderDiffRow(row, columns - 4).map((pieces, index) => ({
+		return renderDiffRow(row, fullColumns - 4).map((pieces, index) => ({
 			pieces: [...renderCursor(selected && index === 0, glyphs), ...pieces],
 			selected: index === 0 ? selected : undefined,
 		}));
@@ -77,7 +88,7 @@ function renderRow(row: Row, widths: readonly number[], selected: boolean, {colu
 				...(index === 0 ? lead : [gap(measurePieces(lead))]),
 				piece(part, isAside ? 'quiet' : 'plain'),
 			],
-			selected,
+			selected: selected || (index === 0 ? false : undefined),
 		})),
 		...(command === null ? [] : renderParagraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'})),
 	];
@@ -92,21 +103,22 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 	const middle = rows.flatMap((row, index) => {
 		const heading = row.kind === rows[index - 1]?.kind ? undefined : headings[row.kind];
 		const lines = renderRow(row, widths.get(row.kind)!, index === cursor, layout);
-		return heading === undefined ? lines : [renderHeading(heading), ...lines];
+		const counts = row.kind === 'resources' ? [gap(3), piece(model.counts, 'quiet')] : [];
+		return heading === undefined ? lines : [line(...renderHeading(heading).pieces, ...counts), ...lines];
 	});
 	const indent = gap(glyphs.statusWidth + 2);
 	const top = [
 		justifyLine(
 			[piece(safeText` ${glyphs.status[glyph]} ${model.verdict}`, tonesByGlyph[glyph])],
 			[
-				piece(safeLiteral(model.isReplanning ? 'replanning … ' : 'digest '), 'quiet'),
+				piece(safeLiteral(model.isReplanning ? 'replanning … ' : 'plan digest '), 'quiet'),
 				piece(model.digest, 'strong'),
 				gap(1),
 			],
 			columns,
 		),
 		line(indent, piece(model.where, 'strong')),
-		line(indent, piece(model.counts, 'quiet')),
+		...(sections.has('resources') ? [] : [line(indent, piece(model.counts, 'quiet'))]),
 	];
 	// The details get two lines, or more if the plan is short.
 	const detail = model.detail
@@ -118,12 +130,14 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 
 /** Renders the plan or the run of an action, for one release or for a group. */
 export const PlanView = ({model: {body}, columns, height}: ViewProperties<Pick<PlanModel, 'body'>>): ReactElement => {
-	const layout = {columns: clampToReadableWidth(columns), height, glyphs: useGlyphs()};
+	const layout = {columns: clampToReadableWidth(columns), fullColumns: columns, height, glyphs: useGlyphs()};
 	if (body.kind === 'said') {
 		return <NoticeView model={body} columns={columns} height={height} />;
 	}
 
-	const lines =
-		body.kind === 'run' ? renderRun(body, layout.columns, height, layout.glyphs) : renderPreview(body, layout);
-	return <Lines lines={lines} columns={columns} height={height} />;
+	return body.kind === 'run' ? (
+		<RunView model={body} columns={columns} height={height} />
+	) : (
+		<Lines lines={renderPreview(body, layout)} columns={columns} height={height} />
+	);
 };

@@ -1,0 +1,24 @@
+import {expect, it} from 'vitest';
+import type {KeyCommand} from '../../../source/tui/keys/table.ts';
+import {nameKeys} from '../../../source/tui/keys/name-keys.ts';
+
+const available = new Set<KeyCommand>(['client-dead', 'force', 'options', 'keep-history', 'acknowledge']);
+
+it.each([
+	['If it has stopped, pass --client-dead REASON.', 'If it has stopped, press K.'],
+	['Plan again with --force-conflicts to see the fields.', 'Press F to see the fields.'],
+	['Use --no-hooks to skip hooks.', 'Press O (Hooks: skip) to skip hooks.'],
+	['Pass --wait=ordered to keep it.', 'Press O (Wait: ordered) to keep it.'],
+	['Or continue with --acknowledge helm-unsupported.', 'Or continue with the key a.'],
+])('names the key in "%s"', (text, expected) => {
+	expect(nameKeys(text, available)).toBe(expected);
+});
+
+it.each([
+	'Add --suspend to suspend it first.',
+	'Choose another Helm with --helm PATH.',
+	'It was uninstalled with --keep-history.',
+	'Run helm-triage adopt NAME OBJECT --keep.',
+])('leaves "%s" as it is', text => {
+	expect(nameKeys(text, available)).toBe(text);
+});
