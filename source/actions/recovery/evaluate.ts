@@ -342,6 +342,8 @@ export const findRevisionFailure = (triage: Sample['triage']): Finding | undefin
 		finding =>
 			(affectsUsers(finding) || (finding.row === 'not-ready' && finding.cause !== undefined)) &&
 			finding.row !== 'dependency-failed' &&
+			// A CronJob's failed run may be that of an earlier revision.
+			(finding.cause?.resource.kind !== 'CronJob' || (finding.changes ?? []).length > 0) &&
 			finding.changes?.[0]?.revision !== null,
 	);
 

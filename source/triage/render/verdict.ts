@@ -27,14 +27,27 @@ const bookkeepingRuleIds: ReadonlySet<Finding['row']> = new Set([
 	'gitops-suspended',
 ]);
 
-/** Whether users are affected, or the latest deploy has not taken effect. Risks, such as drift, are not failures. */
-export const isFailure = (facts: Pick<Facts, 'drift'>, finding: Finding): boolean =>
-	finding.severity === 'critical' ||
-	(finding.severity === 'warning' &&
-		(affectsUsers(finding) ||
-			(finding.impact.level === 'blocked' &&
-				!bookkeepingRuleIds.has(finding.row) &&
-				!isOnlyFailedStatus(facts, finding))));
+/** Whether users are affected, a workload fails, or the latest deploy has not taken effect. Drift is only a risk. */
+export function isFailure(facts: Pick<Facts, 'drift'>, finding: Finding): boolean {
+	const {row, severity, impact, cause} = finding;
+	if (severity !== 'warning') {
+		// While Helm is running there is nothing to do but wait, even if its pods fail.
+		return (
+			severity === 'critical' ||
+			(row === 'operation-in-progress' && cause !== undefined && impact.level !== 'info')
+		);
+	}
+
+	// Pods that keep restarting fail even while they are ready. An operator's complaint about a ready resource may not.
+	if (impact.level === 'risk') {
+		return row === 'not-ready' && cause?.code !== 'resource-not-ready';
+	}
+
+	return (
+		affectsUsers(finding) ||
+		(!bookkeepingRuleIds.has(row) && !isOnlyFailedStatus(facts, finding) && impact.level === 'blocked')
+	);
+}
 
 /** Kubernetes' reason is the shortest label, but some reasons say nothing by themselves. */
 const labelCause = ({reason, summary}: Pick<Cause, 'reason' | 'summary'>): string =>

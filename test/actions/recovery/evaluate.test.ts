@@ -65,9 +65,10 @@ it.each([
 it.each([
 	['a stuck rollout', {row: 'not-ready', impact: {level: 'blocked'}}, true],
 	['a manual edit', {row: 'not-ready', impact: {level: 'outage'}, changes: [{revision: null}]}, false],
+	['an unexplained CronJob failure', {row: 'not-ready', impact: {}, cause: {resource: {kind: 'CronJob'}}}, false],
 	['a failed dependency', {row: 'dependency-failed', impact: {level: 'outage'}}, false],
 ])('decides whether %s counts against the revision', (_, fields, counts) => {
-	const finding = {severity: 'warning', cause: {}, ...fields} as Finding;
+	const finding = {severity: 'warning', cause: {resource: {}}, ...fields} as Finding;
 	expect(findRevisionFailure({findings: [finding]}) === finding).toBe(counts);
 });
 

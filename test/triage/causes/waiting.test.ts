@@ -92,6 +92,24 @@ it('reports a container that a liveness probe has restarted, even without the ev
 	expect(await listCodes({live: run(workload({container: {livenessProbe}}), pod)})).toEqual(['liveness-probe']);
 });
 
+it('calls a ready pod failing that keeps running out of memory', async () => {
+	const terminated = {exitCode: 137, reason: 'OOMKilled', startedAt: at(now - 9000), finishedAt: at(now - 900)};
+	const containerStatuses = [
+		{
+			name: 'main',
+			ready: true,
+			restartCount: 5,
+			state: {running: {startedAt: at(now - 890)}},
+			lastState: {terminated},
+		},
+	];
+	const [owner] = run(workload());
+	const [, pod] = run(workload(), {status: {...condition('Ready', 'True'), containerStatuses}});
+	const {findings, observed} = await diagnose({live: [owner!, pod!]});
+	expect(findings[0]?.impact.level).toBe('risk');
+	expect(observed).toEqual({status: 'failing', reason: 'OOMKilled'});
+});
+
 describe('pods that their node stopped', () => {
 	const stopped = (created: number, ended: number, reason = 'Evicted'): Manifest =>
 		run(workload(), {
@@ -143,7 +161,10 @@ describe('a CronJob', () => {
 	const cronJob = (spec: object, age: number) =>
 		resource('batch/v1', 'CronJob', 'backup', {
 			spec: {schedule: '*/5 * * * *', jobTemplate: {spec: {template}}, ...spec},
-			status: {lastScheduleTime: at(now - age)},
+			// The latest multiple of five minutes that is at least this old.
+			status: {
+				lastScheduleTime: new Date(Math.floor(Date.parse(at(now - age)) / 300_000) * 300_000).toISOString(),
+			},
 		});
 	const job = (age: number, status?: object) =>
 		resource('batch/v1', 'Job', `backup-${age}`, {
@@ -168,13 +189,27 @@ describe('a CronJob', () => {
 	});
 
 	it.each([
-		['is on time', [cronJob({}, 290)]],
+		['is on time', [cronJob({}, 0)]],
 		['is not due', [cronJob({schedule: '@daily', timeZone: 'Asia/Tokyo'}, 7000)]],
+		['runs in an unknown time zone', [cronJob({schedule: '1-4 * * * *'}, 7000)]],
 		['is suspended', [cronJob({suspend: true}, 1000)]],
 		['has a schedule that cannot be parsed', [cronJob({schedule: 'often'}, 1000)]],
 		['always takes longer than its interval', [cronJob(forbid, 1000), job(1000), complete(3000, 1500)]],
 	])('is not reported if it %s', async (_, live) => {
 		expect(await listCronCodes(...live)).toEqual([]);
+	});
+
+	it('does not blame the change that followed a failed run', async () => {
+		const fixed = {spec: {containers: [{name: 'main', image: 'example.test/backup:2'}]}};
+		const current = cronJob({jobTemplate: {spec: {template: fixed}}}, 10);
+		const {findings, observed} = await diagnose({
+			before: [cronJob({}, 10)],
+			stored: [current],
+			live: [current, job(9000, condition('Failed', 'True', 'BackoffLimitExceeded'))],
+		});
+		expect(observed.status).toBe('failing');
+		expect(findings[0]).toMatchObject({changes: [], recommended: null});
+		expect(findings[0]?.options.map(({title}) => title)).toEqual(['Run it now with the current template']);
 	});
 
 	it('keeps failing until a run succeeds', async () => {

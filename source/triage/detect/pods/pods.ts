@@ -1,5 +1,5 @@
 import type {RuleId} from '../../../explain/types.ts';
-import {findDecisiveJob} from '../../../health/jobs.ts';
+import {findDecisiveJob, isJobFinished, usesCurrentTemplate} from '../../../health/jobs.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
@@ -17,7 +17,7 @@ import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
 import {offerRetry, offerValueEdit} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
-import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
+import {buildFix, buildInspection, createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence, getFirstLine} from '../../causes/evidence.ts';
 import type {Cause, PodFailure, Suspect} from '../../causes/types.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
@@ -109,7 +109,7 @@ function listSuspects(workload: Workload, {failure, pod}: Observation): readonly
 	];
 }
 
-function buildFix(facts: Facts, workload: Workload, {code, fix, dependency, valueEdit, inspect}: PodFailure): Option {
+function offerFix(facts: Facts, workload: Workload, {code, fix, dependency, valueEdit, inspect}: PodFailure): Option {
 	const inManifest = listLiveResources(facts).some(
 		({kind, name}) => kind === dependency?.kind && name === dependency.name,
 	);
@@ -267,7 +267,7 @@ function reportFailure(
 		error: {text, pod: name, container, isApplication},
 		survivedMs,
 		suspects: listSuspects(workload, observation),
-		fixes: [offerMisplacedValues(facts, failure) ?? buildFix(facts, workload, failure)],
+		fixes: [offerMisplacedValues(facts, failure) ?? offerFix(facts, workload, failure)],
 		since: Number.isFinite(since) ? since : null,
 		wasHealthy: !isBatchKind(workload.kind) && hasRolledOut(workload),
 		symptoms: listSymptoms(workload, failure),
@@ -345,6 +345,36 @@ function reportRestart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 	});
 }
 
+/** The template has changed since a CronJob's failed run, so undoing that change cannot help, and it may be the fix. */
+function discountEarlierTemplate(
+	facts: Facts,
+	{kind, name, namespace, live, podOwners}: Workload,
+	cause: Cause,
+): Cause {
+	const job = kind === 'CronJob' ? findDecisiveJob(live, podOwners) : null;
+	if (job === null || !isJobFinished(job) || usesCurrentTemplate(job, live)) {
+		return cause;
+	}
+
+	const runNow = buildFix(
+		'Run it now with the current template',
+		buildKubectlCommand(facts, ['create', 'job', `${name}-manual`, `--from=cronjob/${name}`], namespace),
+		'Starts an extra run. Otherwise the next scheduled run shows whether it works.',
+		'The effects of the run cannot be undone.',
+	);
+	return {
+		...cause,
+		impact: {
+			...cause.impact,
+			summary: 'Its latest run failed. The template has changed since, and has not run yet.',
+		},
+		changes: [],
+		suspects: [],
+		fixes: [runNow],
+		recommended: null,
+	};
+}
+
 function diagnoseWorkload(facts: Facts, workload: Workload): ReadonlyArray<Cause | null> {
 	const {kind, health} = workload;
 	// The pods that decide the rollout come first.
@@ -358,7 +388,7 @@ function diagnoseWorkload(facts: Facts, workload: Workload): ReadonlyArray<Cause
 		observeController(facts, workload, failing.length > 0) ??
 		(failing[0] && observePod(facts, workload, failing[0]));
 	if (observation !== undefined) {
-		return [reportFailure(facts, workload, observation, failing)];
+		return [discountEarlierTemplate(facts, workload, reportFailure(facts, workload, observation, failing))];
 	}
 
 	const pod = pods.find(candidate => !isObsoletePod(candidate) && !isBatchKind(workload.kind));

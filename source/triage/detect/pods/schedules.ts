@@ -23,6 +23,7 @@ import type {Facts, Option, Workload} from '../../types.ts';
 /** One skipped run may be an overlap or a restart of the controller. */
 const minSkippedRuns = 2;
 const startToleranceMs = 60_000;
+const maxZoneOffsetMs = 24 * 60 * 60_000;
 
 /** Returns when the schedule is due for the nth time after `since`, or null if it cannot be parsed. */
 function findDueTime(cronJob: ApiObject, since: number, count: number): number | null {
@@ -36,7 +37,11 @@ function findDueTime(cronJob: ApiObject, since: number, count: number): number |
 	try {
 		const timezone = textAt(cronJob, 'spec.timeZone') ?? zone ?? 'UTC';
 		const cron = new Cron(schedule.replaceAll('?', '*'), {timezone, sloppyRanges: true});
-		return cron.nextRuns(count, new Date(since))[count - 1]?.getTime() ?? null;
+		const dueAt = cron.nextRuns(count, new Date(since))[count - 1]?.getTime();
+		// A last run at another time shows that the controller uses its local time zone, or that the schedule has changed.
+		const lastRun = timeAt(cronJob, 'status.lastScheduleTime');
+		const isAligned = lastRun === null || cron.nextRun(new Date(lastRun - 1000))?.getTime() === lastRun;
+		return dueAt === undefined ? null : dueAt + (isAligned ? 0 : maxZoneOffsetMs);
 	} catch {
 		return null;
 	}
