@@ -70,7 +70,7 @@ describe('the UI', () => {
 	it('follows a HelmRelease and the pods in its target namespace', async () => {
 		const backend = await openRecording('target-namespace', {namespace: 'shop'});
 		const ui = openInTest(backend.session);
-		await ui.see('1 healthy', '1/1', 'runs in apps');
+		await ui.see('1 not triaged', '1/1', 'runs in apps');
 		await runConfirmed(['flux', 'web', 'suspend'], backend);
 		await backend.clock.pass(2000);
 		await ui.see('Flux suspended');
