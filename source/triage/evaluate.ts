@@ -3,7 +3,7 @@ import {detectCauses} from './detect/registry.ts';
 import type {Cause} from './causes/types.ts';
 import {linkCauses} from './link/link.ts';
 import {rankDiagnoses} from './link/rank.ts';
-import type {RollbackCheck} from './recommend/assess.ts';
+import type {Preflight} from './recommend/preflight.ts';
 import {recommend} from './recommend/recommend.ts';
 import {renderTriage} from './render/triage.ts';
 import type {Facts, Triage} from './types.ts';
@@ -12,7 +12,7 @@ import type {Facts, Triage} from './types.ts';
  * Takes collected facts through the stages detect, link, blame, recommend and render. It is pure, so the UI, the
  * `triage` command and reports always agree.
  */
-export function triage(facts: Facts, check?: RollbackCheck): Triage {
+export function triage(facts: Facts, check?: Preflight): Triage {
 	const isManualEdit = (cause: Cause): boolean => blameChanges(facts, cause).edits.length > 0;
 	const diagnoses = linkCauses(facts, detectCauses(facts), isManualEdit).map(problem => {
 		const {root} = problem;

@@ -123,8 +123,6 @@ export type Option = {
 	readonly revision: number | null;
 	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
 	readonly request?: OptionRequest;
-	/** The step is only of use with an upgrade afterwards, which these resources block. They are addresses. */
-	readonly unblocksUpgrade?: readonly string[];
 	/** Alternative --set flags for this fix, among which a render decides. */
 	readonly candidates?: readonly string[];
 	/** The resources that a manual step deletes or restarts. Their consequences can raise the risk. */
@@ -208,8 +206,6 @@ export type Facts = GitOpsSubjectFacts &
 		readonly log: MaybeKnown<LogFacts>;
 		/** Other releases of the same name. Collected only if a log or missing records suggest a wrong location. */
 		readonly elsewhere: MaybeKnown<readonly SameNameRelease[]>;
-		/** What else blocks the upgrade that must follow a deletion. Absent if that upgrade was not planned. */
-		readonly upgradeBlockers?: readonly string[];
 		/** The configured Helm policy for each operation on this release. */
 		readonly policies: Readonly<Record<PolicyOperation, Policy>>;
 		/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */

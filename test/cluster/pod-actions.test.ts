@@ -1,8 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionOutcome, ActionRequest} from '../../source/actions/action.ts';
+import {executeAction} from '../../source/actions/execute/recheck.ts';
 import {condensePlanChanges} from '../../source/actions/plan/overview.ts';
 import type {Plan} from '../../source/actions/plan/types.ts';
-import {executeAction, planAction} from '../../source/actions/registry.ts';
+import {planAction} from '../../source/actions/registry.ts';
 import {isPodReady} from '../../source/kubernetes/fields.ts';
 import {isMapping, type Mapping} from '../../source/shared/json.ts';
 import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';

@@ -40,8 +40,8 @@ function formatRow(label: string, items: readonly string[], maxLines: number, ou
 }
 
 /** Explains the first option. Every command keeps its prerequisites and high-risk warning. */
-const describeBriefly = ({risk, command, needs, effect, unblocksUpgrade}: Option, index: number): readonly string[] => [
-	...(needs !== null && (index === 0 || command !== null || unblocksUpgrade) ? [`requires: ${needs}`] : []),
+const describeBriefly = ({risk, command, needs, effect}: Option, index: number): readonly string[] => [
+	...(needs !== null && (index === 0 || command !== null) ? [`requires: ${needs}`] : []),
 	...(index === 0 || (risk === 'high' && command !== null) ? [effect] : []),
 ];
 

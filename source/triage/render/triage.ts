@@ -4,7 +4,7 @@ import {recommendTarget} from '../../release/history/rollback-target.ts';
 import {getWorkloadReadErrors, listRunningImages} from '../facts/workloads.ts';
 import {subjects} from '../detect/registry.ts';
 import type {Diagnosis} from '../link/types.ts';
-import type {RollbackCheck} from '../recommend/assess.ts';
+import type {Preflight} from '../recommend/preflight.ts';
 import {refineRollbackTarget} from '../recommend/undo.ts';
 import type {Facts, Triage} from '../types.ts';
 import {renderFinding} from './finding.ts';
@@ -33,11 +33,13 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
 	};
 };
 
-export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], check?: RollbackCheck): Triage {
+export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], check?: Preflight): Triage {
 	const findings = diagnoses.map(diagnosis => renderFinding(facts, diagnosis, diagnoses));
 	const [first] = findings;
 	const unknown = [
-		...(check?.unchecked ? [{what: `rollback preflight: ${check.unchecked}`, verb: null}] : []),
+		...[...(check ?? [])].flatMap(([key, {unchecked}]) =>
+			unchecked === null ? [] : [{what: `${key.split(' ', 1)[0]!} preflight: ${unchecked}`, verb: null}],
+		),
 		...listUncheckedItems(facts),
 		...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
 	];

@@ -1,9 +1,10 @@
 import {diagnoseRelease} from '../../actions/diagnose.ts';
+import {executeAction} from '../../actions/execute/recheck.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
-import {executeAction, planAction} from '../../actions/registry.ts';
+import {planAction} from '../../actions/registry.ts';
 import {listRepairs} from '../../actions/repair/collect.ts';
 import {listLocalBackups} from '../../actions/undo/backups.ts';
 import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
-import {executeAction, planAction} from '../../../source/actions/registry.ts';
+import {executeAction} from '../../../source/actions/execute/recheck.ts';
+import {planAction} from '../../../source/actions/registry.ts';
 import {recommendRevision} from '../../../source/release/history/rollback-target.ts';
 import {createReleaseReport} from '../../../source/report/collect.ts';
 import {markFailingRevisions} from '../../../source/session/failing-revisions.ts';

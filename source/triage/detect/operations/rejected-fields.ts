@@ -2,6 +2,7 @@ import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import {blameRejection, type Blame} from '../../facts/changes/search.ts';
 import {buildRollbackOption} from '../../options/options.ts';
+import {describeRewrites} from '../../options/revert-edits.ts';
 import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
@@ -53,7 +54,13 @@ function createFieldCause(
 		...createFailureCause(facts, failure, {...details, ...(upgrade && {upgrade})}),
 		changes: blame.changes,
 	};
-	if (recreation?.id !== 'fix') {
+	if (recreation?.id === 'upgrade') {
+		const isWorkload = /^(?:Deployment|StatefulSet|DaemonSet|Service)$/u.test(cause.resource.kind);
+		const summary = 'The resource has since been deleted, and is missing until an upgrade creates it.';
+		return {...cause, impact: {level: isWorkload ? 'outage' : 'blocked', summary}};
+	}
+
+	if (recreation === null) {
 		return cause;
 	}
 
@@ -135,8 +142,14 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 				flags: ['--force-conflicts'],
 			})
 		: null;
+	const canTakeOver = upgrade === null && failure.revision !== null && manager !== null && manager !== 'helm';
+	const takeover = offerUpgrade(facts, {
+		title: `Take the field from ${manager}`,
+		effect: `Overwrites its value. ${describeRewrites([manager])}`,
+		flags: ['--force-conflicts'],
+	});
 	const forced = upgrade !== null && !canUpgradeFromRecord(facts) ? offerForcedApply(facts, failure) : [];
-	return createFailureCause(facts, failure, {
+	const cause = createFailureCause(facts, failure, {
 		problem: `field manager conflict on ${object}`,
 		first: forced,
 		...(upgrade !== null && {upgrade}),
@@ -154,4 +167,5 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
+	return canTakeOver ? {...cause, fixes: [...cause.fixes, {...takeover, id: 'fix', risk: 'high'}]} : cause;
 });
