@@ -1,9 +1,8 @@
 import type {Session} from '../session/types.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import {ok} from '../shared/result.ts';
-import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
+import type {Action, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
-import {executeAndRecheck} from './execute/recheck.ts';
 import {flux} from './flux/action.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
 import {planAndRecordReadErrors} from './plan/read-errors.ts';
@@ -82,14 +81,6 @@ export async function* planAction(
 		? ok({...plan.value, steps: plan.value.steps.map(step => (step.id === 'watch' ? {...step, title} : step))})
 		: plan;
 }
-
-export const executeAction = (
-	session: Session,
-	request: ActionRequest,
-	plan: Plan,
-	signal: AbortSignal,
-): AsyncTask<ActionOutcome> =>
-	executeAndRecheck(session, getAction(request.kind).execute(session, {...request, plan}, signal), signal);
 
 export const describeHelmRun = (plan: Plan): HelmText =>
 	findAction(plan.action === 'install' ? 'upgrade' : plan.action)?.describePlan(plan).helm ?? {

@@ -128,6 +128,14 @@ const listStatefulSetDeletions = (before: ApiObject, after: ApiObject | null, lo
 export const mergeDeletions = (deletions: readonly Deletion[]): readonly Deletion[] =>
 	Array.from(Map.groupBy(deletions, ({object}) => getAddress(object)).values(), ([first]) => first!);
 
+function explainDeletion({isHook, isRecreated, orphans}: ResourceChange): string | null {
+	if (isRecreated === true) {
+		return `Helm must create it again${orphans === true ? '; its pods keep running' : ''}`;
+	}
+
+	return isHook === true ? 'it is a hook that runs again (skip with --no-hooks)' : null;
+}
+
 export const listDeletions = (changes: readonly ResourceChange[], lookup: RelatedLookup): readonly Deletion[] => {
 	const cascading = changes.filter(({orphans}) => orphans !== true);
 	const deleted = cascading.flatMap(({before, after}) => (before !== null && after === null ? [before] : []));
@@ -135,14 +143,9 @@ export const listDeletions = (changes: readonly ResourceChange[], lookup: Relate
 	const owners = [...deleted, ...contents.map(({object}) => object).filter(object => isCustomResource(object))];
 	const garbage = listGarbage(owners, listPossibleDependents(owners, lookup), lookup);
 	return [
-		...changes.flatMap(({before, after, isHook}) =>
-			before !== null && after === null
-				? [
-						{
-							object: before,
-							cause: isHook === true ? 'it is a hook that runs again (skip with --no-hooks)' : null,
-						},
-					]
+		...changes.flatMap(change =>
+			change.before !== null && change.after === null
+				? [{object: change.before, cause: explainDeletion(change)}]
 				: [],
 		),
 		...cascading.flatMap(({before, after}) =>

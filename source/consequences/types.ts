@@ -11,6 +11,8 @@ export type ResourceChange = {
 	readonly restarts?: boolean;
 	/** The deletion uses `--cascade=orphan`. */
 	readonly orphans?: boolean;
+	/** Helm creates the deleted resource again, so the plan would otherwise list it only as created. */
+	readonly isRecreated?: boolean;
 	/** The resource is a hook that Helm deletes, recreates or overwrites. */
 	readonly isHook?: boolean;
 };

@@ -208,6 +208,7 @@ export const fixCodes = [
 	'hook-jobs', // Delete leftover hook Jobs
 	'finalizer', // Remove a finalizer from a terminating resource
 	'prune', // Delete old revisions
+	'drift', // Revert manual edits of live resources
 ] as const;
 
 export type FixCode = (typeof fixCodes)[number];

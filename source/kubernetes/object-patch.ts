@@ -36,7 +36,9 @@ export type ObjectPatch = {
 	readonly operation: 'create' | 'patch' | 'delete';
 	/** Empty for a deletion. */
 	readonly changes: readonly ObjectChange[];
-	/** The resource to create, or fields to merge into it. Unlike `changes`, it is never displayed or journalled. */
+	/** Changes whose values may be secret. They are shown as the fields of the planned resource, and never stored. */
+	readonly hiddenChanges?: readonly ObjectChange[];
+	/** The resource to create. It is never displayed or stored either. */
 	readonly content?: Mapping;
 	readonly target: PinnedResource;
 	/** The deletion propagation policy. Null for a patch. */
@@ -144,6 +146,11 @@ export const buildJsonPatch = (live: JsonValue, content: ResourcePatchContent): 
 		...buildManagedFieldsPatch(live, content),
 	];
 };
+
+export const listAllChanges = ({changes, hiddenChanges = []}: ObjectPatch): readonly ObjectChange[] => [
+	...changes,
+	...hiddenChanges,
+];
 
 /** Whether the patched fields have their new values, their old values or neither. */
 type PatchState = 'as-written' | 'as-before' | 'other';

@@ -60,7 +60,9 @@ export type SavedPlan = {
 /** A deletion is final, and so is the removal of a finalizer, which lets one go ahead. */
 export const isReversible = (patch: PlannedPatch): boolean =>
 	patch.subject === 'record' ||
-	(patch.operation === 'patch' && patch.changes.every(({pointer}) => pointer !== '/metadata/finalizers'));
+	(patch.operation === 'patch' &&
+		patch.hiddenChanges === undefined &&
+		patch.changes.every(({pointer}) => pointer !== '/metadata/finalizers'));
 
 /** Says what `undo` can restore from a backup, such as `2 release records and 1 Secret`. Null if nothing. */
 export function describeRestorable({writes, configs = []}: SavedPlan): string | null {

@@ -52,8 +52,13 @@ describe('preflight of a recommended rollback', () => {
 		expect(rollback?.command).toMatch(/^helm-triage rollback api /v);
 	});
 
+	it('says which permission is missing instead of printing a command that would fail halfway', async () => {
+		const {recommended} = await diagnose(broken, {code: 'forbidden', verb: 'patch deployments'});
+		expect(recommended).toMatchObject({id: 'rollback', command: null});
+		expect(recommended?.needs).toMatch(/RBAC permissions for Deployment.*then run: helm-triage rollback api/v);
+	});
+
 	it.each([
-		['lack permission', {code: 'forbidden', verb: 'patch deployments'}, 'cluster'],
 		['does not support dry runs', {code: 'dry-run-forbidden', verb: null}, 'cluster'],
 		['need a cluster', null, 'folder'],
 	] as const)('keeps the rollback and reports the gap: %s', async (reason, rejection, backend) => {

@@ -1,34 +1,18 @@
-import {mkdir, writeFile} from 'node:fs/promises';
+import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {Plan} from '../../source/actions/plan/types.ts';
-import {createCommandLine} from './harness/in-process.ts';
+import {openChartRelease} from './harness/chart-release.ts';
 import {inTrial, isFullRun} from './harness/start-trial.ts';
 import {apply, majors, until, type Major, type Trial} from './harness/trial.ts';
 
-const settings = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {build: "{{ .Values.build }}"}}';
 const keys = '{apiVersion: v1, kind: Secret, metadata: {name: keys}, data: {master.key: ""}}';
 const masterKey = 'made-up-master-key';
 
 const openRelease = (trial: Trial, major: Major) => {
-	const cli = createCommandLine(trial, major);
-	let build = 0;
-	const get = async (...line: string[]) => {
-		const {stdout} = await trial.kubectl(['get', '--ignore-not-found', ...line]);
-		return stdout;
-	};
-
+	const cli = openChartRelease(trial, major);
 	return {
 		...cli,
-		trial,
-		get,
-		async deploy(templates: readonly string[], ...flags: string[]) {
-			const directory = path.join(trial.home, 'chart');
-			await mkdir(path.join(directory, 'templates'), {recursive: true});
-			await writeFile(path.join(directory, 'Chart.yaml'), '{apiVersion: v2, name: web, version: 1.0.0}');
-			await writeFile(path.join(directory, 'templates/all.yaml'), [settings, ...templates].join('\n---\n'));
-			await trial.helm(major, ['upgrade', '--install', 'web', directory, `--set=build=${++build}`, ...flags]);
-		},
 		async listBlockers(...line: string[]) {
 			const {plan} = await cli.json<{plan: Plan}>(...line, '--dry-run');
 			return plan.reasons.map(({code, object}) => `${code} ${object?.replace(`${trial.namespace}/`, '')}`);
@@ -40,7 +24,7 @@ const openRelease = (trial: Trial, major: Major) => {
 				'--field-manager=app',
 				`--patch={"stringData":{"master.key":"${masterKey}"}}`,
 			]),
-		readKey: async () => atob(await get('secret/keys', String.raw`-o=jsonpath={.data.master\.key}`)),
+		readKey: async () => atob(await cli.get('secret/keys', String.raw`-o=jsonpath={.data.master\.key}`)),
 	};
 };
 

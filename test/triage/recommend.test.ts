@@ -3,7 +3,8 @@ import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildRollbackOption} from '../../source/triage/options/options.ts';
-import type {Facts, OptionId, Triage} from '../../source/triage/types.ts';
+import type {PreflightBlocker} from '../../source/triage/recommend/preflight.ts';
+import type {OptionId, Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {claimSpec, workload} from '../support/builders/manifests.ts';
@@ -113,27 +114,36 @@ describe('rollback risk', () => {
 describe('deleting a resource with an immutable field', () => {
 	const description =
 		'Upgrade "web" failed: cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: Invalid value: {}: field is immutable';
-	const diagnoseWith = async (checked: Pick<Facts, 'upgradeBlockers'>) =>
-		triage({
-			...(await collectFacts({
-				live: run(workload()),
-				before: [workload()],
-				stored: [workload({labels: {tier: 'a'}, spec: {selector: {matchLabels: {tier: 'a'}}}})],
-				revisions: [{status: 'deployed'}, {status: 'failed', description}],
-			})),
-			target,
-			...checked,
-		});
+	const diagnoseWith = async (blockers: readonly PreflightBlocker[]) =>
+		triage(
+			{
+				...(await collectFacts({
+					live: run(workload()),
+					before: [workload()],
+					stored: [workload({labels: {tier: 'a'}, spec: {selector: {matchLabels: {tier: 'a'}}}})],
+					revisions: [{status: 'deployed'}, {status: 'failed', description}],
+				})),
+				target,
+			},
+			new Map([
+				['upgrade --recreate=deployment/web --chart=CHART', {blockers, unchecked: null, goesBeyondHelm: false}],
+			]),
+		);
+	const blocker = {code: 'subchart-missing', object: null, message: 'A subchart is missing.', canAcknowledge: false};
 
-	it('is recommended once the following upgrade has passed preflight', async () => {
-		const {recommended} = await diagnoseWith({upgradeBlockers: []});
-		expect(recommended?.command).toMatch(/^kubectl delete deployment\/web /v);
+	it('is one command with the upgrade, which has the acknowledgements that it needs', async () => {
+		const result = await diagnoseWith([{...blocker, code: 'reduces-availability', kind: 'routine'}]);
+		const {command, needs} = findOption(result, 'fix')!;
+		expect(command ?? needs).toMatch(
+			/helm-triage upgrade \S+ --recreate=deployment\/web .*--acknowledge=reduces-availability/v,
+		);
 	});
 
-	it.each([{}, {upgradeBlockers: ['A subchart is missing.']}])('has no command with %j', async checked => {
-		const result = await diagnoseWith(checked);
-		expect(result.recommended?.id).toBe('upgrade');
-		expect(findOption(result, 'fix')?.command).toBeNull();
+	it('has no command while the upgrade is blocked', async () => {
+		expect(findOption(await diagnoseWith([{...blocker, kind: 'failure'}]), 'fix')).toMatchObject({
+			command: null,
+			needs: expect.stringContaining('A subchart is missing') as string,
+		});
 	});
 });
 

@@ -1,14 +1,14 @@
 import {isResourceAddress} from '../../manifest/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, suggestNamespaces} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, createEmptyHistory} from '../../triage/pipeline.ts';
+import {createEmptyHistory} from '../../triage/pipeline.ts';
 import {describeToggle, type Action, type PlanTarget} from '../action.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
 import {buildAdoptPlan} from './plan.ts';
@@ -24,18 +24,16 @@ type AdoptInput = PlanTarget & AdoptOptions & {readonly sources: AdoptSources};
  */
 export async function* planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
 	const {namespace, name, direction, keep, sources, acknowledge} = input;
-	const cachedSession = createCachedSession(session);
-	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
-	);
+	const cachedSession = openPlanningSession(session);
+	const read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
 	// A missing release is not an error, because resources can be adopted before the first install.
 	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
 
-	const {history, owners, lock} = read.ok
+	const {history, owners, lock, gitops} = read.ok
 		? read.value.facts
-		: {...createEmptyHistory(session, input), owners: [], lock: null};
+		: {...createEmptyHistory(session, input), owners: [], lock: null, gitops: undefined};
 	const elsewhere =
 		history.revisions.length === 0 ? yield* findSameNameReleases(session, history.release, signal) : notRequested;
 	const otherNamespaces = elsewhere.known ? elsewhere.value.flatMap(other => other.namespace ?? []).toSorted() : [];
@@ -51,6 +49,7 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 	const facts = {
 		history,
 		owners,
+		gitops,
 		lock,
 		direction,
 		keep,

@@ -84,6 +84,10 @@ const addOwnershipMetadata = ({live}: AdoptTarget, {name, namespace}: OwningRele
 		buildFieldChange(live, getLabelPath(managedByLabel), 'Helm'),
 		buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), name),
 		buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), namespace),
+		// What was a hook in an older chart becomes a regular resource.
+		...['hook', 'hook-weight', 'hook-delete-policy'].map(key =>
+			buildFieldChange(live, getAnnotationPath(`helm.sh/${key}`), null),
+		),
 	]);
 
 /** The managed-by label is removed only if its value is `Helm`. */

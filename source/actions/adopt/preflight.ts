@@ -123,7 +123,13 @@ const isReleaseRecordResource = ({live, name}: AdoptTarget): boolean =>
 	(getStringField(live, 'type') === 'helm.sh/release.v1' ||
 		(parseRecordName(name?.name ?? '') !== null && getLabels(live)['owner'] === 'helm'));
 
-const checkAdoptable = (object: AdoptTarget, displayName: string): AdoptBlockers => {
+/** A hook has no ownership metadata, so only the records show whose it was. */
+const wasOwnHook = ({name}: AdoptTarget, {revisions}: AdoptFacts['history']): boolean =>
+	revisions.some(({record}) =>
+		record.decoded?.release?.hooks.some(hook => hook.kind === name?.kind && hook.name === name.name),
+	);
+
+const checkAdoptable = (object: AdoptTarget, history: AdoptFacts['history'], displayName: string): AdoptBlockers => {
 	const deletion = getPendingDeletion(object.live);
 	if (deletion !== null) {
 		return blockResource(
@@ -138,10 +144,11 @@ const checkAdoptable = (object: AdoptTarget, displayName: string): AdoptBlockers
 		return blockResource('not-adoptable', 'This is a Helm release record, which cannot be adopted.', displayName);
 	}
 
-	return Object.hasOwn(getStringMapField(getLiveMetadata(object), 'annotations'), 'helm.sh/hook')
+	return Object.hasOwn(getStringMapField(getLiveMetadata(object), 'annotations'), 'helm.sh/hook') &&
+		!wasOwnHook(object, history)
 		? blockResource(
 				'not-adoptable',
-				'This is a hook resource. Helm recreates hooks on each run, and no release owns them.',
+				'This is a hook resource, but not of this release. Helm recreates hooks on each run. If it is left over, delete it.',
 				displayName,
 			)
 		: [];
@@ -206,8 +213,8 @@ const checkKeepRequired = ({live, name}: AdoptTarget, keep: boolean, displayName
 			)
 		: [];
 
-const findAdoptBlockers = (object: AdoptTarget, {keep}: AdoptFacts, displayName: string): AdoptBlockers => {
-	const fatalBlockers = [...checkResourceFound(object, displayName), ...checkAdoptable(object, displayName)];
+const findAdoptBlockers = (object: AdoptTarget, {keep, history}: AdoptFacts, displayName: string): AdoptBlockers => {
+	const fatalBlockers = [...checkResourceFound(object, displayName), ...checkAdoptable(object, history, displayName)];
 	return fatalBlockers.length > 0
 		? fatalBlockers
 		: [

@@ -4,12 +4,11 @@ import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {verifyAndSuspend} from '../flux/rollback.ts';
 import {describeLostValues} from '../plan/backup.ts';
 import {formatHelmCommand} from '../plan/commands.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
-import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
+import {createPodStepRunner, hasControllers, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
 import {
 	findConcurrentlyCompletedOperations,
@@ -19,7 +18,7 @@ import {
 } from './concurrent-writes.ts';
 import {describeUnconfirmedRun, type HelmOutcome, type HelmResultEvaluator} from './helm-outcome.ts';
 import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
-import {hasControllers} from './recheck.ts';
+import {prepareForHelm} from './prepare.ts';
 import {readCurrentRecordStates, type ConfirmedPlan} from './verify.ts';
 import {createLateWriteError, watchForLateWrites} from './watch.ts';
 
@@ -198,7 +197,7 @@ export async function* executeHelm<P extends Plan>(
 		return prepared;
 	}
 
-	const current = await verifyAndSuspend(session, plan, signal);
+	const current = await prepareForHelm(session, plan, verified.value.targets, signal);
 	// Helm's arguments never contain tokens, so they are safe to journal.
 	const started = current.ok
 		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatHelmCommand(plan, command)})

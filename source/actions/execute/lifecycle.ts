@@ -107,11 +107,11 @@ export const createInitialOutcome = <P extends Plan>(plan: P, {history, diagnosi
 	facts: [],
 });
 
-/** Closes the journal entry of an action that changed nothing, and returns the error. */
+/** Closes the journal entry of an action that stopped before its main step, and returns the error. */
 export const abandonRun = async (session: Session, plan: Plan, problem: AppError): Promise<Result<never>> => {
 	await writeJournal(session, plan, {
 		step: null,
-		result: 'not run',
+		result: problem.code === 'action-failed' ? 'failed' : 'not run',
 		reason: problem.code,
 		details: formatErrorDetails(problem),
 	});

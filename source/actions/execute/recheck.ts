@@ -7,10 +7,11 @@ import {fail, ok} from '../../shared/result.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
+import type {ActionOutcome, ActionRequest} from '../action.ts';
 import {diagnoseRelease} from '../diagnose.ts';
 import {completeCommands} from '../plan/commands.ts';
 import type {Plan} from '../plan/types.ts';
-import {readPodProgress} from '../pods/execute.ts';
+import {hasControllers, readPodProgress} from '../pods/execute.ts';
 import {
 	assessRecovery,
 	describeWorkloads,
@@ -21,6 +22,7 @@ import {
 	type Sample,
 } from '../recovery/evaluate.ts';
 import type {Recheck} from '../recovery/types.ts';
+import {getAction} from '../registry.ts';
 import {writeJournal} from './audit.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 
@@ -32,9 +34,6 @@ const pollIntervalMs = 2000;
 const failureGraceMs = 30_000;
 
 type Observation = {readonly sample: Sample | null; readonly assessment: Assessment};
-
-export const hasControllers = async ({backend, cluster}: Session): Promise<boolean> =>
-	backend === 'cluster' || (await cluster?.simulatesRollouts?.()) === true;
 
 /** The reads ignore Ctrl-C, so that a stopped watch still reports the current state. */
 async function observeOnce(session: Session, plan: Plan, expectation: Expectation): Promise<Observation> {
@@ -212,3 +211,11 @@ export async function* executeAndRecheck<T extends BaseOutcome>(
 	// --client-dead was about the old lock, not about a deploy that has started since.
 	return yield* observeRecovery({...session, clientDead: null}, result.value, signal);
 }
+
+export const executeAction = (
+	session: Session,
+	request: ActionRequest,
+	plan: Plan,
+	signal: AbortSignal,
+): AsyncTask<ActionOutcome> =>
+	executeAndRecheck(session, getAction(request.kind).execute(session, {...request, plan}, signal), signal);

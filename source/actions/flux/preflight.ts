@@ -3,6 +3,7 @@ import type {FluxFacts} from '../../gitops/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {isWithinFluxTimeout} from '../../triage/detect/gitops/attempt.ts';
 import type {Facts} from '../../triage/types.ts';
+import type {Plan} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 
 /** The Helm CLI has one namespace for records and resources, so it would apply the manifest next to the records. */
@@ -36,3 +37,15 @@ export const checkRunningAttempt = (facts: Facts, flux: FluxFacts): readonly Blo
 				},
 			]
 		: [];
+
+/** With server-side apply, helm-controller owns every field that a rollback changes. */
+export const mayTakeFieldsFromFlux = ({reasons}: Plan, {gitops}: Facts, suspend: boolean): boolean =>
+	reasons.some(({code}) => code === 'conflict') &&
+	Boolean(gitops?.flux) &&
+	(suspend || gitops?.flux?.helmRelease.state === 'suspended');
+
+/** Taking a field from anyone else remains the user's decision. */
+export function takesOnlyFluxFields({objects}: Plan): boolean {
+	const taken = objects.flatMap(({fields}) => fields.filter(field => field.taken));
+	return taken.length > 0 && taken.every(({owner}) => owner?.manager === 'helm-controller');
+}

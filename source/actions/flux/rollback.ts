@@ -1,21 +1,17 @@
 /** Makes a rollback hold under Flux: suspends the HelmRelease first, and says what to change in Git. */
-import {formatHelmRelease, helmReleaseKind} from '../../gitops/helm-release.ts';
+import {formatHelmRelease} from '../../gitops/helm-release.ts';
 import {checkSuspensionHolds, describeKustomization} from '../../gitops/kustomization.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
-import {fail, type Result} from '../../shared/result.ts';
 import {describeGitChange, listSpecChanges} from '../../triage/detect/gitops/spec-changes.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {buildTriageCommand} from '../../triage/options/options.ts';
 import type {Facts} from '../../triage/types.ts';
-import {writeWithJournal} from '../execute/audit.ts';
-import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
-import type {Plan, PlanBlocker, RollbackPlan} from '../plan/types.ts';
+import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
-import {readWriteTargets, verifyWriteTargets, writeResource} from '../writes/apply.ts';
 import {checkRunningAttempt} from './preflight.ts';
 import {createFluxStep} from './steps.ts';
 
@@ -81,40 +77,4 @@ export async function addFluxSteps(
 		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),
 		warnings: [...(plan.warnings ?? []), ...warnings],
 	};
-}
-
-/** Verifies that the plan is current, and runs its suspension if it has one. Flux may write until it is suspended. */
-export async function verifyAndSuspend(session: Session, plan: Plan, signal: AbortSignal): Promise<Result<null>> {
-	const verified = await verifyPlanIsCurrent(session, plan, signal);
-	const steps = plan.steps.filter(
-		({patch}) => patch?.subject === 'object' && patch.target.kind === helmReleaseKind.kind,
-	);
-	const patch = steps[0]?.patch;
-	if (!verified.ok || patch?.subject !== 'object') {
-		return verified;
-	}
-
-	const targets = await readWriteTargets(session, {steps}, signal);
-	if (!targets.ok) {
-		return targets;
-	}
-
-	const current = verifyWriteTargets({steps}, targets.value);
-	const written = current.ok
-		? await writeWithJournal(session, plan, {object: patch.object, reason: 'suspend'}, async () =>
-				writeResource(session, patch, targets.value.get(patch.object)!),
-			)
-		: current;
-	if (!written.ok) {
-		return written;
-	}
-
-	const unchanged = await verifyPlanIsCurrent(session, plan, signal);
-	return unchanged.ok
-		? unchanged
-		: fail(
-				'action-failed',
-				`${formatHelmRelease(patch.target)} was suspended, but Helm was not run. ${unchanged.problem.message}`,
-				'Run triage again. The HelmRelease stays suspended.',
-			);
 }

@@ -7,7 +7,7 @@ import type {PlannedPatch} from '../../release/storage/types.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
 import type {Triage} from '../../triage/types.ts';
-import {formatRecordAddress} from '../writes/plan.ts';
+import {changesOnlyManagers, formatRecordAddress} from '../writes/plan.ts';
 import type {Plan} from './types.ts';
 
 /**
@@ -40,7 +40,11 @@ export const serializeBackupPlan = (plan: Plan, resources: ReadonlyMap<string, J
 		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
 		writes: [
 			...listUninstallRecordDeletions(plan),
-			...reversible.flatMap(({patch}) => (patch === null || 'content' in patch ? [] : [patch])),
+			...reversible.flatMap(({patch}) =>
+				patch === null || 'content' in patch || 'hiddenChanges' in patch || changesOnlyManagers(patch)
+					? []
+					: [patch],
+			),
 		],
 		configs: [...resources].flatMap(([address, live]) => (isMapping(live) && isConfig(live) ? [address] : [])),
 		namespaces: [...resources.keys()].flatMap(address => /^Namespace\/(.+)/u.exec(address)?.[1] ?? []),

@@ -166,6 +166,7 @@ export type RollbackPlan = Plan & {
 	readonly to: number;
 	readonly policy: Policy;
 	readonly keepPods?: boolean;
+	readonly recreate?: readonly string[];
 	/** Notes about resources that had no server-side dry run. */
 	readonly skippedDryRuns?: readonly string[];
 	readonly suspend?: boolean;

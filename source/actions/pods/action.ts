@@ -3,7 +3,6 @@ import {listKnownKinds} from '../../manifest/address.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -12,6 +11,7 @@ import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, PlanTarget} from '../action.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
+import {isDiagnosed, openPlanningSession} from '../plan/facts.ts';
 import type {Plan} from '../plan/types.ts';
 import {findStoredRevision} from '../rollback/facts.ts';
 import {planWrites} from '../writes/collect.ts';
@@ -28,7 +28,7 @@ const readWorkloads = async (
 	namespace: string,
 	signal: AbortSignal,
 ): Promise<Result<readonly LiveWorkload[]>> => {
-	const {cluster, redactor, documents} = createCachedSession(session);
+	const {cluster, redactor, documents} = openPlanningSession(session);
 	if (cluster === null) {
 		return fail('read-only', 'This action needs live resources.', 'Run it against a cluster, without --from.');
 	}
@@ -72,7 +72,9 @@ async function* planPodAction(
 	{kind, targets, namespace, name, acknowledge}: PodRequest & PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<Plan> {
-	const loaded = yield* forwardProgress(loadHistory(session, {namespace, name}, signal));
+	const loaded = isDiagnosed(session)
+		? ok(session.diagnosed)
+		: yield* forwardProgress(loadHistory(session, {namespace, name}, signal));
 	if (!loaded.ok) {
 		return loaded;
 	}

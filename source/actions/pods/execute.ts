@@ -31,6 +31,9 @@ const readLive = async (
 		: response;
 };
 
+export const hasControllers = async ({backend, cluster}: Session): Promise<boolean> =>
+	backend === 'cluster' || (await cluster?.simulatesRollouts?.()) === true;
+
 /** Counts the ready, up-to-date pods of the plan's rollouts. Null if there are none or they cannot be read. */
 export const readPodProgress = async (
 	session: Session,

@@ -32,7 +32,7 @@ const findHelmForPlan = async (
 };
 
 export type ReleaseState = Pick<LoadedHistory, 'history' | 'serverTime'> & {
-	readonly facts: Pick<HelmContext, 'lock' | 'owners' | 'localRun'>;
+	readonly facts: Pick<HelmContext, 'lock' | 'owners' | 'localRun' | 'gitops'>;
 };
 
 type HelmRequest = Pick<HelmContext, 'acknowledge'> & {
@@ -64,6 +64,7 @@ export const collectHelmContext = async (
 		staleAfter,
 		acknowledge,
 		owners: triageFacts.owners,
+		gitops: triageFacts.gitops,
 		...(await findHelmForPlan(session, signal)),
 		cluster: cluster.value,
 		helmFlags: location.helmFlags,

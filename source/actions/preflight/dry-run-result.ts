@@ -23,8 +23,11 @@ export type LiveHookResource = {readonly live: MaybeKnown<JsonValue>; readonly d
 type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
 
 /** API server errors about immutable fields, which apply to every apply method. */
-const immutableErrorPattern =
+export const immutableErrorPattern =
 	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iu;
+
+/** Admission sees the resulting resource, whichever request produced it and whatever status it answers with. */
+const admissionErrorPattern = /admission webhook|failed calling webhook|ValidatingAdmissionPolicy/u;
 
 const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({
 	code: 'may-not-write',
@@ -53,6 +56,14 @@ export const inferRejectionFromDryRun = (
 	}
 
 	const {code, message, verb} = dryRunResult;
+	if (method === 'csa' && code !== 'dry-run-forbidden' && admissionErrorPattern.test(message)) {
+		// A webhook that cannot be called may be repaired by this very operation, before Helm reaches the resource.
+		return {
+			...toServerRejection(dryRunResult),
+			...(message.includes('failed calling') && {code: 'may-be-refused'}),
+		};
+	}
+
 	switch (code) {
 		case 'dry-run-forbidden': {
 			return null;

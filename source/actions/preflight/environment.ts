@@ -49,15 +49,20 @@ export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' |
 /**
  * A controller or Terraform can revert manual changes within minutes. The user can acknowledge this after pausing it.
  */
-export const checkManagedByOtherTool = ({owners}: Pick<RollbackFacts, 'owners'>): readonly Blocker[] =>
-	owners.map(({tool, mark, where}) => ({
-		code: 'owned-elsewhere' as const,
-		message:
-			`${toolDisplayNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. ` +
-			`Change its source instead, or first ${pauseInstructions[tool]}, then acknowledge this blocker and ` +
-			`confirm with the tool's name.`,
-		object: tool,
-	}));
+export const checkManagedByOtherTool = ({
+	owners,
+	gitops,
+}: Pick<RollbackFacts, 'owners' | 'gitops'>): readonly Blocker[] =>
+	owners
+		.filter(({tool}) => tool !== 'flux' || gitops?.flux?.helmRelease.state !== 'suspended')
+		.map(({tool, mark, where}) => ({
+			code: 'owned-elsewhere' as const,
+			message:
+				`${toolDisplayNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. ` +
+				`Change its source instead, or first ${pauseInstructions[tool]}, then acknowledge this blocker and ` +
+				`confirm with the tool's name.`,
+			object: tool,
+		}));
 
 /** Helm takes no lock for an uninstall, so a recent `uninstalling` record may mean that one is still running. */
 export const checkUninstallInProgress = ({

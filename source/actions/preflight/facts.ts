@@ -13,6 +13,7 @@ import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
 import type {UnfinishedHelmRun} from '../../triage/facts/locks/local-helm.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
+import type {Facts} from '../../triage/types.ts';
 
 /** What every plan that runs Helm knows before it reads a manifest. */
 export type HelmContext = {
@@ -28,6 +29,7 @@ export type HelmContext = {
 	/** Age in seconds after which a lock counts as stale. */
 	readonly staleAfter: number;
 	readonly owners: readonly ExternalOwner[];
+	readonly gitops?: Facts['gitops'] | undefined;
 	readonly helm: HelmBinary | null;
 	/** The error from locating the Helm binary. Null if it was found or not searched for. */
 	readonly helmProblem: AppError | null;

@@ -136,6 +136,7 @@ const repairLabels: Readonly<Record<FixCode, string>> = {
 	'hook-jobs': 'delete hook Jobs',
 	finalizer: 'finalizer',
 	prune: 'prune',
+	drift: 'revert edits',
 };
 
 const repairFlags: readonly Flag[] = [
@@ -149,7 +150,7 @@ const repairFlags: readonly Flag[] = [
 	defineValueFlag(
 		'object ADDRESS',
 		'list',
-		'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable',
+		'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs, finalizer or drift; repeatable',
 	),
 	defineValueFlag('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
 	defineBooleanFlag('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
@@ -165,6 +166,7 @@ const flagsByFix: Readonly<Record<FixCode, readonly string[]>> = {
 	'hook-jobs': ['object'],
 	finalizer: ['object', 'finalizer'],
 	prune: ['keep'],
+	drift: ['object'],
 };
 
 const fixSpecificFlags = ['record', 'believe', 'object', 'finalizer', 'in-place', 'keep'] as const;
@@ -249,6 +251,7 @@ export const repair: Action<RepairRequest> = {
 		'`--fix hook-jobs` saves the logs of finished hook Jobs and deletes the Jobs. ' +
 			'`--fix finalizer --object ADDRESS --finalizer NAME` removes a finalizer from a terminating resource ' +
 			'if there is evidence that its controller is gone.',
+		'`--fix drift --object ADDRESS` sets the edited fields of a resource back to the manifest and returns them to Helm.',
 		'Repairs are blocked while the Helm client that locked the release may still be running. ' +
 			'Pass --client-dead REASON to confirm that it has stopped.',
 	],
@@ -267,8 +270,8 @@ export const repair: Action<RepairRequest> = {
 	execute: executeRepair,
 	describe: ({choice: {fix}}, {name}) => ({
 		label: `repair: ${repairLabels[fix]}`,
-		running: `Repairing the records of ${name}`,
-		done: `Repaired the records of ${name}`,
+		running: `${fix === 'drift' ? 'Reverting edits in' : 'Repairing the records of'} ${name}`,
+		done: `${fix === 'drift' ? 'Reverted edits in' : 'Repaired the records of'} ${name}`,
 	}),
 	describePlan({from, steps}) {
 		const isLive = steps.some(({patch}) => patch?.subject === 'object');

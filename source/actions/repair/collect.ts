@@ -8,14 +8,13 @@ import {formatResourceAddress, resolveResourceArgument} from '../../manifest/add
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import {getTargetNamespace, isMisplacedRecord} from '../../release/history/identity.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
-import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import {
 	getControllerKeywords,
 	listThirdPartyFinalizers,
@@ -35,7 +34,7 @@ export async function* listRepairs(
 	{namespace, name}: ReleaseQuery,
 	signal: AbortSignal,
 ): AsyncTask<AvailableRepairs> {
-	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+	const read = yield* collectFactsForPlan(openPlanningSession(session), {namespace, name}, signal);
 	return read.ok ? ok({release: read.value.history.release, offers: suggestRepairs(read.value.facts)}) : read;
 }
 
@@ -252,10 +251,8 @@ export async function* planRepair(
 	{namespace, name, choice, acknowledge}: RepairInput,
 	signal: AbortSignal,
 ): AsyncTask<RepairPlan> {
-	const cachedSession = createCachedSession(session);
-	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
-	);
+	const cachedSession = openPlanningSession(session);
+	const read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
 	if (!read.ok) {
 		return read;
 	}

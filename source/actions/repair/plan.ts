@@ -12,6 +12,7 @@ import {
 import type {Plan} from '../plan/types.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
 import {buildWritePlan, checkRecordSizes} from '../writes/plan.ts';
+import {driftFix} from './drift.ts';
 import {finalizer} from './finalizer.ts';
 import {hookJobsFix} from './hook-jobs.ts';
 import {keepPolicyFix} from './keep.ts';
@@ -29,6 +30,7 @@ const fixesByCode: Readonly<Record<FixCode, Fix>> = {
 	'hook-jobs': hookJobsFix,
 	finalizer,
 	prune: pruneHistoryFix,
+	drift: driftFix,
 };
 
 /** Lists the applicable repairs, most important first. */
@@ -44,10 +46,11 @@ export type RepairPlan = Plan & {readonly action: 'repair'};
  */
 export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
-	const {from, writes, blockers, notes, check} = fixesByCode[choice.fix].plan(repair);
+	const {from, writes, blockers, notes, check, objects = [], rollouts} = fixesByCode[choice.fix].plan(repair);
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
-	return buildWritePlan('repair', repair, {
+	const plan = buildWritePlan('repair', repair, {
 		from,
+		objects,
 		steps:
 			writes.length === 0
 				? []
@@ -69,4 +72,5 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 			...buildClusterIdentityNotes(repair),
 		],
 	});
+	return rollouts === undefined ? plan : {...plan, rollouts};
 };

@@ -3,7 +3,7 @@ import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {PlanStep} from '../plan/types.ts';
+import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
 import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 import type {WritePlanContext} from '../writes/plan.ts';
@@ -34,7 +34,7 @@ export type RepairTarget = {
 };
 
 /** The ordered writes, blockers and notes of one fix. */
-export type PlannedRepair = {
+export type PlannedRepair = Partial<Pick<Plan, 'objects' | 'rollouts'>> & {
 	/** The affected revision, or null unless there is exactly one. */
 	readonly from: number | null;
 	readonly writes: readonly PlanStep[];

@@ -18,6 +18,7 @@ import {suspendFlag} from '../flux/rollback.ts';
 import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
+import {recreateFlag} from './recreate.ts';
 
 /** A rollback succeeded if the revision it created is the latest and is deployed. */
 export const didRollbackSucceed = ({plan, after}: RollbackOutcome): boolean => {
@@ -91,6 +92,7 @@ export async function* executeRollback(
 		flags: getPolicyFlags(plan.policy),
 		keepPods: plan.keepPods ?? false,
 		suspend: plan.suspend ?? false,
+		recreate: plan.recreate ?? [],
 	};
 	const replan: Replan = (current, target) => planRollback(current, {...request, ...target}, signal);
 	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
@@ -105,6 +107,7 @@ export type RollbackRequest = {
 	readonly force?: boolean;
 	readonly keepPods?: boolean;
 	readonly suspend?: boolean;
+	readonly recreate?: readonly string[];
 };
 
 export const toggleForceConflicts = <Request extends {readonly force?: boolean}>(
@@ -157,6 +160,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		...definePolicyFlags('rollback'),
 		keepPodsFlag,
 		suspendFlag,
+		recreateFlag,
 	],
 	target: 'revision',
 	maxPositionals: 1,
@@ -202,6 +206,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 					flags: policy.value,
 					...(flags.isSet('keep-pods') && {keepPods: true}),
 					...(flags.isSet('suspend') && {suspend: true}),
+					...(flags.given('recreate') && {recreate: flags.list('recreate')}),
 				})
 			: policy;
 	},

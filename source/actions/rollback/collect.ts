@@ -10,12 +10,14 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {createProgressStep, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts, type ReleaseFacts} from '../../triage/pipeline.ts';
+import {type ReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
+import {mayTakeFieldsFromFlux, takesOnlyFluxFields} from '../flux/preflight.ts';
 import {addFluxSteps} from '../flux/rollback.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {
 	collectHelmContext,
@@ -45,6 +47,7 @@ import {
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
+import {toDryRunCopy} from './recreate.ts';
 import {adaptWaitStrategy} from './wait.ts';
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
@@ -79,6 +82,7 @@ export type RollbackInput = {
 	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 	readonly keepPods?: boolean;
+	readonly recreate?: readonly string[];
 	/** Suspends the release's Flux HelmRelease first. */
 	readonly suspend?: boolean;
 };
@@ -162,10 +166,14 @@ export async function* collectRollbackFacts(
 
 /** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
 const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] =>
-	objects.filter(
-		({wanted: desired, change}) =>
-			desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'),
-	);
+	objects
+		.filter(({change}) => getRollbackApplyMethod(facts) === 'ssa' || change !== 'same')
+		.map(object => {
+			const found = facts.live.get(object.address);
+			const isRecreated = object.change === 'create' && found?.known === true && found.value !== null;
+			return isRecreated ? {...object, wanted: toDryRunCopy(object.wanted)} : object;
+		})
+		.filter(({wanted}) => wanted !== null);
 
 /**
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
@@ -255,30 +263,34 @@ export async function* planRollback(
 	input: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
-	// Share cached reads so that the diagnosis and the plan see the same cluster state.
-	const cachedSession = createCachedSession(session);
+	const cachedSession = openPlanningSession(session);
 	if (cachedSession.cluster !== null) {
 		// These do not depend on the diagnosis, so they start with it. The plan takes their results from the cache.
 		void cachedSession.cluster.identity(signal);
 		void readRunningImages(cachedSession.cluster, input.namespace ?? session.location.namespace, signal);
 	}
 
-	const read = yield* forwardProgress(
-		collectReleaseFacts(
-			session,
-			{namespace: input.namespace, name: input.name, live: true, sampleLogs: false},
-			signal,
-			cachedSession,
-		),
+	const read = yield* collectFactsForPlan(
+		cachedSession,
+		{namespace: input.namespace, name: input.name, sampleLogs: false},
+		signal,
 	);
 	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;
 }
 
+const withForcedConflicts = (facts: RollbackFacts): RollbackFacts => ({
+	...facts,
+	policy: {
+		...facts.policy,
+		forceConflicts: {value: true, source: {kind: 'flag', name: '--suspend', file: null, line: null, key: null}},
+	},
+});
+
 /** Like `planRollback`, for facts that were collected through `session`. */
-export async function* planRollbackFromFacts(
+async function* planRollbackFromFacts(
 	session: CachedSession,
 	{history, serverTime, facts: triageFacts}: ReleaseFacts,
-	{name, to, acknowledge, flags, keepPods = false, suspend = false}: RollbackInput,
+	{name, to, acknowledge, flags, keepPods = false, suspend = false, recreate = []}: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	if (history.revisions.length === 0) {
@@ -302,7 +314,7 @@ export async function* planRollbackFromFacts(
 	const base = await collectBaseFacts(
 		session,
 		{history, serverTime, facts: triageFacts},
-		{to: targetRevision, recommendation, keepPods, acknowledge, flags},
+		{to: targetRevision, recommendation, keepPods, recreate, acknowledge, flags},
 		signal,
 	);
 	if (!base.ok) {
@@ -310,7 +322,12 @@ export async function* planRollbackFromFacts(
 	}
 
 	const facts = yield* collectRollbackFacts(session, base.value, signal);
-	const plan = yield* runPreflight(session, facts, assembleRollbackPlan, signal);
+	const unforced = yield* runPreflight(session, facts, assembleRollbackPlan, signal);
+	const forced =
+		unforced !== null && mayTakeFieldsFromFlux(unforced, triageFacts, suspend)
+			? yield* runPreflight(session, withForcedConflicts(facts), assembleRollbackPlan, signal)
+			: null;
+	const plan = forced !== null && takesOnlyFluxFields(forced) ? forced : unforced;
 	return finishPlanning(
 		plan && (await addFluxSteps(session, {plan, context: base.value, facts: triageFacts, suspend}, signal)),
 		signal,

@@ -8,6 +8,7 @@ import {resolveResources} from '../preflight/facts.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
 import type {RollbackFacts} from './facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
+import {listRecreationChanges} from './recreate.ts';
 
 const toResourceChanges = (object: PlannedObject): readonly ResourceChange[] => {
 	const {change, live, wanted} = object;
@@ -40,6 +41,7 @@ export const predictApplyConsequences = (
 				kept,
 			),
 			...(policy.noHooks.value ? [] : listHookChanges(resolveResources(facts, hooks), related)),
+			...listRecreationChanges(facts, objects),
 			...listWriteChanges(planRollbackPods(facts, objects).steps, related),
 		],
 		related,

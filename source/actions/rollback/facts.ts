@@ -71,6 +71,8 @@ export type RollbackFacts = HelmFacts & {
 	readonly running: MaybeKnown<RunningImages>;
 	/** Leaves pod deletions and restarts out of the plan. */
 	readonly keepPods?: boolean;
+	/** The resources to delete before Helm runs, as the user named them. */
+	readonly recreate?: readonly string[];
 	/** The addresses of pods and workloads that the user may not delete or restart. */
 	readonly deniedPodWrites?: ReadonlyArray<string | null>;
 };
@@ -137,4 +139,5 @@ export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHo
 	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);
 
 /** The facts that are known before any manifest is read. */
-export type BaseRollbackFacts = HelmContext & Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods'>;
+export type BaseRollbackFacts = HelmContext &
+	Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'recreate'>;

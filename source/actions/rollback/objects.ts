@@ -25,6 +25,7 @@ import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
 import {findStoredRevision, getBaseRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
+import {isRecreated} from './recreate.ts';
 
 /** A live resource and the write that Helm will make to it. */
 type FieldPredictionInput = {
@@ -303,10 +304,11 @@ function planTargetResource(
 		namespace: release.targetNamespace ?? cluster.namespace,
 		namespaced: object.namespace !== null,
 	});
-	if (live.value === null) {
+	if (live.value === null || isRecreated(facts, object)) {
+		const whyMissing = previous === null ? `only in revision ${to}` : 'missing from the cluster';
 		return createPlannedResource(object, {
 			change: 'create',
-			why: previous === null ? `only in revision ${to}` : 'missing from the cluster',
+			why: live.value === null ? whyMissing : 'deleted first, then created again',
 			refusal: inferRejectionFromDryRun(dryRunResults.get(object.address), method, false),
 			wanted: desired,
 		});

@@ -31,6 +31,7 @@ import {
 import {planRollbackResources} from './objects.ts';
 import {planRollbackPods} from './pods.ts';
 import {findRollbackBlockers} from './preflight.ts';
+import {planRecreationSteps} from './recreate.ts';
 import {describeWaitStrategy} from './wait.ts';
 
 /** Rollback revisions are skipped, because they copy the hook results of their target. */
@@ -332,7 +333,9 @@ export function assembleRollbackPlan(
 	];
 	const hooks = listPlannedHookLabels(facts);
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);
-	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps);
+	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps).flatMap(
+		step => (step.id === 'run' ? [...planRecreationSteps(facts, objects), step] : [step]),
+	);
 	const consequences = predictApplyConsequences(facts, changes, objects);
 	const seenFailing = findStoredRevision(history, to)?.seenFailing;
 	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects, consequences});
@@ -346,6 +349,7 @@ export function assembleRollbackPlan(
 		],
 		rollouts: pods.rollouts,
 		keepPods: facts.keepPods ?? false,
+		recreate: facts.recreate ?? [],
 		chart: {from: formatChart(facts, history.believed.last), to: formatChart(facts, to)},
 		from: history.believed.last,
 		to,

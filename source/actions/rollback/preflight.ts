@@ -1,6 +1,7 @@
 import {toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
-import type {ManifestChanges} from '../../manifest/objects.ts';
+import {getName} from '../../kubernetes/fields.ts';
+import {dataLossKinds, type ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -10,6 +11,7 @@ import {toConsequenceBlockers} from '../plan/consequences.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
+import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
 import {
 	checkActiveLock,
 	checkApiVersionDeletionBug,
@@ -37,6 +39,7 @@ import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {findStoredRevision, getOperation, isSequencedRollback, type RollbackFacts} from './facts.ts';
+import {checkRecreations, planRecreationSteps} from './recreate.ts';
 import {checkWaitStrategy} from './wait.ts';
 
 const describeFailureEffect = (facts: RollbackFacts): string =>
@@ -159,6 +162,11 @@ const describePartialRollback = (
 const getForceConflictsHint = (facts: RollbackFacts): string =>
 	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
 
+const getRecreateHint = ({refusal, change, kind, live}: PlannedObject): string =>
+	change === 'patch' && immutableErrorPattern.test(refusal?.message ?? '') && !dataLossKinds.has(kind)
+		? ` To delete it and have Helm create it again, add --recreate=${kind.toLowerCase()}/${getName(live)}.`
+		: '';
+
 /** One rejected resource fails the rollback and leaves it partially applied. */
 const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
 	objects.flatMap((object): Blocker[] =>
@@ -170,7 +178,9 @@ const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
 						message:
 							`${object.refusal.message.replace(/(?<![!.?])$/u, '.')} ` +
 							describePartialRollback(facts, objects, object) +
-							(object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''),
+							(object.refusal.code === 'conflict'
+								? getForceConflictsHint(facts)
+								: getRecreateHint(object)),
 						object: object.address,
 					},
 				],
@@ -288,8 +298,19 @@ const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 		: [];
 };
 
+const checkDeniedRecreations: RollbackCheck = (facts, _changes, objects) =>
+	planRecreationSteps(facts, objects)
+		.filter(({patch}) => facts.deniedPodWrites?.includes(patch!.object))
+		.map(({patch}) => ({
+			code: 'may-not-write',
+			message: 'You lack permission to delete this resource.',
+			object: patch!.object,
+		}));
+
 /** These apply to upgrades too. */
 export const resourceChecks: readonly RollbackCheck[] = [
+	checkRecreations,
+	checkDeniedRecreations,
 	checkConsequences,
 	checkAbsentData,
 	checkCrdPruning,

@@ -1,15 +1,20 @@
 /** Restores the Secrets and ConfigMaps that an action changed or deleted. */
 import {readEncodedData} from '../../consequences/config-data.ts';
 import {getRawManagedFields, isTerminating} from '../../kubernetes/fields.ts';
-import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {asMapping, getChildMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlannedField, PlannedObject} from '../plan/types.ts';
-import {buildResourcePatch, createWriteStep, pinResource} from '../writes/plan.ts';
-import {createUnreadReversal, toManagerReferences, type WriteReversal} from './writes.ts';
+import {
+	buildFieldChange,
+	buildResourcePatch,
+	createOwnershipStep,
+	createWriteStep,
+	pinResource,
+} from '../writes/plan.ts';
+import {createUnreadReversal, type WriteReversal} from './writes.ts';
 
 export type ConfigReversal = WriteReversal & {readonly object?: PlannedObject};
 
@@ -38,14 +43,6 @@ function listChangedFields(saved: Mapping, live: Mapping): readonly PlannedField
 			})),
 	);
 }
-
-const toContent = (fields: readonly PlannedField[]): Mapping =>
-	Object.fromEntries(
-		[...Map.groupBy(fields, ({path}) => String(path[0]))].map(([field, group]) => [
-			field,
-			Object.fromEntries(group.map(({path, wanted}) => [String(path[1]), wanted])),
-		]),
-	);
 
 function findObstacle(live: Mapping | null, isNamespaceGone: boolean): string | null {
 	if (live === null) {
@@ -82,18 +79,12 @@ export function planConfigUndo(
 
 	const name = getLiveObjectName(saved);
 	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
-	// With its field managers as they were, a later server-side apply behaves as it would have before the action.
-	const owned = getRawManagedFields(saved);
-	const disowned = [
-		...owned.flatMap(entry => toManagerReferences(entry)),
-		{manager: triageFieldManager, operation: 'Update'},
-	];
+	const hiddenChanges = fields.map(({path, wanted}) => buildFieldChange(live, path.map(String), wanted)!);
 	const patch: ObjectPatch = {
-		...buildResourcePatch(target, [], disowned),
-		operation: live === null ? 'create' : 'patch',
-		content: live === null ? toNewResource(saved) : toContent(fields),
-		owned,
+		...buildResourcePatch(target, []),
+		...(live === null ? {operation: 'create', content: toNewResource(saved)} : {hiddenChanges}),
 	};
+	const managers = getRawManagedFields(saved);
 	const keys = joinWithAnd(
 		fields.map(({path}) => String(path[1])),
 		5,
@@ -101,6 +92,7 @@ export function planConfigUndo(
 	return {
 		relation: 'as-left',
 		stop: null,
+		followUp: managers.length === 0 ? [] : [createOwnershipStep(target, managers)],
 		step: createWriteStep(patch, {
 			title: live === null ? `recreate ${address}` : `restore ${keys} in ${address}`,
 			effect:

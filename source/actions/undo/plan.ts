@@ -61,7 +61,7 @@ const checkNamespaceExists = (facts: UndoFacts, steps: readonly PlanStep[]): rea
 
 /** Writes are undone in reverse order so that a deployed revision always exists. */
 const listReversalSteps = (writes: readonly WriteReversal[]): readonly PlanStep[] =>
-	writes.flatMap(({step}) => (step === null ? [] : [step])).toReversed();
+	writes.toReversed().flatMap(({step, followUp = []}) => (step === null ? [] : [step, ...followUp]));
 
 /** Compares cluster UIDs when available, because a server address can be reused by a different cluster. */
 const checkSameCluster = ({backup: {plan}, cluster}: UndoFacts): readonly Blocker[] => {
@@ -105,7 +105,10 @@ const checkAnythingToUndo = ({backup: {plan}}: UndoFacts, writes: readonly Write
 		return [
 			{
 				code: 'nothing-to-undo',
-				message: `Helm ran this ${plan.action}, and changes applied by Helm cannot be undone. Run an upgrade or a rollback instead.`,
+				message:
+					plan.action === 'repair'
+						? 'The reverted edit cannot be restored automatically. The backup has the edited resource.'
+						: `Helm ran this ${plan.action}, and changes applied by Helm cannot be undone. Run an upgrade or a rollback instead.`,
 				object: null,
 			},
 		];

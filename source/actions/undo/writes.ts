@@ -24,11 +24,12 @@ export type WriteReversal = {
 	readonly relation: 'as-left' | 'as-before' | 'other' | 'gone';
 	/** Null if reverting is unnecessary or impossible. */
 	readonly step: PlanStep | null;
+	readonly followUp?: readonly PlanStep[];
 	/** A blocker that prevents the whole undo, if any. */
 	readonly stop: Blocker | null;
 };
 
-export const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
+const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
 	isMapping(entry) && typeof entry['manager'] === 'string' && typeof entry['operation'] === 'string'
 		? [{manager: entry['manager'], operation: entry['operation']}]
 		: [];

@@ -1,19 +1,12 @@
 import type {PolicyFlags} from '../../config/policy.ts';
 import {findTransitiveDependents} from '../../config/types.ts';
 import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import {findRelease, type ReleaseQuery} from '../../session/find-release.ts';
 import {withCachedPayload} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {
-	createProgressStep,
-	drainSteps,
-	forwardProgress,
-	type AsyncTask,
-	type ProgressStep,
-} from '../../shared/progress.ts';
+import {createProgressStep, drainSteps, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {notRequested, ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/pipeline.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import {collectHelmContext, failWithoutRecords, finishPlanning} from '../preflight/collect.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
 import {planWrites} from '../writes/collect.ts';
@@ -70,10 +63,8 @@ async function* readUninstallFacts(
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, Result<UninstallFacts>, void> {
 	const {namespace, name, keepHistory, groupMembers: groupReleases = [], acknowledge, flags} = input;
-	const cachedSession = createCachedSession(session);
-	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true, sampleLogs: false}, signal, cachedSession),
-	);
+	const cachedSession = openPlanningSession(session);
+	const read = yield* collectFactsForPlan(cachedSession, {namespace, name, sampleLogs: false}, signal);
 	if (!read.ok) {
 		return read;
 	}

@@ -1,12 +1,12 @@
 import type {UnlockStrategy} from '../../helm/command.ts';
 import type {Session} from '../../session/types.ts';
 import {defineChoiceFlag} from '../../shared/flags.ts';
-import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {type AsyncTask} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {checkCompletion, findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Action, PlanTarget} from '../action.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {RollbackRequest} from '../rollback/action.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
@@ -39,14 +39,14 @@ export async function* planUnlock(
 	{namespace, name, strategy, acknowledge}: PlanTarget & Pick<UnlockRequest, 'strategy'>,
 	signal: AbortSignal,
 ): AsyncTask<UnlockPlan> {
-	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+	const read = yield* collectFactsForPlan(openPlanningSession(session), {namespace, name}, signal);
 	if (!read.ok) {
 		return read;
 	}
 
 	const {facts, history} = read.value;
-	const {lock, owners, clientDead} = facts;
-	const unlockFacts = {lock, owners, clientDead, strategy, against: findUnlockObjection(facts, strategy)};
+	const {lock, owners, gitops, clientDead} = facts;
+	const unlockFacts = {lock, owners, gitops, clientDead, strategy, against: findUnlockObjection(facts, strategy)};
 	return planWrites(
 		session,
 		{history, acknowledge},

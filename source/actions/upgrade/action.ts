@@ -1,6 +1,7 @@
 import type {Action} from '../action.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision, type Flag, type FlagValues} from '../../shared/flags.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {recreateFlag} from '../rollback/recreate.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {executeUpgrade} from './execute.ts';
@@ -73,6 +74,7 @@ const parseUpgradeFlags = (flags: FlagValues): Result<UpgradeRequest> => {
 				dependencyUpdate: flags.isSet('dependency-update'),
 				install: flags.isSet('install'),
 				keepPods: flags.isSet('keep-pods'),
+				...(flags.given('recreate') && {recreate: flags.list('recreate')}),
 				flags: {...policy.value, ...(flags.given('skip-crds') && {skipCrds: flags.isSet('skip-crds')})},
 			})
 		: valuesFrom;
@@ -104,6 +106,7 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 		defineValueFlag('version VERSION', 'text', 'the exact chart version; required for a reference'),
 		defineBooleanFlag('install', 'install the release if it has no record; requires --chart'),
 		...definePolicyFlags('install').filter(({name}) => name === 'skip-crds'),
+		recreateFlag,
 		...groupFlags,
 	],
 	key: {

@@ -1,12 +1,13 @@
-import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
 import type {History} from '../../release/history/types.ts';
 import type {PlanTarget} from '../action.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Session} from '../../session/types.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {assembleUpgradePlan} from './plan.ts';
 import {collectBaseFacts, collectRollbackFacts, runPreflight} from '../rollback/collect.ts';
-import {collectReleaseFacts, createEmptyHistory} from '../../triage/pipeline.ts';
+import {createEmptyHistory} from '../../triage/pipeline.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -71,10 +72,8 @@ export async function* planUpgrade(
 	const {namespace: requested, name, acknowledge, ...request} = input;
 	// An install must not turn into an upgrade of a release with the same name in another namespace.
 	const namespace = requested ?? (request.install === true ? session.location.namespace : null);
-	const cachedSession = createCachedSession(session);
-	const found = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
-	);
+	const cachedSession = openPlanningSession(session);
+	const found = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
 	const read =
 		!found.ok && found.problem.code === 'not-found' && request.install === true
 			? await readNewRelease(session, input, signal)
@@ -98,6 +97,7 @@ export async function* planUpgrade(
 			recommendation: null,
 			acknowledge,
 			keepPods: request.keepPods ?? false,
+			recreate: request.recreate ?? [],
 			flags: {...request.flags, ...(request.force === true && {forceConflicts: true})},
 		},
 		signal,

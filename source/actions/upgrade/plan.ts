@@ -10,6 +10,7 @@ import {
 	getRollbackApplyMethod,
 	type RollbackFacts,
 } from '../rollback/facts.ts';
+import {planRecreationSteps} from '../rollback/recreate.ts';
 import type {UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
 import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../rollback/plan.ts';
 import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
@@ -211,6 +212,7 @@ export const assembleUpgradePlan = (
 			? []
 			: [
 					from === null ? createBackupStep('save the plan') : createHistoryBackupStep(history),
+					...planRecreationSteps(facts, objects),
 					buildRunStep(
 						facts,
 						preview,

@@ -273,7 +273,10 @@ const renderPreview = async (
 		);
 	}
 
-	discardDraft(session);
+	if (request.edit === true) {
+		discardDraft(session);
+	}
+
 	const repeated = await compareReleases(context, repeat.value.release, release);
 	return ok({
 		...first.value,

@@ -33,6 +33,7 @@ export type UpgradeRequest = {
 	/** Adds `--force-conflicts` from the plan screen. */
 	readonly force?: boolean;
 	readonly keepPods?: boolean;
+	readonly recreate?: readonly string[];
 };
 
 /** What rendering the chart showed. */

@@ -1,15 +1,13 @@
 import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
-import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
-import type {ResourceWriter} from '../../kubernetes/types.ts';
+import {listAllChanges, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
 import type {PlannedPatch, RecordContent, RecordPatch, ReleaseRecordWriter} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
 import {resolveJsonPointer} from '../../shared/json-patch.ts';
-import {asMapping, isJsonEqual, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {mergeValues} from '../../values/paths.ts';
 import {writeWithJournal} from '../execute/audit.ts';
 import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../execute/verify.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
@@ -17,7 +15,7 @@ import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
 import {isPodDeletion} from '../pods/steps.ts';
 import type {WriteOutcome} from './outcome.ts';
-import {buildFieldChange, getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
@@ -57,10 +55,10 @@ export const readWriteTargets = async (
 };
 
 const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: boolean): readonly string[] => {
-	const {object, operation, target, changes} = patch;
+	const {object, operation, target} = patch;
 	const live = parseLiveObjectMetadata(current);
-	if (operation === 'create') {
-		return live === null || !isFirst ? [] : [`${object} was created.`];
+	if (operation === 'create' || target.uid === '') {
+		return live === null ? [] : [`${object} was created.`];
 	}
 
 	if (live === null) {
@@ -75,7 +73,7 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
 		? live.resourceVersion === target.resourceVersion || !isFirst || isPodDeletion(patch)
 			? []
 			: [`${object} was modified.`]
-		: changes
+		: listAllChanges(patch)
 				.filter(
 					({pointer, from}) =>
 						isFirst && !isJsonEqual(resolveJsonPointer(current, pointer)?.value ?? null, from),
@@ -200,22 +198,6 @@ const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promi
 	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
 };
 
-/** Writes `content`. A write takes ownership of its fields, so a second one hands them back to the `owned` managers. */
-const writeContent = async (
-	objects: ResourceWriter,
-	{operation, content, disowned, owned}: ObjectPatch & {readonly content: Mapping},
-	expected: JsonValue,
-): Promise<Result<JsonValue>> => {
-	const changes = Object.entries(content).flatMap(
-		([key, value]) =>
-			buildFieldChange(expected, [key], mergeValues(asMapping(expected), {[key]: value})[key]!) ?? [],
-	);
-	const written = await (operation === 'create'
-		? objects.create(content)
-		: objects.patch(expected, {changes, disowned: [], owned: []}));
-	return written.ok && owned.length > 0 ? objects.patch(written.value, {changes: [], disowned, owned}) : written;
-};
-
 /**
  * Creates, patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
  * backup or from our previous write.
@@ -233,7 +215,7 @@ export const writeResource = async (
 	}
 
 	if (patch.content !== undefined) {
-		return writeContent(objects, {...patch, content: patch.content}, expected);
+		return objects.create(patch.content);
 	}
 
 	if (patch.operation === 'delete' && !isPodDeletion(patch)) {
@@ -256,7 +238,7 @@ export const writeResource = async (
 
 		written = await (patch.operation === 'delete'
 			? objects.remove(current.value, 'Background')
-			: objects.patch(current.value, patch));
+			: objects.patch(current.value, {...patch, changes: listAllChanges(patch)}));
 		if (written.ok || written.problem.code !== 'moved') {
 			return written;
 		}

@@ -1,17 +1,18 @@
 import {getOrAssume, listPods} from '../../consequences/lookup.ts';
 import type {RelatedLookup, ResourceChange} from '../../consequences/types.ts';
 import {getFinalizers, getName, isTerminating} from '../../kubernetes/fields.ts';
-import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
-import {type ApiObject, type Mapping} from '../../shared/json.ts';
-import {mergeValues, replaceValue} from '../../values/paths.ts';
+import {buildJsonPatch, listAllChanges, type ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {applyJsonPatch} from '../../shared/json-patch.ts';
+import {asMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
+import {replaceValue} from '../../values/paths.ts';
 import type {PlanStep} from '../plan/types.ts';
 
 /** Removing a finalizer lets a pending deletion go ahead, at once or when the other finalizers are done. */
 const removesFinalizer = ({changes}: ObjectPatch): boolean =>
 	changes.some(({pointer}) => pointer === '/metadata/finalizers');
 
-const changesPodTemplate = ({changes}: ObjectPatch): boolean =>
-	changes.some(({pointer}) => pointer.startsWith('/spec/template/'));
+const changesPodTemplate = (patch: ObjectPatch): boolean =>
+	listAllChanges(patch).some(({pointer}) => pointer.startsWith('/spec/template/'));
 
 function toResourceChange(patch: ObjectPatch, before: ApiObject): ResourceChange {
 	if (patch.operation === 'delete') {
@@ -23,7 +24,11 @@ function toResourceChange(patch: ObjectPatch, before: ApiObject): ResourceChange
 		return {before: released, after: null, orphans: getFinalizers(before).includes('orphan')};
 	}
 
-	return {before, after: mergeValues(before as Mapping, patch.content ?? {}), restarts: changesPodTemplate(patch)};
+	const patched = applyJsonPatch(
+		before as Mapping,
+		buildJsonPatch(before as Mapping, {...patch, changes: listAllChanges(patch)}),
+	);
+	return {before, after: patched.ok ? asMapping(patched.value) : before, restarts: changesPodTemplate(patch)};
 }
 
 /** Turns helm-triage's own writes into input for `predictConsequences`. Edits of metadata destroy nothing. */
@@ -36,7 +41,7 @@ export const listWriteChanges = (steps: readonly PlanStep[], lookup: RelatedLook
 		const {apiVersion, kind, namespace, name} = patch.target;
 		const isHarmless =
 			patch.operation === 'patch' &&
-			patch.content === undefined &&
+			patch.hiddenChanges === undefined &&
 			!removesFinalizer(patch) &&
 			!changesPodTemplate(patch);
 		if (isHarmless) {

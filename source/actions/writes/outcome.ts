@@ -1,7 +1,8 @@
+import {isConfig} from '../../consequences/config-data.ts';
 import {getUid} from '../../kubernetes/fields.ts';
-import {getPatchState, type ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {getPatchState, listAllChanges, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History} from '../../release/history/types.ts';
-import type {RecordPatch} from '../../release/storage/types.ts';
+import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
@@ -9,7 +10,7 @@ import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {BaseOutcome} from '../execute/helm-outcome.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import {formatRecordAddress, splitRecordChanges} from './plan.ts';
+import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from './plan.ts';
 
 /** The state of a plan that writes directly to the Kubernetes API. */
 export type WriteOutcome = BaseOutcome & {
@@ -52,14 +53,17 @@ const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean
 
 	return current === null
 		? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers')
-		: getPatchState(current, patch) === 'as-written' && isJsonSuperset(current, patch.content ?? {});
+		: getPatchState(current, {changes: listAllChanges(patch)}) === 'as-written' &&
+				isJsonSuperset(current, patch.content ?? {});
 };
 
 /** Returns the addresses of records and resources that do not show the planned change when read back. */
 export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
 	const patches = plan.steps.flatMap(({patch}) => (patch === null ? [] : [patch]));
-	// Only the last write to each resource is verified.
-	const last = new Map(patches.map(patch => [patch.object, patch])).values().toArray();
+	// Only the last write of values to each resource is verified.
+	const last = new Map(patches.filter(patch => !changesOnlyManagers(patch)).map(patch => [patch.object, patch]))
+		.values()
+		.toArray();
 	return last
 		.filter(patch =>
 			patch.subject === 'record'
@@ -95,9 +99,12 @@ const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): reado
 				];
 	});
 
+const restoresConfig = (patch: PlannedPatch): boolean =>
+	patch.subject === 'object' && patch.operation === 'patch' && isConfig(patch.target);
+
 /** Whether `undo` reverts all of these steps. */
 export const canUndo = (steps: readonly PlanStep[]): boolean =>
-	steps.every(({patch}) => patch === null || isReversible(patch));
+	steps.every(({patch}) => patch === null || isReversible(patch) || restoresConfig(patch));
 
 export const listCompletedSteps = ({plan, written}: WriteOutcome): readonly PlanStep[] =>
 	plan.steps.filter(({patch}) => patch !== null).slice(0, written.length);

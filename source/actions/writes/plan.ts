@@ -1,12 +1,13 @@
 import type {Consequence} from '../../consequences/types.ts';
-import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
-import type {
-	ManagerReference,
-	ObjectChange,
-	ObjectPatch,
-	PinnedResource,
-	PlannedChange,
-	PropagationPolicy,
+import {parseLiveObjectMetadata, triageFieldManager, type StoredObject} from '../../kubernetes/object-metadata.ts';
+import {
+	listAllChanges,
+	type ManagerReference,
+	type ObjectChange,
+	type ObjectPatch,
+	type PinnedResource,
+	type PlannedChange,
+	type PropagationPolicy,
 } from '../../kubernetes/object-patch.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
@@ -15,7 +16,7 @@ import {rewriteRecord, type RecordChanges} from '../../release/record/encode.ts'
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
-import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import {toConsequenceBlockers, toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 import type {Plan, PlanAction, PlannedObject, PlanStep} from '../plan/types.ts';
@@ -52,6 +53,9 @@ export const buildResourcePatch = (
 	disowned,
 	owned: [],
 });
+
+export const changesOnlyManagers = (patch: PlannedPatch): boolean =>
+	patch.subject === 'object' && patch.operation === 'patch' && listAllChanges(patch).length === 0;
 
 export const buildResourceDeletion = (target: PinnedResource, propagation: PropagationPolicy): ObjectPatch => ({
 	subject: 'object',
@@ -204,6 +208,24 @@ export const checkRecordSizes = (steps: readonly PlanStep[], records: readonly R
 	});
 
 type StepDescription = Pick<PlanStep, 'title' | 'effect'> & Partial<Pick<PlanStep, 'precondition' | 'reverse'>>;
+
+/** Every write takes ownership of its fields, which would make the next server-side apply conflict. */
+export const createOwnershipStep = (target: PinnedResource, owned: readonly Mapping[] = []): PlanStep => {
+	const managers = owned.map(({manager, operation}) => ({
+		manager: manager as string,
+		operation: operation as string,
+	}));
+	const patch = buildResourcePatch(target, [], [...managers, {manager: triageFieldManager, operation: 'Update'}]);
+	return createWriteStep(
+		{...patch, owned},
+		{
+			title: `hand these fields back to ${owned.length === 0 ? 'Helm' : 'their field managers'}`,
+			effect: 'removes helm-triage from managedFields, so that the next upgrade does not conflict with it',
+			precondition: 'the previous step has completed',
+			reverse: 'not needed: no value changes',
+		},
+	);
+};
 
 /** The default precondition and undo texts describe a write to a release record. */
 export const createWriteStep = (patch: PlannedPatch, {title, effect, ...description}: StepDescription): PlanStep => ({

@@ -1,5 +1,6 @@
 import type {Action, ActionRequest} from '../../actions/action.ts';
-import {executeAction, planAction} from '../../actions/registry.ts';
+import {executeAction} from '../../actions/execute/recheck.ts';
+import {planAction} from '../../actions/registry.ts';
 import {unlockStrategies} from '../../actions/unlock/action.ts';
 import {fail, type ExitCode} from '../../shared/result.ts';
 import {unwrap} from '../command-error.ts';

@@ -75,6 +75,10 @@ function listChanges(facts: Facts, option: Option, known: readonly ApiObject[]):
 	);
 }
 
+/** A value that only a ConfigMap has is nearly always a manual edit, and the backup keeps it. */
+export const isSeriousLoss = ({impact, object}: Consequence): boolean =>
+	impact === 'data-loss' && !object.startsWith('ConfigMap/');
+
 /** Asks the model that plans use for the data loss and outages that an option causes, worst first. */
 export function predictDamage(facts: Facts, option: Option): readonly Consequence[] {
 	const known = listKnownObjects(facts);

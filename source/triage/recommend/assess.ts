@@ -2,61 +2,17 @@ import {buildUpgradePolicyFlags} from '../../config/describe-policy.ts';
 import type {RuleId} from '../../explain/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../detect/foreign-resources.ts';
-import type {Facts, Option, OptionId, Risk} from '../types.ts';
-import {predictDamage} from '../options/consequences.ts';
+import type {Facts, Option, OptionId} from '../types.ts';
+import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
 import {buildTriageCommand, type OptionCommand} from '../options/options.ts';
-import {canUpgradeFromRecord, findTrial, isFailedTrial} from '../options/upgrade-options.ts';
-
-/** The result of the rollback action's preflight for one target revision. */
-export type RollbackCheck = {
-	readonly revision: number;
-	/** Why the rollback would fail or do harm, whoever runs it. */
-	readonly blockers: readonly string[];
-	/** Why the preflight is incomplete, or null if it is complete. */
-	readonly unchecked: string | null;
-	readonly lacksPermissions: boolean;
-	/** Whether the plan replaces pods or changes the wait strategy, which `helm rollback` alone would not. */
-	readonly replacesPods: boolean;
-};
+import {findTrial, isFailedTrial} from '../options/upgrade-options.ts';
+import {checkPreflight, type Objection, type Preflight} from './preflight.ts';
 
 export const runsRollback = ({request, revision}: Option): boolean =>
 	request?.action === 'rollback' && request.release === undefined && revision !== null;
 
-export const forcesConflicts = ({request}: Option): boolean =>
-	request?.arguments.includes('--force-conflicts') === true;
-
-/** What one check has against an option. */
-type Objection = {
-	readonly risk?: Risk;
-	readonly warning?: string;
-	/** Replaces the effect, which the option would not have. */
-	readonly blocker?: string;
-	readonly needs?: string;
-	readonly command?: OptionCommand;
-	/** The option stays listed, but is not recommended. */
-	readonly isUnsafe?: boolean;
-};
-
 const buildGuidedRollback = (facts: Facts, {request}: Option): OptionCommand =>
 	buildTriageCommand(facts, 'rollback', request!.arguments);
-
-function checkPreflight(facts: Facts, option: Option, check?: RollbackCheck): Objection {
-	if (check === undefined || !runsRollback(option) || option.revision !== check.revision) {
-		return {};
-	}
-
-	const command = buildGuidedRollback(facts, option);
-	const [blocker, ...others] = check.blockers;
-	if (blocker !== undefined) {
-		const more = others.length === 0 ? '' : ` The plan lists ${others.length} more.`;
-		return {command, risk: 'high', isUnsafe: true, blocker: `Blocked by preflight: ${blocker}${more}`};
-	}
-
-	return {
-		...(check.replacesPods && {command}),
-		...(check.lacksPermissions && {needs: 'an account with the RBAC permissions to roll back'}),
-	};
-}
 
 /**
  * A rollback silently takes ownership of everything in its target manifest, and an upgrade of everything that is also
@@ -102,14 +58,17 @@ function checkPolicy({policies, helm}: Facts, {id, command, needs, request}: Opt
 
 const maxListedConsequences = 2;
 
-function checkDamage(facts: Facts, option: Option): Objection {
-	const damage = predictDamage(facts, option);
+function checkDamage(facts: Facts, option: Option, preflight: Objection): Objection {
+	// The preflight has described the values that its command acknowledges.
+	const isAcknowledged = preflight.command?.request?.arguments.includes('--acknowledge=loses-values') === true;
+	const damage = predictDamage(facts, option).filter(({kind}) => !(isAcknowledged && kind === 'values'));
 	if (damage.length === 0) {
 		return {};
 	}
 
 	const losesData = damage[0]!.impact === 'data-loss';
-	const isUnsafe = losesData || damage.some(({kind}) => kind === 'address');
+	const isUnsafe =
+		damage.some(consequence => isSeriousLoss(consequence)) || damage.some(({kind}) => kind === 'address');
 	const all = [...new Set(damage.map(({message}) => message))];
 	const messages = all.slice(0, maxListedConsequences);
 	const more = all.length > messages.length ? ` The plan lists ${all.length - messages.length} more.` : '';
@@ -118,7 +77,9 @@ function checkDamage(facts: Facts, option: Option): Objection {
 		isUnsafe,
 		warning: messages.join(' ') + more,
 		// Unlike Helm, the rollback action asks before it loses data.
-		...(losesData && runsRollback(option) && {command: buildGuidedRollback(facts, option)}),
+		...(losesData &&
+			runsRollback(option) &&
+			preflight.command === undefined && {command: buildGuidedRollback(facts, option)}),
 	};
 }
 
@@ -136,24 +97,6 @@ function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: 
 	return warning === null ? {} : {risk: 'high', isUnsafe: true, warning};
 }
 
-/** A deleted resource stays deleted if the upgrade that should recreate it cannot run. */
-function checkFollowingUpgrade(facts: Facts, {unblocksUpgrade, command, needs}: Option): Objection {
-	const [blocker] = facts.upgradeBlockers ?? [];
-	if (unblocksUpgrade === undefined || facts.upgradeBlockers?.length === 0) {
-		return {};
-	}
-
-	const dryRun = `helm-triage upgrade --dry-run${canUpgradeFromRecord(facts) ? '' : ' --chart=CHART'}`;
-	return {
-		isUnsafe: true,
-		command: {
-			command: null,
-			needs: `${dryRun} to show no other blocker; ${command === null ? needs : `then run: ${command}`}`,
-		},
-		...(blocker !== undefined && {warning: `The upgrade cannot run yet: ${blocker}`}),
-	};
-}
-
 /** A render has shown that the proposed values have no effect, or that the chart rejects them. */
 const checkRenderedValues = (facts: Facts, {request}: Option): Objection => ({
 	isUnsafe: isFailedTrial(findTrial(facts, request?.arguments ?? [])),
@@ -162,7 +105,7 @@ const checkRenderedValues = (facts: Facts, {request}: Option): Objection => ({
 type AssessmentContext = {
 	readonly rule: RuleId;
 	readonly survivesRollback?: string | null;
-	readonly check?: RollbackCheck | undefined;
+	readonly check?: Preflight | undefined;
 };
 
 /** Checks a proposed option against everything that is known about the release, whichever cause it came from. */
@@ -170,33 +113,34 @@ export function assessOption(
 	facts: Facts,
 	proposed: Option,
 	{rule, survivesRollback = null, check}: AssessmentContext,
-): {readonly option: Option; readonly isSafe: boolean} {
+): {readonly option: Option; readonly isSafe: boolean; readonly mustWait: boolean} {
 	const preflight = checkPreflight(facts, proposed, check);
 	const objections = proposed.request?.release
 		? []
 		: [
 				preflight,
 				// A blocked plan has named the loss more precisely.
-				preflight.isUnsafe ? {} : checkDamage(facts, proposed),
+				preflight.isUnsafe ? {} : checkDamage(facts, proposed, preflight),
 				checkRollbackHelps(facts, proposed, survivesRollback),
-				checkFollowingUpgrade(facts, proposed),
 				checkRenderedValues(facts, proposed),
 				rule === 'stolen-object' ? {} : checkOwnership(facts, proposed),
 				checkPolicy(facts, proposed),
 			];
 	const list = <Key extends keyof Objection>(key: Key) =>
 		objections.map(objection => objection[key]).filter(value => value !== undefined);
-	const {command, needs} = list('command').at(-1) ?? proposed;
+	const {command, needs, request = proposed.request} = list('command').at(-1) ?? proposed;
 	const prerequisites = [needs, ...list('needs')].filter(Boolean);
 	const risks = new Set([proposed.risk, ...list('risk')]);
 	return {
 		option: {
 			...proposed,
+			...(request && {request}),
 			command,
 			needs: prerequisites.length === 0 ? null : prerequisites.join('; '),
 			risk: (['high', 'medium'] as const).find(risk => risks.has(risk)) ?? 'low',
 			effect: [list('blocker')[0] ?? proposed.effect, ...list('warning')].join(' '),
 		},
 		isSafe: !list('isUnsafe').includes(true),
+		mustWait: list('mustWait').includes(true),
 	};
 }

@@ -8,7 +8,6 @@ import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../owners
 import {runsRollback} from './assess.ts';
 import {buildTriageCommand} from '../options/options.ts';
 import type {Advice, Facts, Option, OptionId} from '../types.ts';
-import {usesServerSideApply} from '../causes/cause.ts';
 import {createEvidence} from '../causes/evidence.ts';
 import {failedStates} from '../detect/operations/failure.ts';
 import type {Cause} from '../causes/types.ts';
@@ -64,15 +63,15 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 		);
 	}
 
-	// With server-side apply, helm-controller owns every field that the rollback changes.
-	const flags = ['--suspend', ...(usesServerSideApply(facts) ? ['--force-conflicts'] : [])];
 	const {needs, ...command} = buildTriageCommand(facts, 'rollback', [
-		...new Set([...option.request!.arguments, ...flags]),
+		...new Set([...option.request!.arguments, '--suspend']),
 	]);
 	return {
 		...option,
 		...command,
-		needs: needs ?? option.needs,
+		// An option that cannot run yet quotes its command in `needs`.
+		...(option.command === null && {command: null}),
+		needs: needs ?? option.needs?.replace(/then run: .*/u, () => `then run: ${command.command}`) ?? null,
 		title: state === 'suspended' ? option.title : `Suspend Flux and roll back to revision ${option.revision}`,
 		effect: [option.effect, ...checkSuspensionHolds(flux, true), describeGitChange(flux, changes)].join(' '),
 	};
@@ -154,7 +153,9 @@ function listWarnings(facts: Facts, {helmRelease}: FluxFacts): readonly string[]
 		];
 	}
 
-	return state === 'suspended' ? [] : ['Do not run helm rollback or helm upgrade: Flux replaces that revision.'];
+	return state === 'suspended'
+		? []
+		: ['Do not run helm rollback or helm upgrade without suspending Flux: it replaces that revision.'];
 }
 
 function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Advice): Advice {

@@ -1,12 +1,14 @@
+import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import type {Blame} from '../facts/changes/search.ts';
 import {getMatchScore} from '../detect/live-state.ts';
 import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
 import type {Problem} from '../link/types.ts';
 import type {Advice, Facts, OptionId} from '../types.ts';
-import {assessOption, runsRollback, type RollbackCheck} from './assess.ts';
+import {assessOption, runsRollback} from './assess.ts';
 import {adviseForOwners} from './gitops.ts';
 import {adviseOnHooks} from './hooks.ts';
+import type {Preflight} from './preflight.ts';
 import {recommendFix} from './undo.ts';
 
 function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advice {
@@ -43,7 +45,10 @@ function proposeForLock(facts: Facts, root: Cause, own: Advice, lock: Cause): Ad
 	return {
 		options,
 		recommended: advice.recommended === 'rollback' ? (options[0]?.id ?? null) : advice.recommended,
-		avoid: ['Do not retry the same rollback: the pods of its target are failing.', ...advice.avoid],
+		avoid: [
+			`Do not roll back to revision ${getRollbackTarget(getLastRevision(facts.history)!) ?? '?'} again: its pods are failing.`,
+			...advice.avoid,
+		],
 	};
 }
 
@@ -81,7 +86,7 @@ const fallbackOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'upgrad
  * Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. The result is
  * expressed in terms of the tool that manages the release.
  */
-export function recommend(facts: Facts, problem: Problem, blame: Blame | null, check?: RollbackCheck): Advice {
+export function recommend(facts: Facts, problem: Problem, blame: Blame | null, check?: Preflight): Advice {
 	const {root, rule, severity, impact, symptomOf} = problem;
 	const survivesRollback = findLastingState(root, blame);
 	const cause = {...root, rule, severity, impact, changes: root.changes ?? blame?.changes ?? []};
@@ -91,14 +96,18 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
 		.map(option => assessOption(facts, option, {rule, survivesRollback, check}));
 	const preferred = assessed.find(({option}) => option.id === proposal.recommended && symptomOf === undefined);
+	const fallback = assessed.find(
+		({option, isSafe, mustWait}) =>
+			isSafe && !mustWait && fallbackOptionIds.has(option.id) && option.risk !== 'high' && !runsRollback(option),
+	);
+	// An option that says what to do first is better than one that has no command either.
+	const runnable =
+		preferred?.mustWait === true && typeof fallback?.option.command === 'string' ? fallback : preferred;
 	const chosen =
 		preferred?.isSafe === false
-			? assessed.find(
-					({option, isSafe}) =>
-						isSafe && fallbackOptionIds.has(option.id) && option.risk !== 'high' && !runsRollback(option),
-				)
-			: preferred;
-	return adviseForOwners(facts, cause, {
+			? (fallback ?? assessed.find(({isSafe, mustWait}) => isSafe && mustWait))
+			: runnable;
+	const advice = adviseForOwners(facts, cause, {
 		...proposal,
 		options: (chosen && chosen !== preferred ? [...new Set([chosen, ...assessed])] : assessed).map(
 			({option}) => option,
@@ -109,4 +118,10 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 			...proposal.avoid,
 		],
 	});
+	return {
+		...advice,
+		options: advice.options.map(option =>
+			option.request?.action === 'flux' ? assessOption(facts, option, {rule, check}).option : option,
+		),
+	};
 }

@@ -19,7 +19,7 @@ import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords} from '../link/rank.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
-import {predictDamage} from '../options/consequences.ts';
+import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
 import {buildKubectlCommand, buildRollbackOption, buildTriageCommand, warnAboutHooks} from '../options/options.ts';
 import {offerValueRestore} from '../options/upgrade-options.ts';
 
@@ -120,7 +120,7 @@ function findReversal(facts: Facts, cause: Cause, {baselines, changes, causedByR
 		(isRollback(latest.revision) && serving === undefined && !causedByRollback
 			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
 			: null);
-	const losesData = predictDamage(facts, buildRollbackOption(facts, {to: to!}))[0]?.impact === 'data-loss';
+	const losesData = predictDamage(facts, buildRollbackOption(facts, {to: to!})).some(item => isSeriousLoss(item));
 	return {latest, target, workload, doubt, losesData};
 }
 
@@ -157,7 +157,7 @@ function offerFixForward(
 
 function offerRollback(
 	facts: Facts,
-	{changes, survivesRollback, causedByRollback}: Blame,
+	{changes, survivesRollback, causedByRollback, isByElimination = false}: Blame,
 	{latest, target, workload, doubt, losesData}: Reversal,
 ): {readonly option: Option; readonly isSafe: boolean} | null {
 	const to = target.revision.revision;
@@ -170,7 +170,9 @@ function offerRollback(
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
 	const warning = obstacle ?? hookWarning;
 	const isSafe = obstacle === null && survivesRollback === null && !losesData;
-	const isPlain = warning === null && later === '' && !causedByRollback;
+	const isGuess =
+		!causedByRollback && (isByElimination || changes.every(({confidence}) => confidence === 'cannot-tell'));
+	const isPlain = warning === null && later === '' && !causedByRollback && !isGuess;
 	const effect = causedByRollback
 		? `Undoes the rollback, which does not fit the data that revision ${to} left. ` +
 			'Whatever prompted the rollback returns.'
@@ -178,7 +180,9 @@ function offerRollback(
 	const option = {
 		...buildRollbackOption(facts, {to, risk: isSafe ? (isPlain ? 'low' : 'medium') : 'high'}),
 		...(causedByRollback && {title: `Return to revision ${to}`}),
-		effect: `${effect} ${warning ?? ''}`.trim(),
+		effect: [isGuess && 'This is a guess: nothing ties the failure to a change.', effect, warning]
+			.filter(Boolean)
+			.join(' '),
 	};
 	return {
 		isSafe,

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionRequest} from '../../../source/actions/action.ts';
-import {executeAction, planAction} from '../../../source/actions/registry.ts';
+import {executeAction} from '../../../source/actions/execute/recheck.ts';
+import {planAction} from '../../../source/actions/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {getChildMapping} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';

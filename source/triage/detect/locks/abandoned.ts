@@ -145,7 +145,9 @@ function adviseOnRollback(facts: Facts, pending: Revision): LockAdvice {
 		fixes: [retry, ...offerStatusChanges(facts, pending)],
 		best: facts.lock?.verdict === 'final-write-lost' ? 'complete' : best,
 		avoid: [
-			'Do not retry the rollback before fixing the cause: each attempt adds another pending revision.',
+			best === 'rollback'
+				? 'Do not repeat the rollback if it stays pending again: each attempt adds another pending revision.'
+				: 'Do not retry the rollback before fixing the cause: each attempt adds another pending revision.',
 			'Do not run helm rollback without a revision: it picks the previous one, which you were rolling back from.',
 			'Do not delete the pending records: Helm would lose track of what was applied.',
 		],

@@ -1,6 +1,7 @@
 /** Gets an upgrade past an immutable field by deleting the resource, where that loses no data. */
-import {isDeepStrictEqual} from 'node:util';
-import {getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getLabels, getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
+import {isRolloutKind} from '../../../kubernetes/workloads.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {buildFix, formatKubectlTarget, formatNames, formatResource, toReference} from '../../causes/cause.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
@@ -12,25 +13,25 @@ import {offerUpgrade} from '../../options/upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
 
-const downtime: Deletion = {risk: 'high', effect: 'The pods are down until the upgrade recreates them.'};
-const revocation: Deletion = {risk: 'medium', effect: 'The permissions are revoked until the upgrade.'};
-const storagePause: Deletion = {risk: 'medium', effect: 'Existing volumes are kept. New ones wait for the upgrade.'};
+const downtime: Deletion = {risk: 'high', effect: 'The pods are down until new ones are ready.'};
+const revocation: Deletion = {risk: 'medium', effect: 'The permissions are briefly revoked.'};
+const storagePause: Deletion = {risk: 'medium', effect: 'Existing volumes are not affected.'};
 
 const deletions: Readonly<Record<string, Deletion>> = {
-	Deployment: downtime,
-	DaemonSet: downtime,
 	RoleBinding: revocation,
 	ClusterRoleBinding: revocation,
 	StorageClass: storagePause,
 	CSIDriver: storagePause,
 	Job: {risk: 'medium', effect: 'Its pods and logs are deleted, and the upgrade runs the Job again.'},
-	Service: {risk: 'high', effect: 'The Service is unreachable until the upgrade, and gets new addresses.'},
-	ConfigMap: {risk: 'medium', effect: 'Pods that use it cannot start until the upgrade.'},
-	PriorityClass: {risk: 'medium', effect: 'Pods that use it cannot be created until the upgrade.'},
+	Service: {risk: 'high', effect: 'The Service is briefly unreachable, and gets new addresses.'},
+	ConfigMap: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
+	Secret: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
+	PriorityClass: {risk: 'medium', effect: 'Running pods keep their priority.'},
 };
 
-function planDeletion({kind, live, desired}: ReleaseResource): Deletion | undefined {
-	if (kind !== 'StatefulSet') {
+function planDeletion(resource: ReleaseResource): Deletion | undefined {
+	const {kind, live, desired} = resource;
+	if (!isRolloutKind(resource)) {
 		return deletions[kind];
 	}
 
@@ -40,10 +41,11 @@ function planDeletion({kind, live, desired}: ReleaseResource): Deletion | undefi
 		return undefined;
 	}
 
-	if (isDeepStrictEqual(objectAt(live, 'spec.selector'), objectAt(desired, 'spec.selector'))) {
+	if (labelSelectorMatches(objectAt(desired, 'spec.selector'), getLabels(objectAt(live, 'spec.template')))) {
+		const volumes = claims.size > 0 ? ' Existing PVCs keep their size and class.' : '';
 		return {
 			risk: 'medium',
-			effect: 'The pods keep running and the new StatefulSet adopts them. Existing PVCs keep their size and class.',
+			effect: `The pods keep running and the new ${kind} adopts them.${volumes}`,
 			shouldOrphan: true,
 		};
 	}
@@ -51,7 +53,7 @@ function planDeletion({kind, live, desired}: ReleaseResource): Deletion | undefi
 	return textAt(live, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete' ? undefined : downtime;
 }
 
-/** Offers the deletion of the rejected resources, or the upgrade once they are gone. */
+/** Offers an upgrade that recreates the rejected resources, or a plain one if they are already gone. */
 export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 	const errors = (failed.description ?? '')
 		.split(/ && |\n(?=server-side apply)/u)
@@ -71,32 +73,39 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 
 	// Deleting some resources is only harmful if another one still blocks the upgrade.
 	const remaining = listReleaseResources(facts).filter(item => isRejected(item));
-	const plans = remaining.map(item => planDeletion(item));
-	const [plan] = plans;
-	if (plan === undefined || plans.includes(undefined)) {
+	const plans = remaining.flatMap(item => planDeletion(item) ?? []);
+	if (plans.length === 0 || plans.length < remaining.length) {
 		return null;
 	}
 
-	const {namespace} = remaining[0]!;
-	const targets = remaining.filter(
-		(item, index) => item.namespace === namespace && plans[index]!.effect === plan.effect,
-	);
-	const names = formatNames(targets.map(item => formatResource(item)));
-	const flags = plan.shouldOrphan ? ['--cascade=orphan'] : [];
+	const names = formatNames(remaining.map(item => formatResource(item)));
+	const effect = [...new Set(plans.map(plan => plan.effect))].join(' ');
+	const shouldOrphan = plans.every(plan => plan.shouldOrphan);
+	const targets = remaining.map(item => formatKubectlTarget(item));
+	// Under Flux, the controller must run the upgrade.
+	const option = facts.gitops?.flux
+		? buildFix(
+				`Delete ${names}${shouldOrphan ? ' but not the pods' : ''}, then reset the HelmRelease`,
+				buildKubectlCommand(
+					facts,
+					['delete', ...targets, ...(shouldOrphan ? ['--cascade=orphan'] : [])],
+					remaining[0]!.namespace,
+				),
+				`${effect} Run helm-triage flux ${facts.release.name} reset right afterward.`,
+				'A rollback recreates the earlier version.',
+			)
+		: offerUpgrade(facts, {
+				title: `Recreate ${names} and upgrade`,
+				effect,
+				flags: remaining.map(({kind, name}) => `--recreate=${kind.toLowerCase()}/${name}`),
+			});
 	return {
-		...buildFix(
-			`Delete ${names}${plan.shouldOrphan ? ' but not the pods' : ''}, then ` +
-				(targets.length < remaining.length ? 'run triage again' : 'repeat the upgrade'),
-			buildKubectlCommand(
-				facts,
-				['delete', ...targets.map(item => formatKubectlTarget(item)), ...flags],
-				namespace,
-			),
-			plan.effect,
-			'A rollback recreates the earlier version.',
-		),
-		risk: plan.risk,
-		disrupts: targets.map(item => ({...toReference(item), how: plan.shouldOrphan ? 'orphan' : 'delete'})),
-		unblocksUpgrade: remaining.map(({address}) => address),
+		...option,
+		id: 'fix',
+		risk: plans.some(({risk}) => risk === 'high') ? 'high' : 'medium',
+		disrupts: remaining.map((item, index) => ({
+			...toReference(item),
+			how: plans[index]!.shouldOrphan ? 'orphan' : 'delete',
+		})),
 	};
 }

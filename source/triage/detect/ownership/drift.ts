@@ -1,19 +1,28 @@
+import {releaseNameAnnotation} from '../../../drift/desired.ts';
+import {findFieldOwner, helmManager} from '../../../drift/managed-fields/managers.ts';
+import {readManagedFields} from '../../../drift/managed-fields/parse.ts';
 import {hasDrifted} from '../../../drift/object-state.ts';
 import type {ApplyOutcomeStatus, DriftChange, ObjectDrift} from '../../../drift/types.ts';
+import {triageFieldManager} from '../../../kubernetes/object-metadata.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
 import {offerKeepLiveChanges} from '../../options/keep-live-changes.ts';
+import {buildUpgradeOption} from '../../options/options.ts';
+import {offerEditRevert} from '../../options/revert-edits.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
-import {formatResource, reportState} from '../../causes/cause.ts';
+import {formatNames, formatResource, reportState} from '../../causes/cause.ts';
 import {createEvidence, createRecordEvidence, limitEvidence} from '../../causes/evidence.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
 import {buildUnreadyEvidence} from '../live-state.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 
 const maxListedDifferences = 6;
+
+/** `helm-triage repair` lists them all. */
+const maxRevertOptions = 3;
 
 const upgradeOutcomeLabels: Readonly<Record<ApplyOutcomeStatus, string>> = {
 	restored: 'the next upgrade reverts the change',
@@ -35,6 +44,22 @@ const isSelfDeletingJob = ({kind, document}: ObjectDrift): boolean => {
 /** Resources owned elsewhere are reported by the `stolen-object` rule instead. */
 const isForeignOwned = (facts: Facts, {address}: ObjectDrift): boolean =>
 	getForeignOwnedResources(facts).some(object => object.address === address);
+
+/** An adopted resource is in no manifest until the upgrade that it was adopted for has run. */
+const isAdopted = ({state, live}: ObjectDrift): boolean =>
+	state === 'unlisted' &&
+	findFieldOwner(readManagedFields(live), ['metadata', 'annotations', releaseNameAnnotation], helmManager)
+		?.manager === triageFieldManager;
+
+const reportAdoption = (facts: Facts, adopted: readonly ObjectDrift[]): readonly Cause[] =>
+	reportState(facts, {
+		rule: 'drift',
+		severity: 'info',
+		summary: `${formatNames(adopted.map(object => formatResource(object)))} ${adopted.length === 1 ? 'was' : 'were'} adopted: run the upgrade again`,
+		meaning: 'Helm manages an adopted resource from the first revision that lists it.',
+		evidence: adopted.map(({address}) => createEvidence('helm-triage added the ownership metadata', address)),
+		fixes: [buildUpgradeOption('Repeat the upgrade that Helm rejected.')],
+	});
 
 const isDrift = (object: ObjectDrift, facts: Facts): boolean =>
 	hasDrifted(object) && !(object.state === 'missing' && isSelfDeletingJob(object)) && !isForeignOwned(facts, object);
@@ -112,7 +137,12 @@ export const detectDrift: Detector = facts => {
 		return [];
 	}
 
-	const objects = report.objects.filter(object => isDrift(object, facts));
+	const objects = report.objects.filter(object => isDrift(object, facts) && !isAdopted(object));
+	const adopted = report.objects.filter(object => isAdopted(object));
+	if (objects.length === 0 && adopted.length > 0) {
+		return reportAdoption(facts, adopted);
+	}
+
 	if (objects.length === 0) {
 		const unsaved = report.objects.filter(({isUnsaved}) => isUnsaved);
 		return unsaved.length === 0 ? [] : reportUnknownDrift(facts, last.revision, unsaved);
@@ -141,6 +171,10 @@ export const detectDrift: Detector = facts => {
 					effect: describeUpgradeEffect(worst),
 					needs: 'a --set flag for each live change that you want to keep',
 				}),
+			...objects
+				.filter(({state}) => state === 'differs')
+				.slice(0, maxRevertOptions)
+				.map(object => offerEditRevert(facts, object)),
 		],
 		recommended: keep?.id ?? null,
 		avoid: [

@@ -155,11 +155,21 @@ const getOwnershipConfidence = (foreignOwned: readonly OwnedObject[]): Confidenc
 			: 'likely';
 };
 
-const describeForeignOwnerImpact = (confidence: Confidence, ownerLabel: string): string =>
+/** Takes the prediction from the drift report, so that both agree. */
+const describeNextUpgrade = ({drift}: Facts, foreignOwned: readonly OwnedObject[]): string =>
+	drift.known &&
+	drift.value.report.objects.some(
+		({address, changes}) =>
+			foreignOwned.some(object => object.address === address) &&
+			changes.some(({next}) => next.upgrade.outcome === 'fails'),
+	)
+		? 'The next upgrade fails on its changed fields. With --force-conflicts, it overwrites the resource.'
+		: 'Any upgrade or rollback that includes it silently takes it back and overwrites it.';
+
+const describeForeignOwnerImpact = (confidence: Confidence, ownerLabel: string, nextUpgrade: string): string =>
 	confidence === 'cannot-tell'
 		? `It is unknown whether ${ownerLabel} still uses the resource. Assume that it does until you have checked its latest revision.`
-		: 'Uninstalling this release can delete the resource. ' +
-			'Any upgrade or rollback that includes it silently takes it back and overwrites it.';
+		: `Uninstalling this release can delete the resource. ${nextUpgrade}`;
 
 export const detectStolenResources: Detector = facts => {
 	const last = getLastRevision(facts.history);
@@ -186,7 +196,7 @@ export const detectStolenResources: Detector = facts => {
 			foreignOwned.length === 1
 				? `${first.kind}/${first.name} now belongs to ${ownerLabel}, but is still in this release`
 				: `${foreignOwned.length} resources now have another owner, but are still in this release`,
-		meaning: describeForeignOwnerImpact(confidence, ownerLabel),
+		meaning: describeForeignOwnerImpact(confidence, ownerLabel, describeNextUpgrade(facts, foreignOwned)),
 		evidence: [
 			...foreignOwned.slice(0, maxListedForeignResources).flatMap(object => buildForeignOwnerEvidence(object)),
 			...(foreignOwned.length > maxListedForeignResources

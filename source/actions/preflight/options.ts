@@ -1,0 +1,96 @@
+/** Plans an option of triage with the action that its command would run. */
+import type {Session} from '../../session/types.ts';
+import {drainSteps} from '../../shared/progress.ts';
+import type {AppError} from '../../shared/result.ts';
+import type {OptionPlan, PreflightBlocker} from '../../triage/recommend/preflight.ts';
+import type {Option} from '../../triage/types.ts';
+import {parseOptionRequest} from '../arguments.ts';
+import type {DiagnosedSession} from '../plan/facts.ts';
+import {getUnacknowledgedBlockers, type Plan, type PlanBlocker, type RollbackPlan} from '../plan/types.ts';
+import {getAction} from '../registry.ts';
+import type {BlockerCode} from './blocker.ts';
+
+/** These describe what this machine cannot check, not whether the option is right. */
+const inconclusiveCodes: ReadonlySet<string> = new Set<BlockerCode>([
+	'object-unread',
+	'record-unread',
+	'discovery-failed',
+	'kind-unanswered',
+	'helm-missing',
+	'helm-unsupported',
+]);
+
+const harmPattern = /^(?:deletes-|loses-|prunes-fields|reduces-availability|takes-over|only-copy|still-needed)/u;
+
+function classifyBlocker(
+	{code, object, message}: PlanBlocker,
+	{id}: Option,
+): PreflightBlocker['kind'] | 'inconclusive' {
+	if (code.startsWith('may-not-') || message.includes('You lack permission')) {
+		return 'permission';
+	}
+
+	// A fix applies the latest revision again on purpose. An edit of a ConfigMap is shown in the plan and backed up.
+	const isRoutine =
+		(id === 'fix' && ['same-manifest', 'target-not-completed'].includes(code)) ||
+		(code === 'loses-values' && object?.startsWith('ConfigMap/') === true) ||
+		(code === 'reduces-availability' && message.includes('--recreate')) ||
+		code === 'helm3-drops-apply-method';
+	if (isRoutine) {
+		return 'routine';
+	}
+
+	return inconclusiveCodes.has(code) ? 'inconclusive' : harmPattern.test(code) ? 'harm' : 'failure';
+}
+
+function describePlan(
+	session: DiagnosedSession,
+	option: Option,
+	plan: Plan & Partial<Pick<RollbackPlan, 'skippedDryRuns'>>,
+): OptionPlan {
+	const {backend, diagnosed} = session;
+	const blockers = getUnacknowledgedBlockers(plan).map(blocker => ({
+		...blocker,
+		kind: classifyBlocker(blocker, option),
+		canAcknowledge: blocker.acknowledge !== null,
+	}));
+	const gap =
+		blockers.find(({kind}) => kind === 'inconclusive')?.message ??
+		(backend === 'cluster' ? plan.skippedDryRuns?.[0] : null);
+	return {
+		blockers: blockers.flatMap(({kind, ...blocker}) => (kind === 'inconclusive' ? [] : [{...blocker, kind}])),
+		unchecked: backend === 'folder' ? 'dry runs need a cluster' : (gap ?? null),
+		goesBeyondHelm:
+			plan.action === 'rollback' &&
+			(plan.steps.some(({id}) => id === 'write') ||
+				plan.policy?.wait.value !== diagnosed.facts.policies.rollback.wait.value),
+	};
+}
+
+/** A command that is rejected, as when the chart does not render, is blocked. Any other error leaves it unchecked. */
+function describeError({backend}: Session, {code, message}: AppError): OptionPlan {
+	const isRejected = backend === 'cluster' && ['usage', 'plan-stopped', 'not-found'].includes(code);
+	return {
+		blockers: isRejected ? [{code: 'refused', object: null, message, kind: 'failure', canAcknowledge: false}] : [],
+		unchecked: isRejected || backend === 'demo' ? null : message,
+		goesBeyondHelm: false,
+	};
+}
+
+/** Returns null for an option that reads a file. */
+export async function planOption(
+	session: DiagnosedSession,
+	option: Option,
+	signal: AbortSignal,
+): Promise<OptionPlan | null> {
+	const request = parseOptionRequest(option.request!);
+	if (request === null) {
+		return null;
+	}
+
+	const {namespace, name} = session.diagnosed.history.release;
+	// Triage says itself how to pause a GitOps owner.
+	const target = {namespace, name, acknowledge: ['owned-elsewhere']};
+	const plan = await drainSteps(getAction(request.kind).plan(session, {...request, ...target}, signal));
+	return plan.ok ? describePlan(session, option, plan.value) : describeError(session, plan.problem);
+}

@@ -1,0 +1,188 @@
+/** Reverts the edits of single resources, without a new revision and without touching the rest of the release. */
+import {isConfig} from '../../consequences/config-data.ts';
+import {encodeStringData} from '../../drift/predict/documents.ts';
+import {toLivePath} from '../../drift/predict/next-operation.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
+import type {ObjectChange} from '../../kubernetes/object-patch.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {isRolloutKind} from '../../kubernetes/workloads.ts';
+import {formatFieldPath, lookupField, resolveFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {toJsonPointer} from '../../shared/json-patch.ts';
+import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
+import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import {describeRewrites, offerEditRevert} from '../../triage/options/revert-edits.ts';
+import type {Facts} from '../../triage/types.ts';
+import {replaceValue} from '../../values/paths.ts';
+import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
+import {describeRollout} from '../pods/steps.ts';
+import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../writes/plan.ts';
+import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
+
+/** After a failed upgrade, a difference from the latest manifest is not an edit. */
+function listEditedResources(facts: Facts): readonly ObjectDrift[] {
+	const {drift, history} = facts;
+	const foreign = new Set(getForeignOwnedResources(facts).map(({address}) => address));
+	return drift.known && history.believed.last === history.believed.deployed
+		? drift.value.report.objects.filter(({state, address}) => state === 'differs' && !foreign.has(address))
+		: [];
+}
+
+function listFields({changes, document, live}: ObjectDrift): readonly PlannedField[] {
+	const stored = encodeStringData(document!.value);
+	return changes.map(change => {
+		const path = toLivePath(change.path, document!.value);
+		return {
+			path,
+			live: lookupField(live, path)?.value ?? null,
+			wanted: lookupField(stored, path)?.value ?? null,
+			outcome: 'restored',
+			reason: 'set back to the manifest',
+			owner: change.blame,
+			taken: false,
+		};
+	});
+}
+
+/** Sets a field, restoring from the manifest the nearest parent that the edit removed. */
+function revertField(current: JsonValue, stored: JsonValue, path: FieldPath): JsonValue {
+	const wanted = lookupField(stored, path)?.value;
+	const location = resolveFieldPath(current, path);
+	if (location !== null) {
+		return replaceValue(current, location, wanted);
+	}
+
+	const parentPath = path.slice(0, -1);
+	const parent = resolveFieldPath(current, parentPath);
+	const siblings = lookupField(current, parentPath)?.value ?? null;
+	if (parent === null || wanted === undefined) {
+		return wanted === undefined ? current : revertField(current, stored, parentPath);
+	}
+
+	const key = path.at(-1);
+	return typeof key === 'string' && !isList(siblings)
+		? replaceValue(current, [...parent, key], wanted)
+		: replaceValue(current, parent, [...asList(siblings), wanted]);
+}
+
+/** Descends while both sides have the same shape, so that a change shows no more than the edit. */
+function listChanges(
+	from: JsonValue,
+	to: JsonValue,
+	path: ReadonlyArray<string | number> = [],
+): readonly ObjectChange[] {
+	if (from === to) {
+		return [];
+	}
+
+	if (isList(from) && isList(to) && from.length === to.length) {
+		return from.flatMap((item, index) => listChanges(item, to[index]!, [...path, index]));
+	}
+
+	return isMapping(from) && isMapping(to)
+		? Object.keys({...from, ...to}).flatMap(key => listChanges(from[key] ?? null, to[key] ?? null, [...path, key]))
+		: isJsonEqual(from, to)
+			? []
+			: [{path: formatFieldPath(path), pointer: toJsonPointer(path), from, to}];
+}
+
+function planRevert(resource: ObjectDrift): {readonly steps: readonly PlanStep[]; readonly object: PlannedObject} {
+	const {address, apiVersion, kind, live, document} = resource;
+	const fields = listFields(resource);
+	const stored = encodeStringData(document!.value);
+	let reverted = live;
+	// From the end, so that removing a list item leaves the other positions valid.
+	for (const {path} of fields.toReversed()) {
+		reverted = revertField(reverted, stored, path);
+	}
+
+	const target = pinResource(resource, live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
+	const patch = buildResourcePatch(target, listChanges(live, reverted));
+	const precondition = 'the resource has the same UID and the same values in these fields';
+	const steps = [
+		createWriteStep(
+			{...patch, changes: [], hiddenChanges: patch.changes},
+			{
+				title: `revert ${joinWithAnd(
+					fields.map(({path}) => formatFieldPath(path)),
+					3,
+				)} of ${address}`,
+				effect: 'sets these fields to their values in the manifest; other fields do not change',
+				precondition,
+				reverse: isConfig(resource)
+					? 'helm-triage undo restores the edit'
+					: 'repeat the edit; the backup has the edited resource',
+			},
+		),
+		createOwnershipStep(target),
+	];
+	const object = {
+		address,
+		apiVersion,
+		kind,
+		fields,
+		live,
+		wanted: reverted,
+		uid: target.uid,
+		refusal: null,
+		owner: null,
+	};
+	return {steps, object: {...object, change: 'patch', why: 'edited outside Helm'}};
+}
+
+const matches = ({address, kind, name}: ObjectDrift, argument: string): boolean =>
+	[address, `${kind}/${name}`].some(spelling => spelling.toLowerCase() === argument.toLowerCase());
+
+export const driftFix: Fix = {
+	offers: facts =>
+		listEditedResources(facts).map(resource => {
+			const {title, risk, effect, request} = offerEditRevert(facts, resource);
+			const evidence = resource.changes.map(({path}) => `${formatFieldPath(path)} differs from the manifest`);
+			return createRepairSuggestion(facts, {
+				fix: 'drift',
+				title,
+				risk,
+				effect,
+				evidence,
+				needs: null,
+				more: request!.arguments.slice(1),
+			});
+		}),
+	plan({facts, choice: {objects: names}}) {
+		const edited = listEditedResources(facts);
+		const selected = edited.filter(resource => names.some(name => matches(resource, name)));
+		const unknown = names.find(name => !edited.some(resource => matches(resource, name)));
+		const choices =
+			edited.length === 0
+				? 'No resource of a deployed latest revision is edited.'
+				: `Edited: ${edited.map(({address}) => address).join(', ')}.`;
+		if (unknown !== undefined || names.length === 0) {
+			return createBlockedRepair(
+				unknown === undefined
+					? createBlocker('name-one', `Specify the resources to revert with --object. ${choices}`)
+					: createBlocker('nothing-to-repair', `It has no edit to revert. ${choices}`, unknown),
+			);
+		}
+
+		const reverts = selected.map(resource => planRevert(resource));
+		const objects = reverts.map(({object}) => object);
+		const rollouts = objects
+			.filter(object => isRolloutKind(object) && object.fields.some(({path}) => path[0] === 'spec'))
+			.map(({wanted}) => describeRollout(asMapping(wanted)));
+		return {
+			from: null,
+			writes: reverts.flatMap(({steps}) => steps),
+			objects,
+			...(rollouts.length > 0 && {rollouts}),
+			blockers: [],
+			notes: [
+				describeRewrites(selected.flatMap(({changes}) => changes.map(({blame}) => blame?.manager))),
+				...(selected.some(resource => isConfig(resource))
+					? ['Pods are not restarted. Restart those that read these values only at startup.']
+					: []),
+			],
+			check: 'check that the fields match the manifest',
+		};
+	},
+};

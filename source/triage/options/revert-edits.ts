@@ -1,0 +1,29 @@
+import {isConfig} from '../../consequences/config-data.ts';
+import type {ObjectDrift} from '../../drift/types.ts';
+import {formatResource} from '../causes/cause.ts';
+import type {Facts, Option} from '../types.ts';
+import {buildRepairOption} from './options.ts';
+
+/** Other managers, such as an autoscaler or an operator, usually write their value again. */
+const isManualManager = (manager: string | null | undefined): boolean =>
+	/^(?:kubectl|k9s|oc$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager ?? '');
+
+/** Says whether a revert or a takeover will last. */
+export function describeRewrites(managers: ReadonlyArray<string | null | undefined>): string {
+	const controllers = [
+		...new Set(managers.filter(manager => manager && !isManualManager(manager) && manager !== 'helm')),
+	];
+	return controllers.length === 0
+		? 'First ask why it was changed.'
+		: `${controllers.join(' and ')} is not a known command-line tool. If it is a controller, it will write its value again.`;
+}
+
+export const offerEditRevert = (facts: Facts, resource: ObjectDrift): Option =>
+	buildRepairOption(facts, {
+		fix: 'drift',
+		// Discarding the edited values is the purpose, and the plan shows them.
+		more: [`--object=${resource.address}`, ...(isConfig(resource) ? ['--acknowledge=loses-values'] : [])],
+		title: `Revert the edit of ${formatResource(resource)}`,
+		effect: `Sets the edited fields back to the manifest and returns them to Helm. ${describeRewrites(resource.changes.map(({blame}) => blame?.manager))}`,
+		undo: 'Repeat the edit. The backup has the edited resource.',
+	});

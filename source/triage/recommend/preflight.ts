@@ -1,0 +1,102 @@
+/** Turns the plan of an option into what the user must pass, accept or do before it runs. */
+import {joinWithAnd} from '../../shared/format.ts';
+import {buildTriageCommand, type OptionCommand} from '../options/options.ts';
+import type {Facts, Option, OptionRequest, Risk} from '../types.ts';
+
+export type PreflightBlocker = {
+	readonly code: string;
+	readonly object: string | null;
+	readonly message: string;
+	/**
+	 * `permission`: another account can run it. `routine`: acknowledging it is part of the fix. `harm`: it would destroy
+	 * something. `failure`: it cannot succeed as things are.
+	 */
+	readonly kind: 'permission' | 'routine' | 'harm' | 'failure';
+	readonly canAcknowledge: boolean;
+};
+
+export type OptionPlan = {
+	readonly blockers: readonly PreflightBlocker[];
+	/** Why the preflight is incomplete, or null if it is complete. */
+	readonly unchecked: string | null;
+	/** Whether the plan does more than the plain Helm command would, such as replacing pods. */
+	readonly goesBeyondHelm: boolean;
+};
+
+/** The options that have been planned, by `getRequestKey`. */
+export type Preflight = ReadonlyMap<string, OptionPlan>;
+
+/** Leaves out the flags that are added to an option after it has been assessed. */
+export const getRequestKey = ({action, arguments: given}: OptionRequest): string =>
+	[action, ...given.filter(flag => !/^--(?:acknowledge=|suspend$)/u.test(flag))].join(' ');
+
+/** What one check has against an option. */
+export type Objection = {
+	readonly risk?: Risk;
+	readonly warning?: string;
+	/** Replaces the effect, which the option would not have. */
+	readonly blocker?: string;
+	readonly needs?: string;
+	readonly command?: OptionCommand;
+	/** The option stays listed, but is not recommended. */
+	readonly isUnsafe?: boolean;
+	/** The option says what to do first, so it is recommended only if no other one can run. */
+	readonly mustWait?: boolean;
+};
+
+const formatBlockers = ([first, ...others]: readonly PreflightBlocker[]): string =>
+	`${first!.code}${first!.object === null ? '' : ` (${first!.object})`}: ${first!.message}` +
+	(others.length === 0 ? '' : ` The plan lists ${others.length} more.`);
+
+const toFlags = (blockers: readonly PreflightBlocker[]): readonly string[] => [
+	...new Set(blockers.map(({code}) => `--acknowledge=${code}`)),
+];
+
+/** An option that cannot run yet has no command, so that nobody pastes it. */
+function postpone({command, needs, request}: OptionCommand, first: string): OptionCommand {
+	return {
+		command: null,
+		needs: `${first}; ${command === null ? needs : `then run: ${command}`}`,
+		...(request && {request}),
+	};
+}
+
+export function checkPreflight(facts: Facts, {request}: Option, preflight?: Preflight): Objection {
+	const plan = request && preflight?.get(getRequestKey(request));
+	if (request === undefined || plan === undefined) {
+		return {};
+	}
+
+	const {permission = [], routine = [], harm = [], failure = []} = Object.groupBy(plan.blockers, ({kind}) => kind);
+	const command = buildTriageCommand(facts, request.action, [
+		...new Set([...request.arguments, ...toFlags(routine)]),
+	]);
+	const serious = [...harm, ...failure];
+	if (harm.length > 0 || (failure.length > 0 && request.action === 'rollback')) {
+		const canAccept = serious.every(({canAcknowledge}) => canAcknowledge);
+		return {
+			command,
+			risk: 'high',
+			isUnsafe: true,
+			blocker: `Blocked by preflight: ${formatBlockers(serious)}`,
+			...(canAccept && {needs: `${toFlags(serious).join(' ')}, if you accept that`}),
+		};
+	}
+
+	if (failure.length > 0) {
+		const accept = failure.every(({canAcknowledge}) => canAcknowledge) ? `, or ${toFlags(failure).join(' ')}` : '';
+		const first = `a fix for its blocker${accept}. ${formatBlockers(failure).replace(/\.$/u, '')}`;
+		return {command: postpone(command, first), mustWait: true};
+	}
+
+	if (permission.length > 0) {
+		const objects = [...new Set(permission.map(({object}) => object ?? 'the release records'))];
+		return {command: postpone(command, `an account with the RBAC permissions for ${joinWithAnd(objects, 3)}`)};
+	}
+
+	return {
+		...((plan.goesBeyondHelm || routine.length > 0) && {command}),
+		// The option's own effect describes an outage.
+		...(routine.length > 0 && routine[0]!.code !== 'reduces-availability' && {warning: routine[0]!.message}),
+	};
+}
