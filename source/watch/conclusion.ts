@@ -62,13 +62,37 @@ function describeLostDiagnosis({failure, added, facts}: ReleaseFollower, current
 		: [];
 }
 
+const listCaptured = (follower: ReleaseFollower, current: Triage | null): readonly Section[] => [
+	...describeLostDiagnosis(follower, current),
+	...follower.hookLogs.describe(),
+	...describeUnreadyPods(follower.unreadyPods),
+];
+
+/** Reads nothing, because a cancelled pipeline step is killed within seconds. */
+export function concludeInterruptedWatch(follower: ReleaseFollower): Conclusion {
+	const {release, added} = follower;
+	const name = `${release.namespace}/${release.name}`;
+	const seen =
+		added[0] === undefined
+			? `No new revision of ${name} was seen`
+			: `${name} was last seen at ${formatRevisionState(added[0])}`;
+	return {
+		hasFailed: true,
+		state: `Interrupted. ${seen}. For its current state, run: helm-triage triage ${name}`,
+		captured: listCaptured(follower, null),
+		isEvidenceGone: true,
+		current: null,
+		readError: null,
+	};
+}
+
 export async function concludeWatch(
 	session: Session,
 	follower: ReleaseFollower,
 	hasCommandFailed: boolean,
 	signal: AbortSignal,
 ): Promise<Conclusion> {
-	const {release, added, hasSeenOperation, unreadyPods, hookLogs} = follower;
+	const {release, added, hasSeenOperation, hookLogs} = follower;
 	const diagnosed = await drainSteps(diagnoseRelease(session, {...release, live: true}, signal));
 	// Triage would look for the release in other namespaces, but this one was just uninstalled.
 	const isUninstalled = hasSeenOperation && diagnosed.ok && diagnosed.value.history.revisions.length === 0;
@@ -83,7 +107,7 @@ export async function concludeWatch(
 	return {
 		hasFailed,
 		state: describeState(follower, read, `${release.namespace}/${release.name}`),
-		captured: hasFailed ? [...lost, ...hookLogs.describe(), ...describeUnreadyPods(unreadyPods)] : [],
+		captured: hasFailed ? listCaptured(follower, current) : [],
 		isEvidenceGone: lost.length > 0 || current === null || isUndone(added) || hookLogs.describe().length > 0,
 		current,
 		readError: read.ok ? null : read.problem,

@@ -3,7 +3,7 @@ import type {Scenario} from '../../source/offline/scenario.ts';
 import type {Session} from '../../source/session/types.ts';
 import {forwardProgress} from '../../source/shared/progress.ts';
 import {ok, type AppError} from '../../source/shared/result.ts';
-import {concludeWatch} from '../../source/watch/conclusion.ts';
+import {concludeInterruptedWatch, concludeWatch} from '../../source/watch/conclusion.ts';
 import {ReleaseFollower} from '../../source/watch/follow.ts';
 import {HookLogs} from '../../source/watch/hook-logs.ts';
 import {buildTestHistory} from '../actions/plan/release.ts';
@@ -90,6 +90,14 @@ it('keeps the state, log and snapshot of a pod that Helm removes before it count
 		],
 	});
 	expect(JSON.stringify(await follower.snapshot)).toContain('Loading the model');
+});
+
+it('concludes from what it has seen if it is interrupted', async () => {
+	const {advance, follower} = await startFollowing();
+	await advance();
+	const {state, captured} = concludeInterruptedWatch(follower);
+	expect(state).toContain('was last seen at revision 2: deployed');
+	expect(JSON.stringify(captured)).toMatch(/Diagnosis of revision 2.*Last log of .*invalid batch size 10k/v);
 });
 
 it('does not blame a deploy for a failure that was there before it', async () => {

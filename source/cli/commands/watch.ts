@@ -16,7 +16,12 @@ import {safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {isRollingOut} from '../../watch/attempt.ts';
 import {toCiLogLines} from '../../watch/ci-log.ts';
-import {concludeWatch, formatConclusionMarkdown, type Conclusion} from '../../watch/conclusion.ts';
+import {
+	concludeInterruptedWatch,
+	concludeWatch,
+	formatConclusionMarkdown,
+	type Conclusion,
+} from '../../watch/conclusion.ts';
 import {ReleaseFollower} from '../../watch/follow.ts';
 import {adoptHelmFlags} from '../../watch/helm-flags.ts';
 import {formatSection} from '../../watch/hook-logs.ts';
@@ -31,8 +36,7 @@ const startLimitMs = 3000;
 const finishLimitMs = 20_000;
 const flushMs = 100;
 
-/** GitHub Actions kills a cancelled step after ten seconds. These count from the signal. */
-const cancelledCommandLimitMs = 1500;
+/** How long a snapshot may take after a signal. GitHub Actions kills a cancelled step after ten seconds. */
 const cancelledReadLimitMs = 5000;
 
 const defaultStartWaitSeconds = 30;
@@ -42,9 +46,6 @@ const waitLimitMs = 300_000;
 
 /** `--atomic` marks a revision failed shortly before it starts the rollback. */
 const settleMs = 3000;
-
-/** `ending` completes the title of the summary. */
-type CommandOutcome = {readonly ending: string; readonly hasFailed: boolean};
 
 type Watch = {readonly session: Session; readonly follower: ReleaseFollower};
 
@@ -121,14 +122,14 @@ async function appendSummary(context: CommandContext, title: string, conclusion:
 	}
 }
 
+/** `ending` completes the title of the summary. */
 async function finish(
 	context: CommandContext,
 	watch: Watch,
-	{ending, hasFailed: hasCommandFailed}: CommandOutcome,
+	{ending, ...conclusion}: Conclusion & {readonly ending: string},
 	signal: AbortSignal,
-): Promise<Conclusion> {
+): Promise<void> {
 	const {session, follower} = watch;
-	const conclusion = await concludeWatch(session, follower, hasCommandFailed, signal);
 	const {hasFailed, state, current, captured} = conclusion;
 	await appendSummary(
 		context,
@@ -149,8 +150,6 @@ async function finish(
 	if (hasFailed) {
 		await saveSnapshot(context, watch, conclusion, signal);
 	}
-
-	return conclusion;
 }
 
 /** Resolves when the task does, or when the signal aborts. */
@@ -167,12 +166,10 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	const startLimit = AbortSignal.timeout(startLimitMs);
 	const ready = Promise.withResolvers<undefined>();
 	let exit = null as (CommandExit & {readonly watchUntil: number}) | null;
-	let cancelledAt = null as number | null;
 	// After a signal, Helm may roll back for minutes, so the evidence does not wait for it.
-	const isOver = (): boolean =>
-		cancelledAt === null
-			? exit !== null && Date.now() >= exit.watchUntil
-			: exit !== null || Date.now() >= cancelledAt + cancelledCommandLimitMs;
+	const following = new AbortController();
+	setMaxListeners(0, following.signal);
+	let isInterrupted = false;
 	const observe = async (): Promise<void> => {
 		const opened = await openWatch(context, release);
 		if (!opened.ok) {
@@ -180,18 +177,16 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 			return;
 		}
 
-		const {follower} = opened.value;
+		const {session, follower} = opened.value;
 		await follower.readBaseline(false, startLimit);
 		ready.resolve(undefined);
-		await follower.follow(isOver, stop.signal);
+		await follower.follow(() => exit !== null && Date.now() >= exit.watchUntil, following.signal);
 		if ((exit?.startError ?? null) === null) {
-			const ending = exit === null ? 'was interrupted' : `exited with code ${exit.code}`;
-			await finish(
-				context,
-				opened.value,
-				{ending: `: the command ${ending}`, hasFailed: exit?.code !== 0},
-				stop.signal,
-			);
+			const ending = `: the command ${exit === null ? 'was interrupted' : `exited with code ${exit.code}`}`;
+			const conclusion = isInterrupted
+				? concludeInterruptedWatch(follower)
+				: await concludeWatch(session, follower, exit?.code !== 0, stop.signal);
+			await finish(context, opened.value, {...conclusion, ending}, stop.signal);
 		}
 	};
 
@@ -213,7 +208,8 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 		});
 	await waitUntilAborted(Promise.race([ready.promise, observing]), startLimit);
 	const restoreSignals = trapSignals(() => {
-		cancelledAt ??= Date.now();
+		isInterrupted = true;
+		following.abort();
 		setTimeout(
 			() => {
 				stop.abort();
@@ -233,6 +229,7 @@ async function watchUserCommand(context: CommandContext, release: ReleaseArgumen
 	}
 
 	// Aborted reads still let the observer print what it has captured.
+	following.abort();
 	stop.abort();
 	await waitUntilAborted(observing, AbortSignal.timeout(startLimitMs));
 	if (isObserving) {
@@ -273,12 +270,12 @@ async function watchOtherClient(context: CommandContext, release: ReleaseArgumen
 		const limit = readError !== null || isFinishing ? waitLimitMs : hasSeenOperation ? settleMs : seconds * 1000;
 		return clock.now() - activeAt >= limit;
 	}, signal);
-	const {hasFailed, readError} = await finish(
-		context,
-		opened,
-		{ending: '', hasFailed: false},
-		AbortSignal.timeout(signal.aborted ? cancelledReadLimitMs : finishLimitMs),
-	);
+	const limit = AbortSignal.timeout(signal.aborted ? cancelledReadLimitMs : finishLimitMs);
+	const conclusion = signal.aborted
+		? concludeInterruptedWatch(follower)
+		: await concludeWatch(session, follower, false, limit);
+	await finish(context, opened, {...conclusion, ending: ''}, limit);
+	const {hasFailed, readError} = conclusion;
 	return signal.aborted ? 130 : hasFailed ? 3 : readError === null ? 0 : getErrorExitCode(readError);
 }
 

@@ -178,5 +178,3 @@ export async function readLogs(
 	];
 	return {logs, readErrors: [...new Map(readErrors.map(failure => [failure.what, failure])).values()]};
 }
-
-export {logLimits} from './reader.ts';

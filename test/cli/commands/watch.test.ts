@@ -43,7 +43,9 @@ describe('watch with a command', () => {
 		const script = `process.on("SIGINT", Date); setInterval(() => fs.existsSync(process.argv[1]) && process.exit(17), 50); process.kill(process.ppid, "SIGINT")`;
 		const watch = ['watch', 'payments/fraud', '--demo', `--summary=${file}`];
 		expect(await runBundle(bundle.cli, [...watch, ...node(script), file])).toMatchObject({code: 17});
-		expect(await readFile(file, 'utf8')).toMatch(/the command was interrupted.*OOMKilled/sv);
+		expect(await readFile(file, 'utf8')).toMatch(
+			/the command was interrupted.*No new revision of payments\/fraud/sv,
+		);
 	});
 
 	it.each([
