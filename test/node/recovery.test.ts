@@ -38,6 +38,6 @@ it.concurrent.each(majors)('rejects a wrong fix and confirms the right one with 
 		expect(wrong.next).toContain('rollback web 1');
 		const right = await act('rollback', 'web');
 		expect(right).toMatchObject({verdict: 'recovered', status: 'resolved'});
-		expect(right.observations[0]).toMatch(/running for .* lasted 2\ds/v);
+		expect(right.observations[0]).toMatch(/running for (?:[3-5]\ds|\d+m[\d s]*)\.$/v);
 	})(),
 );

@@ -15,7 +15,7 @@ export const doubtLabels = {
 	young: 'up for less than a minute when checked',
 } as const;
 
-export type Doubt = keyof typeof doubtLabels;
+type Doubt = keyof typeof doubtLabels;
 
 /** Twice the time that a liveness probe with default settings takes to restart a container. */
 const minUptimeMs = 60_000;

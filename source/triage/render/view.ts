@@ -27,10 +27,6 @@ export function describeChecks(triage: Triage): string | null {
 	return summary === null ? null : [summary, ...triage.checked].join(', ');
 }
 
-/** Whether every resource was seen to be ready, with its pods, events and logs. Only then is a release called healthy. */
-export const isSeenReady = ({live, hasUnreadWorkloads}: Triage): boolean =>
-	live !== null && live.ready === live.objects && !hasUnreadWorkloads;
-
 /** Returns null if a finding deserves the headline. */
 export function getHealthVerdict(triage: Triage): string | null {
 	if (triage.findings.some(({isNote}) => !isNote)) {
