@@ -61,9 +61,11 @@ function revertField(current: JsonValue, stored: JsonValue, path: FieldPath): Js
 	}
 
 	const key = path.at(-1);
+	// Order matters in some lists: an environment variable can refer only to earlier ones.
+	const index = Number(resolveFieldPath(stored, path)?.at(-1));
 	return typeof key === 'string' && !isList(siblings)
 		? replaceValue(current, [...parent, key], wanted)
-		: replaceValue(current, parent, [...asList(siblings), wanted]);
+		: replaceValue(current, parent, asList(siblings).toSpliced(index, 0, wanted));
 }
 
 /** Descends while both sides have the same shape, so that a change shows no more than the edit. */
@@ -92,8 +94,9 @@ function planRevert(resource: ObjectDrift): {readonly steps: readonly PlanStep[]
 	const fields = listFields(resource);
 	const stored = encodeStringData(document!.value);
 	let reverted = live;
-	// From the end, so that removing a list item leaves the other positions valid.
-	for (const {path} of fields.toReversed()) {
+	// Removals go last and from the end, so that the other positions in a list stay valid.
+	const removals = fields.filter(({wanted}) => wanted === null);
+	for (const {path} of [...fields.filter(({wanted}) => wanted !== null), ...removals.toReversed()]) {
 		reverted = revertField(reverted, stored, path);
 	}
 

@@ -1,3 +1,4 @@
+import {getUid} from '../../kubernetes/fields.ts';
 import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {listAllChanges, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
@@ -15,7 +16,7 @@ import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
 import {isPodDeletion} from '../pods/steps.ts';
 import type {WriteOutcome} from './outcome.ts';
-import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
@@ -230,7 +231,11 @@ export const writeResource = async (
 			return current;
 		}
 
-		if (current.value === null || !isJsonEqual(stripVolatileFields(current.value), stripVolatileFields(expected))) {
+		// A controller may react to our previous write, which does not matter to a change of field managers.
+		const isExpected = changesOnlyManagers(patch)
+			? getUid(current.value) === getUid(expected)
+			: isJsonEqual(stripVolatileFields(current.value), stripVolatileFields(expected));
+		if (current.value === null || !isExpected) {
 			return failStalePlan([
 				`${patch.object} ${current.value === null ? 'was deleted' : 'was modified by another client'}.`,
 			]);

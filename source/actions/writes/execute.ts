@@ -45,7 +45,7 @@ const addPartialWriteDetails = ({code, message, hint}: AppError, outcome: WriteO
 				message: [message, ...describeInterruptedWrites(outcome)].join('\n'),
 				hint:
 					outcome.backupId === null || !canUndo(listCompletedSteps(outcome))
-						? hint
+						? 'The completed steps stay in effect. Run triage, then plan the action again if it is still needed.'
 						: `Run \`helm-triage undo ${outcome.backupId}\` to revert the completed writes.`,
 			};
 

@@ -112,9 +112,10 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 			workload({labels, spec: {selector: {matchLabels: labels}}}),
 			database({podManagementPolicy: 'Parallel'}),
 		]);
-		await follow('immutable-field', /^kubectl delete deployment\/web (?!--cascade)/v);
-		await follow('immutable-field', /^kubectl delete statefulset\/db --cascade=orphan/v);
-		await follow('immutable-field', /^helm-triage upgrade/v);
+		await follow(
+			'immutable-field',
+			/^helm-triage upgrade shop --recreate=deployment\/web --recreate=statefulset\/db /v,
+		);
 	},
 	async 'a misspelled value'({deploy, follow, trial}) {
 		await writeFile(path.join(trial.home, 'chart/values.yaml'), 'imageTag: old');
