@@ -7,7 +7,7 @@ import {open} from '../../test/support/ui/drive.ts';
 import {drawSvg, type Frame} from './svg.ts';
 
 const folder = process.argv[2]!;
-const size = {columns: 108, rows: 26};
+const size = {columns: 132, rows: 28};
 const {session, clock} = await demoSession({}, undefined, '../demo/recording');
 const ui = open(session, {size, timeoutMs: 60_000});
 const film: Frame[] = [];
@@ -32,19 +32,18 @@ const passSeconds = async (seconds: number): Promise<void> => {
 await mkdir(folder, {recursive: true});
 await ui.see('● live', 'OOMKilled', 'unreadable');
 ui.press('first');
-await capture(3);
+await passSeconds(8);
+await capture(3, 'Suggested', '✔');
 await save('releases', 'The release list, with an outage at the top');
 
 ui.press('open');
 await capture(5, '1Gi → 64Mi', 'Roll back to revision 3');
 await save('decision', 'Triage names the cause, the change behind it and the fix');
 
-ui.press('logs');
-await capture(2, 'starting fraud', '412 MB');
-ui.press('back');
-await ui.see('Roll back to revision 3');
+ui.press('tab-live');
+await capture(3, 'Log of', '412 MB');
 ui.press('tab-history');
-await capture(2, 'superseded', '1.7.4');
+await capture(3, 'superseded', '1.7.4', 'User-supplied values');
 await save('history', 'What each revision changed');
 
 ui.press('tab-decision');
@@ -72,4 +71,19 @@ await passSeconds(1);
 await ui.gone('OOMKilled');
 await capture(3, 'RELEASE');
 await save('demo', 'Finding an OOMKilled release and rolling it back', film);
+
+for (const [name, title, keys, expected] of [
+	['live', 'A stuck rollout, with the log of its failing pod', '/payments/api\r\r3', 'no such host'],
+	['drift', 'Manual edits, and what the next upgrade does with them', '/shop/orders\r\r4', 'kubectl'],
+	['record', 'A decoded release Secret', '/sh.helm.release.v1.api.v2\r\r', 'Select a value'],
+] as const) {
+	ui.type(keys);
+	await capture(0, expected);
+	await save(name, title);
+	ui.press('back');
+	await ui.see('clear filter');
+	ui.press('back');
+	await ui.gone('clear filter');
+}
+
 await ui.close();

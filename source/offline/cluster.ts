@@ -158,9 +158,18 @@ export const createOfflineCluster = (
 		signal: AbortSignal,
 		answer: (store: ObjectStore) => Result<T> | Promise<Result<T>>,
 	): Promise<Result<T>> => {
-		const store = await open(signal);
-		const result = store.ok ? await answer(store.value) : store;
-		return signal.aborted ? fail('interrupted', `Reading ${label} was interrupted.`) : result;
+		try {
+			const store = await open(signal);
+			const result = store.ok ? await answer(store.value) : store;
+			return signal.aborted ? fail('interrupted', `Reading ${label} was interrupted.`) : result;
+		} catch (error) {
+			// The files can be deleted while the UI is open.
+			if (error instanceof Error && 'code' in error && error.code === 'ENOENT') {
+				return fail('input-unreadable', `Cannot read ${label}: it no longer exists.`);
+			}
+
+			throw error;
+		}
 	};
 
 	return {

@@ -11,7 +11,7 @@ import {chart, majors, type Major, type Trial} from './harness/trial.ts';
 
 const timeoutMs = 60_000;
 
-/** With one replica, the old pod stays ready during a failed rollout, so READY alone shows no problem. */
+/** With one replica, the old pod stays ready during a failed rollout, so the count of ready pods shows no problem. */
 async function deploy(trial: Trial, major: Major, name: string, fate?: 'crash'): Promise<void> {
 	const deployment = {
 		apiVersion: 'apps/v1',
@@ -59,7 +59,7 @@ it.each(sample(majors.toReversed()))(
 			await seeRows(ui, /✔ \S+api +deployed +1\/1.*\n +✔ \S+web/v);
 
 			await deploy(trial, major, 'web', 'crash');
-			await seeRows(ui, /PROBLEM *\n ▸ ✖ \S+web +deployed +1\/1 +2 .*CrashLoopBackOff/v);
+			await seeRows(ui, /PROBLEM *\n▸✖ \S+web +deployed +1\/1 \+1 bad +2 .*CrashLoopBackOff/v);
 
 			ui.press('open');
 			await ui.see('1 Triage', 'CrashLoopBackOff', 'web:1.8', 'web:1.9', 'Roll back to revision 1');
@@ -78,7 +78,7 @@ it.each(sample(majors.toReversed()))(
 			ui.press('back');
 			await ui.see('1 Triage');
 			ui.press('back');
-			await seeRows(ui, /2 healthy[\s\S]*▸ ✔ \S+web +deployed +1\/1 +3 /v);
+			await seeRows(ui, /2 healthy[\s\S]*▸✔ \S+web +deployed +1\/1 +3 /v);
 
 			// An open release follows changes too.
 			ui.press('open');
@@ -96,7 +96,7 @@ it.runIf(isFullRun())(
 		const ui = await openUi(trial, 4, 'on-call');
 		await ui.see('○ polling', 'Health is incomplete');
 		await deploy(trial, 4, 'web');
-		await seeRows(ui, /▸ · \S+web +deployed +· +1 /v);
+		await seeRows(ui, /▸· \S+web +deployed +· +1 /v);
 	}),
 );
 
@@ -139,7 +139,7 @@ describe('the UI under faults', () => {
 			await proxy.start();
 			await ui.see('1 Triage', 'CrashLoopBackOff', '● live');
 			ui.press('back');
-			await seeRows(ui, /✖ \S+web +deployed +1\/1 +2 /v);
+			await seeRows(ui, /✖ \S+web +deployed +1\/1 \+1 bad +2 /v);
 		}),
 	);
 

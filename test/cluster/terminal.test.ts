@@ -49,9 +49,13 @@ const openDemo = async (environment = 'LC_ALL=C.UTF-8') => {
 			const screen = await terminal.waitFor(text);
 			expect(screen).toContain('earlier output');
 			expect(screen).not.toContain('pending-upgrade');
-			expect(await terminal.tmux('display', '-p', 'alternate=#{alternate_on} cursor=#{cursor_flag}')).toBe(
-				'alternate=0 cursor=1',
-			);
+			expect(
+				await terminal.tmux(
+					'display',
+					'-p',
+					'alternate=#{alternate_on} cursor=#{cursor_flag} mouse=#{mouse_any_flag}',
+				),
+			).toBe('alternate=0 cursor=1 mouse=0');
 			return screen;
 		},
 	};
@@ -87,7 +91,8 @@ describe('the UI on a real terminal', () => {
 		const {tmux, press, waitFor} = await openDemo();
 		const paste = async (text: string) => tmux('set-buffer', text, ';', 'paste-buffer', '-p');
 		await paste('q\nq\n');
-		await press('/');
+		await waitFor('neither a release record nor a known Helm error');
+		await press('q', '/');
 		await paste('fraud');
 		await waitFor(/^(?!.*pending-upgrade).*deployed/sv);
 	});

@@ -116,7 +116,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('by-hand');
 	await capture('drift');
 	ui.press('next', 'next', 'next', 'fold', ...Array.from({length: 8}, () => 'down' as const));
-	await ui.see('ignored: ');
+	await ui.see('Ignored: ');
 	await capture('drift-unfolded');
 	ui.press('yaml');
 	await ui.see('kind: Deployment');

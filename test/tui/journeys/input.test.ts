@@ -1,14 +1,15 @@
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {ok} from '../../../source/shared/result.ts';
+import {createLive, openCluster} from '../../sequence/manifests.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const ownershipError =
-	'Error: UPGRADE FAILED: Unable to continue with update: ConfigMap "orders-config" in namespace "shop" exists and ' +
-	'cannot be imported into the current release: invalid ownership metadata; annotation validation error: key ' +
-	'"meta.helm.sh/release-name" must equal "catalog": current value is "orders"';
+	'Error: UPGRADE FAILED: Unable to continue with update: ConfigMap "loose" in namespace "shop" exists and cannot be ' +
+	'imported into the current release: invalid ownership metadata; annotation validation error: missing key ' +
+	'"meta.helm.sh/release-name": must be set to "web"';
 
 async function openList() {
 	const {session} = await demoSession();
@@ -31,14 +32,20 @@ const paste = (ui: Driver, text: string): void => {
 
 describe('pasted Helm errors', () => {
 	it('explains the error and leads to the plan', async () => {
-		const {ui} = await openList();
+		const loose = createLive(
+			'loose',
+			{},
+			{metadata: {name: 'loose', namespace: 'shop', uid: 'u', resourceVersion: '1'}},
+		);
+		const {session} = await openCluster([{revision: 1, status: 'deployed', manifest: ''}], [loose]);
+		const ui = openInTest(session);
+		await ui.see('shop/web');
 		paste(ui, `Deploying\n${ownershipError}\n`);
-		await ui.see('1 error in the pasted text', 'Press Enter to check shop/catalog');
+		await ui.see('1 error in the pasted text', 'Press Enter to check shop/web');
 		ui.press('open');
-		await ui.see('1 Triage', 'orders-config', 'Options');
-		expect(await ui.frame()).not.toContain('Nothing to do');
-		ui.press('adopt');
-		await ui.see('adopt', 'ConfigMap', 'digest');
+		await ui.see('1 Triage', 'loose', '⏎ preview');
+		ui.press('open');
+		await ui.see('adopt', 'ConfigMap/loose', 'digest');
 	});
 
 	it('reads a log file, and says so if the text has no known error', async () => {

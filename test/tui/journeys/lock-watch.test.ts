@@ -119,7 +119,7 @@ describe('release that is not pending', () => {
 		ui.type('payments/ledger\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see('Nothing to do');
+		await ui.see('No failure found');
 		ui.press('skip-watch');
 		await ui.see('no watch is in progress');
 		expect(await ui.frame()).not.toContain('Watching for Helm activity');

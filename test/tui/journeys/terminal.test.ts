@@ -57,7 +57,7 @@ describe('terminal handling', () => {
 	it('writes only ASCII without a UTF-8 locale', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
-		await ui.see('>x  data/kafka', '.  monitoring/grafana', '.. shop/cart', '* live');
+		await ui.see('>x  data/kafka', '.  legacy/wiki', '.. shop/cart', '* live');
 		await openRelease(ui, 'payments/api');
 		await ui.see('> Roll back to revision 1');
 		ui.press('tab-history');

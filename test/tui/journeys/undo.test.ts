@@ -43,7 +43,7 @@ describe('undo in the UI', () => {
 		ui.press('run');
 		await ui.see('Type the release name');
 		ui.type('api\r');
-		await ui.see('Restored api from backup', '2 pending-upgrade');
+		await ui.see('Restored api from backup', 'Revision 2 (pending-upgrade)');
 		expect(getRecordStatus(demo, latestRecordName)).toBe('pending-upgrade');
 		// The history lists both the unlock and the undo.
 		ui.press('back');

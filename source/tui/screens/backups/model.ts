@@ -9,9 +9,10 @@ import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
-import type {Tone} from '../../state/model.ts';
+import {withTone, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import {buildTable, type Column, type TableModel} from '../../state/table.ts';
 import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
 /** A null `release` lists the backups of all releases in the cluster. */
@@ -75,25 +76,11 @@ const openRestorePlan = (state: BackupsState): Intent | null => {
 			};
 };
 
-export type BackupRowModel = {
-	readonly when: string;
-	/** Displayed only when the list covers all releases. */
-	readonly release: string;
-	readonly action: string;
-	readonly ended: string;
-	readonly tone: Tone;
-	readonly restoreStatus: string;
-	readonly open: boolean;
-	readonly current: boolean;
-};
-
 export type BackupListModel = {
 	readonly kind: 'list';
 	readonly title: string;
 	readonly where: string;
-	/** Whether to display the release column. */
-	readonly many: boolean;
-	readonly rows: readonly BackupRowModel[];
+	readonly table: TableModel;
 	/** Details of the selected backup. */
 	readonly detail: readonly string[];
 };
@@ -114,19 +101,30 @@ const formatRestorability = (backup: LocalBackup): string => {
 	return describeRestorable(plan) ?? (plan.writes.length === 0 ? 'no: applied by Helm' : 'no: deleted');
 };
 
-const toBackupRow = (backup: LocalBackup, now: number, current: boolean): BackupRowModel => {
-	const {act, plan} = backup;
-	return {
-		when: act === null ? unknownCell : formatAge(Date.parse(act.began), now, 'sentence'),
-		release: plan === null ? unknownCell : `${plan.release.namespace}/${plan.release.name}`,
-		action: plan?.action ?? unknownCell,
-		ended: act === null ? unknownCell : (act.result ?? 'interrupted'),
-		tone: act === null ? 'quiet' : getResultTone(act.result),
-		restoreStatus: formatRestorability(backup),
-		open: getRestoreDisabledReason(backup) === null,
-		current,
-	};
-};
+const defineColumns = (now: number): ReadonlyArray<Column<LocalBackup>> => [
+	{title: 'WHEN', cell: ({act}) => (act === null ? unknownCell : formatAge(Date.parse(act.began), now, 'sentence'))},
+	{
+		title: 'RELEASE',
+		kind: 'qualified',
+		min: 12,
+		cell: ({plan}) => (plan === null ? unknownCell : `${plan.release.namespace}/${plan.release.name}`),
+	},
+	{title: 'ACTION', cell: ({plan}) => plan?.action ?? unknownCell},
+	{
+		title: 'RESULT',
+		cell: ({act}) =>
+			act === null
+				? withTone(unknownCell, 'quiet')
+				: withTone(act.result ?? 'interrupted', getResultTone(act.result)),
+	},
+	{
+		title: 'RESTORABLE',
+		min: 10,
+		comfortable: 20,
+		cell: backup =>
+			withTone(formatRestorability(backup), getRestoreDisabledReason(backup) === null ? 'plain' : 'quiet'),
+	},
+];
 
 const maxListedWrites = 3;
 
@@ -183,10 +181,11 @@ const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, '
 			kind: 'list',
 			title: `Backups of ${release === null ? 'all releases in this cluster' : scopeLabel}`,
 			where: formatBackupPosition(state, value.length, rows),
-			many: release === null,
-			rows: value
-				.slice(position.top, position.top + rows)
-				.map((backup, index) => toBackupRow(backup, now, position.top + index === position.cursor)),
+			table: buildTable(
+				defineColumns(now).filter(({title}) => title !== 'RELEASE' || release === null),
+				value.slice(position.top, position.top + rows),
+				(_, index) => ({selected: position.top + index === position.cursor}),
+			),
 			detail: current === null ? [] : formatBackupDetails(current),
 		},
 	};

@@ -1,3 +1,4 @@
+import {isUnhealthy} from '../../../health/releases/evaluate.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import {ok} from '../../../shared/result.ts';
@@ -24,7 +25,7 @@ const requestsPerSecond = 10;
 /** Scrolling past a release makes no requests. */
 const debounceMs = 150;
 
-/** Drift and logs can change without any sign in the list's watches. */
+/** Drift and logs can change without any sign in the list's watches. Only a list in use looks again. */
 const maxAgeMs = 300_000;
 
 type ListUpdate = ScreenUpdate<ReleasesState>;
@@ -36,7 +37,7 @@ export function requestDiagnosis(state: ReleasesState, {size, height, now, backe
 	}
 
 	const isDue = (row: RowWithHealth): boolean =>
-		row.newest !== null && now - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
+		row.newest !== null && state.usedAt - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
 	const selected = getSelectedRow(state);
 	const isAwaited = selected !== null && isWideLayout(size) && isDue(selected);
 	if (triaging !== null && (!isAwaited || (triaging.isAwaited && triaging.key === getReleaseRowKey(selected)))) {
@@ -44,7 +45,11 @@ export function requestDiagnosis(state: ReleasesState, {size, height, now, backe
 	}
 
 	// Problems that the list cannot see by itself come first.
-	const due = rows.slice(position.top, position.top + getReleaseListHeight(state, height)).filter(row => isDue(row));
+	const due = rows
+		.slice(position.top, position.top + getReleaseListHeight(state, height))
+		.filter(row => isDue(row))
+		// A crash loop changes its row all the time, and the row already shows that problem.
+		.filter(row => !isUnhealthy(row.health) || !state.diagnoses.has(getReleaseRowKey(row)));
 	const row = isAwaited
 		? selected
 		: (due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ?? due[0]);
@@ -53,23 +58,31 @@ export function requestDiagnosis(state: ReleasesState, {size, height, now, backe
 	}
 
 	const delayMs = isAwaited || backend !== 'cluster' ? debounceMs : Math.max(state.nextTriageAt - now, 1000);
-	return nextState({...state, triaging: {key: getReleaseRowKey(row), version: getRowVersion(row), isAwaited}}, [
-		{
-			use: 'summarize-release',
-			key: 'summary',
-			mode: 'watch',
-			input: {namespace: row.namespace, name: row.name, delayMs},
-		},
-	]);
+	return nextState(
+		{...state, triaging: {key: getReleaseRowKey(row), name: row.name, version: getRowVersion(row), isAwaited}},
+		[
+			{
+				use: 'summarize-release',
+				key: 'summary',
+				mode: 'watch',
+				input: {namespace: row.namespace, name: row.name, delayMs},
+			},
+		],
+	);
 }
 
 function storeDiagnosis(
 	state: ReleasesState,
-	key: string,
+	{key, name}: {readonly key: string; readonly name: string},
 	entry: DiagnosisEntry,
 	context: ScreenContext,
 ): ReleasesState {
-	const stored = {...state, diagnoses: new Map(state.diagnoses).set(key, entry), order: {...state.order}};
+	const stored = {
+		...state,
+		diagnoses: new Map(state.diagnoses).set(key, entry),
+		diagnosedNames: new Set(state.diagnosedNames).add(name),
+		order: {...state.order},
+	};
 	const hadProblem = hasProblem(state.diagnoses.get(key));
 	return hadProblem || hasProblem(entry) ? sortAndSetRows(stored, state.sorted, context) : stored;
 }
@@ -89,7 +102,7 @@ export function applyDiagnosis(
 	const requests = result.ok ? result.value.requests : 5 * requestsPerSecond;
 	return storeDiagnosis(
 		{...state, triaging: null, nextTriageAt: now + (1000 * requests) / requestsPerSecond},
-		triaging.key,
+		triaging,
 		{version: triaging.version, at: now, result},
 		context,
 	);
@@ -114,7 +127,7 @@ export function adoptDiagnosis(state: ReleasesState, release: LoadedRelease, con
 	// The cheaper background triage must not replace this one.
 	return storeDiagnosis(
 		{...state, triaging: state.triaging?.key === key ? null : state.triaging},
-		key,
+		{key, name},
 		{version: getRowVersion(row), at: context.now, result: ok(summarizeRelease(release, changes))},
 		context,
 	);

@@ -47,8 +47,17 @@ export type ReleasesState = {
 	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
 	readonly diagnoses: ReadonlyMap<string, DiagnosisEntry>;
+	/** Lets thousands of rows skip the lookup in `diagnoses`. */
+	readonly diagnosedNames: ReadonlySet<string>;
+	/** When the user last pressed a key in the list. */
+	readonly usedAt: number;
 	/** The release being triaged. `isAwaited` means that the preview is waiting for it. */
-	readonly triaging: {readonly key: string; readonly version: string; readonly isAwaited: boolean} | null;
+	readonly triaging: {
+		readonly key: string;
+		readonly name: string;
+		readonly version: string;
+		readonly isAwaited: boolean;
+	} | null;
 	/** When the request budget allows the next background triage. */
 	readonly nextTriageAt: number;
 	/** Whether the first listing has completed, so that a single release is opened automatically only once. */
@@ -71,6 +80,8 @@ export const initialReleases: ReleasesState = {
 	hasSelection: false,
 	marked: new Map(),
 	diagnoses: new Map(),
+	diagnosedNames: new Set(),
+	usedAt: 0,
 	triaging: null,
 	nextTriageAt: 0,
 	landed: false,
@@ -87,8 +98,11 @@ export const getLatestRecordKey = (row: ReleaseSummary): string =>
 export const getRowVersion = (row: RowWithHealth): string =>
 	[getLatestRecordKey(row), row.health.status, row.health.ready, row.fluxProblem].join(' ');
 
-export function findDiagnosis({diagnoses}: ReleasesState, row: RowWithHealth): DiagnosisEntry | undefined {
-	const entry = diagnoses.size === 0 ? undefined : diagnoses.get(getReleaseRowKey(row));
+export function findDiagnosis(
+	{diagnoses, diagnosedNames}: ReleasesState,
+	row: RowWithHealth,
+): DiagnosisEntry | undefined {
+	const entry = diagnosedNames.has(row.name) ? diagnoses.get(getReleaseRowKey(row)) : undefined;
 	return entry !== undefined && entry.version === getRowVersion(row) ? entry : undefined;
 }
 

@@ -400,7 +400,7 @@ export const updateReleases = (
 
 		case 'verb': {
 			return handleReleaseListCommand(
-				{...state, hasSelection: state.hasSelection || state.rows.length > 0},
+				{...state, usedAt: context.now, hasSelection: state.hasSelection || state.rows.length > 0},
 				event.verb,
 				context,
 			);

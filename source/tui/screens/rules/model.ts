@@ -3,9 +3,10 @@ import {runbookRules} from '../../../explain/catalog/runbook.ts';
 import type {Rule} from '../../../explain/catalog/types.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import type {Tone} from '../../state/model.ts';
+import {withTone} from '../../state/model.ts';
 import {nextState, withIntents, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
+import {buildTable, type TableModel} from '../../state/table.ts';
 
 type RulesState = {
 	readonly kind: 'rules';
@@ -17,14 +18,7 @@ type RulesState = {
 export type RulesModel = {
 	readonly kind: 'rules';
 	readonly title: string;
-	readonly idWidth: number;
-	readonly rows: ReadonlyArray<{
-		readonly id: string;
-		readonly severity: string;
-		readonly tone: Tone;
-		readonly title: string;
-		readonly current: boolean;
-	}>;
+	readonly table: TableModel;
 	/** The advice of the selected rule. */
 	readonly advice: {readonly safe: string; readonly dangerous: string} | null;
 };
@@ -90,16 +84,20 @@ function selectRules({query, rules, position}: RulesState, context: ScreenContex
 			query === ''
 				? `Rule ${cursor + 1} of ${rules.length}`
 				: `${rules.length} of ${runbookRules.length} rules match "${query}"`,
-		idWidth: Math.max(4, ...rules.map(({id}) => id.length)),
-		rows: rules
-			.slice(top, top + getPageSize(context))
-			.map(({id, severity, title}, index) => ({
-				id,
-				severity,
-				title,
-				tone: severityTones[severity],
-				current: top + index === cursor,
-			})),
+		table: buildTable<Rule>(
+			[
+				{title: 'SEVERITY', width: 8, cell: ({severity}) => withTone(severity, severityTones[severity])},
+				{
+					title: 'RULE',
+					isOptional: true,
+					width: Math.max(0, ...rules.map(({id}) => id.length)),
+					cell: ({id}) => withTone(id, 'quiet'),
+				},
+				{title: 'SITUATION', min: 10, reserved: 30, cell: ({title}) => title},
+			],
+			rules.slice(top, top + getPageSize(context)),
+			(_, index) => ({selected: top + index === cursor}),
+		),
 		advice: page === undefined ? null : {safe: page.safe, dangerous: page.dangerous},
 	};
 }
