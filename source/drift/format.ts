@@ -4,7 +4,7 @@ import {lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
 import {isResourceIgnored} from './ignore.ts';
-import {hasDrifted} from './object-state.ts';
+import {hasDrifted, isAdopted} from './object-state.ts';
 import {noRollbackTargetReason} from './predict/next-operation.ts';
 import {createDriftRedactors, type DriftRedactors} from './redact.ts';
 import type {
@@ -99,8 +99,8 @@ function formatFields(
 
 function formatOwner(verb: string, owner: FieldOwner | null): DriftLine {
 	const name = owner?.label ?? owner?.manager ?? 'an unknown field manager';
-	const text = owner?.isGuess === true ? `Probably ${verb.toLowerCase()}` : verb;
-	return {...createStyledLine(`  ${text} by ${name}`), time: owner?.time ?? null};
+	const author = owner?.isGuess === true ? name.replace(/^perhaps /u, 'perhaps by ') : `by ${name}`;
+	return {...createStyledLine(`  ${verb} ${author}`), time: owner?.time ?? null};
 }
 
 /** A rollback is mentioned only if there is one and it would do something else than an upgrade. */
@@ -114,6 +114,7 @@ const describeOutcomes = ({next: {upgrade, rollback}}: DriftChange): readonly st
 /** Returns null if there is nothing to predict. An operation can also fail on a difference that is ignored. */
 function predictOperation(objects: readonly ObjectDrift[], operation: 'upgrade' | 'rollback'): string | null {
 	const outcomes = objects
+		.filter(object => !isAdopted(object))
 		.flatMap(({changes}) => changes.map(({next}) => next[operation]))
 		.filter(({reason}) => reason !== noRollbackTargetReason);
 	const has = (status: ApplyOutcomeStatus): boolean => outcomes.some(({outcome}) => outcome === status);
@@ -203,6 +204,11 @@ function buildSection(object: ObjectDrift, redactor: Redactor, withHarmless: boo
 	const {state, why, warnings} = object;
 	const context = {object, redactor, sides: createDriftRedactors(redactor, object)};
 	const isIgnored = isResourceIgnored(object);
+	if (isAdopted(object)) {
+		const body = [createStyledLine('  Run the upgrade again to add it to the manifest.')];
+		return {object, label: 'adopted', role: 'quiet', isNotable: true, body, hidden: []};
+	}
+
 	return {
 		object,
 		label: `${driftStateLabels[state]}${isIgnored ? ' (ignored)' : ''}`,

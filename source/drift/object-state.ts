@@ -1,4 +1,5 @@
 import {listAt} from '../kubernetes/fields.ts';
+import {triageFieldManager} from '../kubernetes/object-metadata.ts';
 import {getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
@@ -9,14 +10,21 @@ import {
 	type HelmOwnershipMetadata,
 } from './desired.ts';
 import {isResourceIgnored} from './ignore.ts';
-import {helmManager} from './managed-fields/managers.ts';
+import {findFieldOwner, helmManager} from './managed-fields/managers.ts';
+import {readManagedFields} from './managed-fields/parse.ts';
 import type {DriftState, DriftSummary, DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
 
 const driftedStates: ReadonlySet<ObjectDrift['state']> = new Set(['differs', 'missing', 'foreign', 'unlisted']);
 
+/** An adopted resource is in no manifest until the upgrade that it was adopted for has run. */
+export const isAdopted = ({state, live}: Pick<ObjectDrift, 'state' | 'live'>): boolean =>
+	state === 'unlisted' &&
+	findFieldOwner(readManagedFields(live), ['metadata', 'annotations', releaseNameAnnotation], helmManager)
+		?.manager === triageFieldManager;
+
 /** Whether a resource deviates from the manifest and is not covered by an ignore rule. */
-export const hasDrifted = (object: Pick<ObjectDrift, 'state' | 'folded'>): boolean =>
-	driftedStates.has(object.state) && !isResourceIgnored(object);
+export const hasDrifted = (object: Pick<ObjectDrift, 'state' | 'folded' | 'live'>): boolean =>
+	driftedStates.has(object.state) && !isAdopted(object) && !isResourceIgnored(object);
 
 export type ExpectedOwner = {readonly release: string; readonly namespace: string};
 

@@ -43,7 +43,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			helm: trial.program(major),
 			environment: {PATH: process.env['PATH'], HOME: trial.home, XDG_STATE_HOME: trial.home},
 		});
-		const ui = open(session, {timeoutMs: 120_000});
+		const ui = open(session, {timeoutMs: 120_000, size: {columns: 80, rows: 40}});
 		try {
 			await ui.see('screen', 'pending-upgrade', 'may be running');
 			ui.press('filter');

@@ -120,7 +120,7 @@ describe.each(sample(majors))('deploy order with Helm %i', major => {
 			});
 			expect(await run('drift', 'web', '--server')).toMatchObject({
 				code: 0,
-				stdout: expect.stringContaining('2 equal, 1 waiting') as string,
+				stdout: expect.stringContaining('2 unchanged, 1 not applied yet') as string,
 			});
 
 			const {plan} = await json<{plan: Plan}>('rollback', 'web', '1', '--dry-run');

@@ -135,6 +135,26 @@ describe('formatDrift', () => {
 		expect(format([edited, conflicting]).outlook[0]!.text).toMatch(/^The next upgrade will fail\./v);
 	});
 
+	it('does not count a resource that helm-triage adopted as drift', () => {
+		const fieldsV1 = {'f:metadata': {'f:annotations': {'f:meta.helm.sh/release-name': {}}}};
+		const ownedBy = (manager: string): ObjectDrift => ({
+			...missing,
+			state: 'unlisted',
+			live: {
+				metadata: {
+					annotations: {'meta.helm.sh/release-name': 'web'},
+					managedFields: [{manager, operation: 'Update', fieldsType: 'FieldsV1', fieldsV1}],
+				},
+			},
+		});
+		expect(format([ownedBy('helm-triage')])).toMatchObject({
+			headline: 'No drift',
+			outlook: [],
+			sections: [{label: 'adopted'}],
+		});
+		expect(format([ownedBy('helm')]).headline).toBe('Drift in 1 resource');
+	});
+
 	it('mentions an unhealthy resource without drift in one line', () => {
 		const health = {
 			status: 'failed',

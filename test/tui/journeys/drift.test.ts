@@ -115,7 +115,7 @@ describe.each([
 		release.press('back');
 		await release.see('4 Drift', '▸     spec.replicas: 2 → 5');
 		release.press('open');
-		await release.see('Deployment.apps/payments/api: 2 fields differ');
+		await release.see('plan digest', '1 live resource changed', '5 → 2 (set by kubectl scale)');
 	});
 });
 

@@ -59,7 +59,7 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await clock.pass(1000);
 	await ui.see('RESTARTS', 'OOMKilled');
 	expect(await ui.frame()).not.toContain('is failing');
-	await clock.pass(30_000);
+	await clock.pass(23_000);
 	await ui.see('The problem is gone', '⏎ done');
 	expect(await ui.frame()).not.toMatch(/Interrupting|replan|OOMKilled/v);
 
@@ -68,15 +68,17 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	ui.press('first', 'down', 'rollback');
 	await ui.see('roll back to revision 4');
 	await runPlan();
-	await clock.pass(40_000);
-	await ui.see('is failing (OOMKilled)', 'unlikely to succeed', 'loading model');
+	await clock.pass(20_000);
+	await ui.see('is failing (OOMKilled)', 'so Helm is unlikely', 'loading model');
 	ui.press('logs');
 	await ui.see('starting fraud 1.9.0');
 	await ui.gone('is failing');
 	ui.press('back');
 	await ui.see('◷ run helm rollback');
 
-	await clock.pass(300_000);
+	ui.press('stop');
+	ui.type('interrupt\r');
+	await clock.pass(3000);
 	await ui.see('did not succeed', '⏎ triage');
 	const readTitle = async (): Promise<string | undefined> => /.*did not succeed.*/v.exec(await ui.frame())?.[0];
 	const title = await readTitle();

@@ -205,7 +205,9 @@ function describeBlocker(state: FlowState, blocker: ListedBlocker): string {
 const formatPlanCounts = (plan: Plan): string => {
 	const {objects, prunes, policy, steps} = plan;
 	if (policy === null) {
-		const written = steps.flatMap(({patch}) => (patch === null ? [] : [patch.subject]));
+		const written = [
+			...new Map(steps.flatMap(({patch}) => (patch === null ? [] : [[patch.object, patch.subject]]))).values(),
+		];
 		const resourceCount = written.filter(subject => subject === 'object').length;
 		return (
 			`${resourceCount === 0 ? 'no resources changed' : `${formatCount(resourceCount, 'live resource')} changed`}; ` +

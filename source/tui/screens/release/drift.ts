@@ -1,3 +1,4 @@
+import {parseOptionRequest} from '../../../actions/arguments.ts';
 import {shortenAddress} from '../../../diff/condense.ts';
 import type {DriftSection, DriftText} from '../../../drift/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle} from '../../../shared/styled-line.ts';
@@ -104,6 +105,9 @@ export function getDriftBindings(state: ReleaseState): readonly Binding[] {
 	const noSelection = section === undefined ? 'no resource is selected' : null;
 	const harmless = text.value?.harmless ?? 0;
 	return [
+		section?.object.state === 'differs'
+			? bind('open', {hint: 'revert…', label: 'plan reverting the edits of this resource'})
+			: bind('open', {label: 'open the resource YAML', unavailable: noSelection}),
 		bind('next', {hint: (text.value?.outlook.length ?? 0) > 0 && 'next', label: 'next difference'}),
 		bind('previous', {label: 'previous difference'}),
 		bind('yaml', {hint: true, unavailable: noSelection}),
@@ -117,7 +121,6 @@ export function getDriftBindings(state: ReleaseState): readonly Binding[] {
 			unavailable:
 				noSelection ?? (section?.hidden.length === 0 ? 'this resource has no ignored differences' : null),
 		}),
-		bind('open', {label: 'open the resource YAML', unavailable: noSelection}),
 		...bindPaneKeys(pane).map(binding => (binding.verb === 'wrap' ? {...binding, hint: null} : binding)),
 		bind('server', {
 			hint: server && 'compare locally',
@@ -151,6 +154,15 @@ export function handleDriftCommand(state: ReleaseState, verb: KeyCommand, contex
 
 		case 'open':
 		case 'yaml': {
+			if (verb === 'open' && object?.state === 'differs') {
+				const actionRequest = parseOptionRequest({
+					action: 'repair',
+					arguments: ['--fix=drift', `--object=${object.address}`],
+				})!;
+				const {release, clientDeadOverride} = state;
+				return withIntents(state, {kind: 'open-plan', release, actionRequest, clientDeadOverride});
+			}
+
 			const revision = text.value?.release.revision ?? null;
 			return object === undefined
 				? null
