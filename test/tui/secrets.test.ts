@@ -123,7 +123,7 @@ describe('redaction in the UI', () => {
 				ui.press('first');
 				for (const _ of plantedLive) {
 					ui.press('yaml');
-					await ui.see('ignored');
+					await ui.see('Drift: - ');
 					await scrollThroughPane(ui, 3);
 					ui.press('back');
 					await ui.see('→ live');

@@ -1,9 +1,5 @@
-import {releaseNameAnnotation} from '../../../drift/desired.ts';
-import {findFieldOwner, helmManager} from '../../../drift/managed-fields/managers.ts';
-import {readManagedFields} from '../../../drift/managed-fields/parse.ts';
-import {hasDrifted} from '../../../drift/object-state.ts';
+import {hasDrifted, isAdopted} from '../../../drift/object-state.ts';
 import type {ApplyOutcomeStatus, DriftChange, ObjectDrift} from '../../../drift/types.ts';
-import {triageFieldManager} from '../../../kubernetes/object-metadata.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
@@ -44,12 +40,6 @@ const isSelfDeletingJob = ({kind, document}: ObjectDrift): boolean => {
 /** Resources owned elsewhere are reported by the `stolen-object` rule instead. */
 const isForeignOwned = (facts: Facts, {address}: ObjectDrift): boolean =>
 	getForeignOwnedResources(facts).some(object => object.address === address);
-
-/** An adopted resource is in no manifest until the upgrade that it was adopted for has run. */
-const isAdopted = ({state, live}: ObjectDrift): boolean =>
-	state === 'unlisted' &&
-	findFieldOwner(readManagedFields(live), ['metadata', 'annotations', releaseNameAnnotation], helmManager)
-		?.manager === triageFieldManager;
 
 const reportAdoption = (facts: Facts, adopted: readonly ObjectDrift[]): readonly Cause[] =>
 	reportState(facts, {
@@ -137,7 +127,7 @@ export const detectDrift: Detector = facts => {
 		return [];
 	}
 
-	const objects = report.objects.filter(object => isDrift(object, facts) && !isAdopted(object));
+	const objects = report.objects.filter(object => isDrift(object, facts));
 	const adopted = report.objects.filter(object => isAdopted(object));
 	if (objects.length === 0 && adopted.length > 0) {
 		return reportAdoption(facts, adopted);
