@@ -8,7 +8,8 @@ import {buildBundle} from './cli/bundle.ts';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
-const pages = ['readme.md', ...globSync('docs/*/*.md', {cwd: root})];
+const manualPages = globSync('*/*.md', {cwd: path.join(root, 'docs')});
+const pages = ['readme.md', 'security.md', 'docs/readme.md', ...manualPages.map(page => `docs/${page}`)];
 
 describe('documentation', () => {
 	it('has up-to-date generated tables and examples', () => {
@@ -48,8 +49,8 @@ describe('documentation', () => {
 		expect(links.filter(target => !existsSync(path.join(root, path.dirname(page), target)))).toEqual([]);
 	});
 
-	it('lists every page in the readme', () => {
-		expect(pages.slice(1).filter(page => !read('readme.md').includes(`(${page})`))).toEqual([]);
+	it('lists every page in the manual', () => {
+		expect(manualPages.filter(page => !read('docs/readme.md').includes(`(${page})`))).toEqual([]);
 	});
 
 	it('names only npm scripts that exist', () => {
