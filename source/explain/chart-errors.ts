@@ -84,7 +84,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	},
 	{
 		code: 'storage-driver',
-		pattern: /unknown driver "|unable to instantiate SQL driver/u,
+		pattern: /unknown driver \\?"|unable to instantiate SQL driver/u,
 		title: 'Helm cannot open its release storage',
 		meaning,
 		fix: 'Check HELM_DRIVER and, for SQL, HELM_DRIVER_SQL_CONNECTION_STRING and access to the database',

@@ -112,7 +112,7 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		needs: /is\s+forbidden:[^\n]{0,100}\sper\s+(?:Container|Pod|PersistentVolumeClaim)/u,
 	}),
 	defineBroadSignature('cluster-blocks', errorDepths.namespace, ['not found'], {
-		needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/u,
+		needs: /(?:failed\s+to\s+create|FAILED|server-side\s+apply\s+failed\s+for\s[^\n:]{1,400}|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}|Error(?=:\s+\d+\s+errors?\s+occurred)):[^\n]{0,300}(?:\n\s*\*\s+)?\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/u,
 	}),
 	defineCauseSignature('class-missing', errorDepths.namespace, [
 		'no priorityclass with name',

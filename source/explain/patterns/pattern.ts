@@ -82,7 +82,7 @@ export const errorDepths = {
 } as const;
 
 /** Error prefixes specific to Helm and tools that call it. A bare `Error: ` could come from any program. */
-export const helmErrorPrefixSource = String.raw`(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+(?:install|upgrade|rollback|uninstall|test|release|chart)\b|\bcannot\s+patch\s+\S{1,255}\s+with\s+kind\b|\b(?:Upgrade|Rollback|Release|Install(?:ation)?)\s+"[^"]{1,253}"\s+failed|\bfailed,\s+and\s+has\s+been\s|\brelease\s+[0-9a-z][\-.0-9a-z]{0,60}\s+failed:|\b(?:pre|post)-\w{1,20}\s+hooks\s+failed:|\bfailed\s+(?:pre|post)-\w{1,20}:|\boriginal\s+\w{1,20}\s+error:|\bsh\.helm\.release|\b(?:create|update|get|list|query|delete|uninstall):\s+[Ff]ailed\s+to\b|\brelease\s+\S{1,60}\s+with\s+chart\b`;
+export const helmErrorPrefixSource = String.raw`(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+(?:install|upgrade|rollback|uninstall|test|release|chart)\b|\bcannot\s+patch\s+\S{1,255}\s+with\s+kind\b|\b[Uu]nable\s+to\s+(?:continue\s+with\s+(?:install|update)|build\s+kubernetes\s+object)|\b(?:Upgrade|Rollback|Release|Install(?:ation)?)\s+"[^"]{1,253}"\s+failed|\bfailed,\s+and\s+has\s+been\s|\brelease\s+[0-9a-z][\-.0-9a-z]{0,60}\s+failed:|\b(?:pre|post)-\w{1,20}\s+hooks\s+failed:|\bfailed\s+(?:pre|post)-\w{1,20}:|\boriginal\s+\w{1,20}\s+error:|\bsh\.helm\.release|\b(?:create|update|get|list|query|delete|uninstall):\s+[Ff]ailed\s+to\b|\brelease\s+\S{1,60}\s+with\s+chart\b`;
 
 export const helmErrorPattern = new RegExp(helmErrorPrefixSource, 'u');
 

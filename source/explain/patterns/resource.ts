@@ -268,14 +268,17 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 	// metadata in these cases.
 	defineBroadSignature('ownership-refused', errorDepths.schema, ['already exists'], {
 		confidence: 'likely',
-		needs: /(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):\s+(?:1\s+error\s+occurred:\s+\*\s+)?(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/u,
+		needs: /(?:(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):|(?:Error|FAILED|failed|resource):\s+\d+\s+errors?\s+occurred:\s+\*)\s+(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/u,
 		alternatives: ['mixed-writers', 'hook-leftover'],
 	}),
 	defineExactSignature(
 		'apply-conflict',
 		errorDepths.owner,
 		['apply failed with', 'conflict occurred while applying object'],
-		{needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/u},
+		{
+			needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/u,
+			unless: /Operation\s+cannot\s+be\s+fulfilled/u,
+		},
 	),
 	defineExactSignature('apply-conflict', errorDepths.schema, ['conflicts with', 'conflict with'], {
 		needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./u,

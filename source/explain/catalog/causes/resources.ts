@@ -212,6 +212,6 @@ export const resourceCauses: CauseEntries = {
 		meaning: 'The message gives the field, its value and the rule that it breaks. A retry fails the same way.',
 		fix: 'Correct the template or value',
 		pattern:
-			/is invalid: \[?(?:\S*: )?(?:Invalid value|Unsupported value|Forbidden|Duplicate value|Not found|Too long|Too many|Too few)/u,
+			/is invalid: (?!patch:)\[?(?:\S*: )?(?:Invalid value|Unsupported value|Forbidden|Duplicate value|Not found|Too long|Too many|Too few)/u,
 	}),
 };
