@@ -16,5 +16,5 @@ it('opens the release that causes the problem with one key', async () => {
 	ui.press('open');
 	await ui.see('open cause');
 	ui.press('upstream');
-	await ui.see(`› ${upstream!.name}`, 'Nothing to do');
+	await ui.see(`› ${upstream!.name}`, 'No failure found');
 });
