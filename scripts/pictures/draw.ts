@@ -7,7 +7,7 @@ import {open} from '../../test/support/ui/drive.ts';
 import {drawSvg, type Frame} from './svg.ts';
 
 const folder = process.argv[2]!;
-const size = {columns: 132, rows: 28};
+const size = {columns: 150, rows: 28};
 const {session, clock} = await demoSession({}, undefined, '../demo/recording');
 const ui = open(session, {size, timeoutMs: 60_000});
 const film: Frame[] = [];

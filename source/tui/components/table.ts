@@ -77,7 +77,7 @@ export function renderTable(table: Table, columns: number, glyphs: Glyphs): [Lin
 				selected === true ? piece(glyphs.cursor) : gap(1),
 				marked === true ? piece(safeLiteral('*'), 'accent') : gap(Number(hasMarks)),
 				...(glyph === undefined ? [gap(iconWidth)] : [piece(getStatusGlyph(glyph, glyphs), tone), gap(1)]),
-				...(note === undefined ? renderCells(cells) : [piece(note, tone ?? 'quiet')]),
+				...(note === undefined ? renderCells(cells) : [piece(note, glyph === undefined ? 'quiet' : 'plain')]),
 			],
 		})),
 	];

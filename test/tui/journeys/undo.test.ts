@@ -81,7 +81,7 @@ describe('undo in the UI', () => {
 		await ui.see('STOP', 'nothing-to-undo', 'Every release record already matches the backup.');
 	});
 
-	it('explains that a Helm rollback cannot be undone from a backup', async () => {
+	it('restores only the ConfigMaps that a Helm rollback overwrote', async () => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session);
 		await openRelease(ui, 'payments/api');
@@ -102,8 +102,8 @@ describe('undo in the UI', () => {
 		await ui.see('◂ rollback', 'Rollback to 1');
 		await backToList(ui);
 		ui.press('undo');
-		await ui.see('in this cluster', 'payments/api', 'rollback', 'no: applied by Helm', 'Cannot restore');
+		await ui.see('in this cluster', 'payments/api', 'rollback', '1 ConfigMap');
 		ui.press('open');
-		await ui.see('Unavailable: Helm applied');
+		await ui.see('Only Secrets and ConfigMaps are restored');
 	});
 });

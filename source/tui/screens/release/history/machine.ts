@@ -41,6 +41,7 @@ export function drawRevisionPath(
 	state: ReleaseState,
 	release: LoadedRelease,
 	revision: Revision,
+	columns: number,
 ): ReadonlyArray<readonly TonedText[]> {
 	const {steps} = inferReleaseTransitions({...release.history, revisions: [revision]}).paths[0]!;
 	const path = steps.flatMap((step, index) => [
@@ -54,6 +55,7 @@ export function drawRevisionPath(
 	]);
 	const exits = listExits(state, release);
 	const width = Math.max(...exits.map(({label}) => label.length));
+	// The longest exit takes about 38 columns.
 	const indent = Math.min(
 		getDisplayWidth(
 			path
@@ -61,7 +63,7 @@ export function drawRevisionPath(
 				.map(({text}) => text)
 				.join(''),
 		) + 1,
-		34,
+		Math.max(columns - 40, 0),
 	);
 	return [
 		path,

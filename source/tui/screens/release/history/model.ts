@@ -260,6 +260,14 @@ export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenCo
 						isWideLayout(size) ? '' : state.changes.value?.get(current.revision ?? -1),
 					),
 		diff: selectDiff(state, height),
-		machine: current === undefined ? [] : drawRevisionPath(state, loadedRelease, current),
+		machine:
+			current === undefined
+				? []
+				: drawRevisionPath(
+						state,
+						loadedRelease,
+						current,
+						isWideLayout(size) ? Math.floor(size.columns / 2) : size.columns,
+					),
 	};
 };
