@@ -1,10 +1,19 @@
 import {getCommandLine} from '../../../graph/addresses.ts';
-import {getAllContainers, getContainerStatuses, getName, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
+import {isBatchKind} from '../../../health/owned-pods.ts';
+import {
+	getAllContainers,
+	getContainerStatuses,
+	getName,
+	getPodTemplate,
+	textAt,
+	isPodReady,
+} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatResource} from '../../causes/cause.ts';
+import type {Cause} from '../../causes/types.ts';
 import {getStoredGraph} from '../../resources/graphs.ts';
 import {findStartedHooks} from '../hook-runs.ts';
-import {getWorkloads} from '../workloads.ts';
+import {getWorkloads, isSameResource} from '../workloads.ts';
 import type {DecodedRevision} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
 
@@ -32,6 +41,38 @@ function hasMigrated({logs = []}: Workload, pod: ApiObject, container: ApiObject
 	);
 }
 
+const listImages = ({release}: DecodedRevision): ReadonlySet<unknown> =>
+	new Set(
+		getStoredGraph(release)
+			.objects.flatMap(object => getAllContainers(getPodTemplate(object)))
+			.map(({image}) => image),
+	);
+
+/** Whether a stuck rollout has left only the old version serving, so that a rollback starts nothing that is not running. */
+export function servesOnlyOldVersion(
+	facts: Facts,
+	{impact, error, resource}: Cause,
+	baseline: DecodedRevision,
+): boolean {
+	const oldImages = listImages(baseline);
+	const workloads = getWorkloads(facts).filter(({kind, isHook}) => !isHook && !isBatchKind(kind));
+	const isOld = ({live}: Workload, pod: ApiObject): boolean => {
+		// Injected sidecars are in no manifest.
+		const names = new Set(getAllContainers(getPodTemplate(live)).map(({name}) => name));
+		return getAllContainers(pod).every(({name, image}) => !names.has(name) || oldImages.has(image));
+	};
+
+	return (
+		impact.level === 'blocked' &&
+		error?.isApplication !== true &&
+		workloads.some(workload => isSameResource(workload, resource)) &&
+		workloads.every(workload => {
+			const ready = workload.pods?.filter(pod => isPodReady(pod)) ?? [];
+			return ready.length > 0 && ready.every(pod => isOld(workload, pod));
+		})
+	);
+}
+
 /** Warns of a hook or workload that may have migrated data in `revisions`, which came after `baseline`. */
 export function findMigration(
 	facts: Facts,
@@ -47,11 +88,7 @@ export function findMigration(
 		return `Hook ${formatResource(hook)} ${warning}`;
 	}
 
-	const oldImages = new Set(
-		getStoredGraph(baseline.release)
-			.objects.flatMap(object => getAllContainers(getPodTemplate(object)))
-			.map(({image}) => image),
-	);
+	const oldImages = listImages(baseline);
 	const workload = getWorkloads(facts).find(item =>
 		item.pods?.some(pod =>
 			getAllContainers(pod).some(

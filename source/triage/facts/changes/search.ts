@@ -15,7 +15,7 @@ import {addBreakingChanges} from './breaking-changes.ts';
 import {describeRevisionChanges, formatField, formatTransition, formatWhen, type DescribedChanges} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../failure-kinds.ts';
 import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
-import {findMigration} from './migrations.ts';
+import {findMigration, servesOnlyOldVersion} from './migrations.ts';
 import {minLikelyScore, minSpecificScore, rankChanges, type RankedChange} from './rank.ts';
 import {listApplicationSuspects, listServerSuspects} from './scope.ts';
 
@@ -199,7 +199,8 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		index === 1 &&
 		isRollback(later[0]!.revision) &&
 		[dataVersionErrorPattern, authenticationErrorPattern].some(pattern => pattern.test(getError(cause).text));
-	const migration = causedByRollback ? null : findMigration(facts, baseline, later);
+	const migration =
+		causedByRollback || servesOnlyOldVersion(facts, cause, baseline) ? null : findMigration(facts, baseline, later);
 	const isUnsafeDowngrade = migration !== null && changes.some(({path}) => path.endsWith('.image'));
 	return {
 		changes,
