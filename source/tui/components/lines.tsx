@@ -63,7 +63,7 @@ const applyStyle = (text: string, {color, bold, dimColor, inverse}: TextStyle): 
 };
 
 /** The cursor takes the color of the worst status in its row. */
-const cursorTones: readonly Tone[] = ['bad', 'attention', 'odd', 'removed', 'added'];
+const cursorTones: readonly Tone[] = ['bad', 'attention', 'removed', 'added'];
 
 /** A changed word stands out from the cursor by not being reversed. */
 const styleSelectedLine = (pieces: readonly TextPiece[], palette: ReturnType<typeof usePalette>): string => {
@@ -128,9 +128,22 @@ type LinesProperties = {readonly lines: readonly LineSpec[]; readonly columns: n
 /** Each mounted block of lines adds a function that locates it, so that a click can be traced to its line. */
 export const RegionsContext = createContext<Set<() => Region> | null>(null);
 
+/** The rows of a wrapped selection take the color of the first. */
+function shareCursorColor(lines: readonly LineSpec[]): readonly LineSpec[] {
+	const first = lines.find(({selected}) => selected === true);
+	const tone = cursorTones.find(status => first?.pieces.some(part => part.tone === status));
+	return tone === 'bad' || tone === 'attention'
+		? lines.map(spec =>
+				spec.selected === true && spec !== first
+					? {...spec, pieces: [piece(safeLiteral(''), tone), ...spec.pieces]}
+					: spec,
+			)
+		: lines;
+}
+
 /** Renders exactly `height` rows, truncating or padding as needed. */
 export const Lines = ({lines: allLines, columns, height}: LinesProperties): ReactElement => {
-	const lines = allLines.slice(0, Math.max(height, 0));
+	const lines = shareCursorColor(allLines.slice(0, Math.max(height, 0)));
 	const box = useRef<DOMElement>(null);
 	const regions = useContext(RegionsContext);
 	useLayoutEffect(() => {

@@ -96,11 +96,7 @@ function selectFailingPods(state: ReleaseState, context: ScreenContext): TableMo
 		: buildTable(
 				[
 					...podColumns,
-					{
-						title: '',
-						min: 0,
-						cell: ({others}) => withTone(others === 0 ? '' : `+${others} like it`, 'quiet'),
-					},
+					{title: '', min: 0, cell: ({others}) => withTone(others === 0 ? '' : `+${others} more`, 'quiet')},
 				],
 				rows,
 				({node}) => getResourceIcon(node),
