@@ -55,9 +55,13 @@ function createFieldCause(
 		changes: blame.changes,
 	};
 	if (recreation?.id === 'upgrade') {
-		const isWorkload = /^(?:Deployment|StatefulSet|DaemonSet|Service)$/u.test(cause.resource.kind);
+		const isWorkload = /^(?:Deployment|StatefulSet|DaemonSet|Service)$/u.test(
+			findRejectedResource(facts, failure).kind,
+		);
 		const summary = 'The resource has since been deleted, and is missing until an upgrade creates it.';
-		return {...cause, impact: {level: isWorkload ? 'outage' : 'blocked', summary}};
+		return isWorkload
+			? {...cause, severity: 'critical', impact: {level: 'outage', summary}}
+			: {...cause, impact: {level: 'blocked', summary}};
 	}
 
 	if (recreation === null) {
