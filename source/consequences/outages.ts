@@ -56,7 +56,11 @@ function hasNeverBeenPulled(workload: ApiObject, name: unknown, lookup: RelatedL
 		.flatMap(pod => getContainerStatuses(pod).filter(status => status['name'] === name));
 	return (
 		statuses.length > 0 &&
-		statuses.every(status => /Image/u.test(textAt(status, 'state.waiting.reason') ?? '') && !status['restartCount'])
+		statuses.every(
+			status =>
+				/Image/u.test(textAt(status, 'state.waiting.reason') ?? '') &&
+				getIntegerField(status, 'restartCount') === 0,
+		)
 	);
 }
 

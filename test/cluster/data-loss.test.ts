@@ -3,6 +3,7 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {Plan} from '../../source/actions/plan/types.ts';
 import {openChartRelease} from './harness/chart-release.ts';
+import {asPlanned} from './harness/guard-objects.ts';
 import {inTrial, isFullRun} from './harness/start-trial.ts';
 import {apply, majors, until, type Major, type Trial} from './harness/trial.ts';
 
@@ -106,7 +107,7 @@ describe.each(majors)('data loss with Helm %i', major => {
 					const template = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: file}\ndata:\n  toml: |-\n    rows = {{ ${expression} }}`;
 					await deploy([template], `--values=${file}`);
 					const {recommended} = await json<{recommended: {command: string}}>('triage', 'web');
-					return /--set\S+/v.exec(recommended.command)![0];
+					return /--set\S+/v.exec(recommended.command)![0].replaceAll("'", '');
 				};
 
 				expect(await recommend('.Values.rows')).toBe('--set-string=rows=2000000');
@@ -118,4 +119,14 @@ describe.each(majors)('data loss with Helm %i', major => {
 			}),
 		);
 	});
+});
+
+it('fails a trial in which a Secret loses a key that the plan did not name', async () => {
+	const run = inTrial(async trial => {
+		const {deploy, storeKey} = openRelease(trial, 3);
+		await deploy([keys]);
+		await storeKey();
+		await trial.helm(3, asPlanned(['rollback', 'web', '1'], []));
+	});
+	await expect(run()).rejects.toThrow('lost key master.key');
 });

@@ -9,7 +9,12 @@ import {predictConsequences} from '../../source/consequences/predict.ts';
 import type {ResourceChange} from '../../source/consequences/types.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
 
-const define = (apiVersion: string, kind: string, name: string, rest: ApiObject = {}, metadata = {}) => ({
+const define = (
+	apiVersion: string,
+	kind: string,
+	name: string,
+	...[rest = {}, metadata = {}]: [ApiObject?, object?]
+) => ({
 	apiVersion,
 	kind,
 	metadata: {name, namespace: 'shop' as string | undefined, uid: `${kind} ${name}`, ...metadata},

@@ -165,58 +165,17 @@ const helmNotStarted = {
 	left: null,
 };
 
-/**
- * Applies a plan by running Helm. Verifies that the plan is current, backs up the release records, verifies again, runs
- * Helm and checks the result. After clearing a lock, watches the records for a minute.
- * Aborting cancels the plan before Helm starts, interrupts a running Helm (leaving the release partially changed), or
- * skips the watch.
- * Errors: `moved` (nothing was run), `read-only`, `plan-stopped`, `helm-missing`, `state-unwritable`, `interrupted`,
- * `action-failed` and read errors.
- * @yields Progress and partial outcomes. The last one before an error has the history before and after the run.
- */
-export async function* executeHelm<P extends Plan>(
+/** Checks the result after Helm has exited, and closes the journal entry. */
+async function* concludeRun<P extends Plan>(
 	session: Session,
 	execution: HelmExecution<P>,
+	{outcome, podSteps}: {readonly outcome: HelmOutcome<P>; readonly podSteps: PodStepRunner},
 	signal: AbortSignal,
 ): AsyncTask<HelmOutcome<P>> {
 	const {plan, evaluator} = execution;
-	const verified = yield* verifyRun(session, execution, signal);
-	if (!verified.ok) {
-		return verified;
-	}
-
-	const {helm} = session;
-	const command = plan.steps.find(({id}) => id === 'run')?.command ?? null;
-	if (helm === null || command === null) {
-		return fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.');
-	}
-
-	const initial: HelmOutcome<P> = {...createInitialOutcome(plan, verified.value), ...helmNotStarted};
-	const prepared = yield* startRun(session, initial, verified.value, signal);
-	if (!prepared.ok) {
-		return prepared;
-	}
-
-	const current = await prepareForHelm(session, plan, verified.value.targets, signal);
-	// Helm's arguments never contain tokens, so they are safe to journal.
-	const started = current.ok
-		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatHelmCommand(plan, command)})
-		: current;
-	const podSteps = createPodStepRunner(session, plan);
-	const invocation = {helm, arguments_: command.slice(1), signal, podSteps};
-	const runResult = started.ok ? yield* runAndMonitorHelm(session, execution, prepared.value, invocation) : started;
-	if (!runResult.ok) {
-		return abandonRun(session, plan, runResult.problem);
-	}
-
-	const {exitCode, outputFile} = runResult.value;
-	if (exitCode === 0) {
-		await podSteps.finish(signal);
-	}
-
-	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
+	const {exitCode} = outcome;
 	const interrupted = signal.aborted;
-	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);
+	const checked = yield* readStateAfterHelm(session, execution, outcome, signal);
 	// A read that fails says nothing about the release, so Helm's own result stands.
 	const isUnconfirmed = exitCode === 0 && (checked.after === null || evaluator.isUnconfirmed?.(checked) === true);
 	const hasHelmSucceeded = isUnconfirmed || (exitCode === 0 && evaluator.hasSucceeded(checked));
@@ -268,4 +227,57 @@ export async function* executeHelm<P extends Plan>(
 	const facts = [...evaluator.describeSuccess(watched), ...podSteps.describe()];
 	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(checked), lateWrites);
 	return yield* finishRun(session, {...watched, facts}, error);
+}
+
+/**
+ * Applies a plan by running Helm. Verifies that the plan is current, backs up the release records, verifies again, runs
+ * Helm and checks the result. After clearing a lock, watches the records for a minute.
+ * Aborting cancels the plan before Helm starts, interrupts a running Helm (leaving the release partially changed), or
+ * skips the watch.
+ * Errors: `moved` (nothing was run), `read-only`, `plan-stopped`, `helm-missing`, `state-unwritable`, `interrupted`,
+ * `action-failed` and read errors.
+ * @yields Progress and partial outcomes. The last one before an error has the history before and after the run.
+ */
+export async function* executeHelm<P extends Plan>(
+	session: Session,
+	execution: HelmExecution<P>,
+	signal: AbortSignal,
+): AsyncTask<HelmOutcome<P>> {
+	const {plan} = execution;
+	const verified = yield* verifyRun(session, execution, signal);
+	if (!verified.ok) {
+		return verified;
+	}
+
+	const {helm} = session;
+	const command = plan.steps.find(({id}) => id === 'run')?.command ?? null;
+	if (helm === null || command === null) {
+		return fail('helm-missing', 'Cannot apply the plan: no Helm binary was found.');
+	}
+
+	const initial: HelmOutcome<P> = {...createInitialOutcome(plan, verified.value), ...helmNotStarted};
+	const prepared = yield* startRun(session, initial, verified.value, signal);
+	if (!prepared.ok) {
+		return prepared;
+	}
+
+	const current = await prepareForHelm(session, plan, verified.value.targets, signal);
+	// Helm's arguments never contain tokens, so they are safe to journal.
+	const started = current.ok
+		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatHelmCommand(plan, command)})
+		: current;
+	const podSteps = createPodStepRunner(session, plan);
+	const invocation = {helm, arguments_: command.slice(1), signal, podSteps};
+	const runResult = started.ok ? yield* runAndMonitorHelm(session, execution, prepared.value, invocation) : started;
+	if (!runResult.ok) {
+		return abandonRun(session, plan, runResult.problem);
+	}
+
+	const {exitCode, outputFile} = runResult.value;
+	if (exitCode === 0) {
+		await podSteps.finish(signal);
+	}
+
+	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
+	return yield* concludeRun(session, execution, {outcome: runResult.value, podSteps}, signal);
 }

@@ -79,14 +79,14 @@ export function planConfigUndo(
 
 	const name = getLiveObjectName(saved);
 	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
-	const hiddenChanges = fields.map(({path, wanted}) => buildFieldChange(live, path.map(String), wanted)!);
+	const hiddenChanges = fields.map(({path, wanted}) => buildFieldChange(live, path as readonly string[], wanted)!);
 	const patch: ObjectPatch = {
 		...buildResourcePatch(target, []),
 		...(live === null ? {operation: 'create', content: toNewResource(saved)} : {hiddenChanges}),
 	};
 	const managers = getRawManagedFields(saved);
 	const keys = joinWithAnd(
-		fields.map(({path}) => String(path[1])),
+		fields.map(({path}) => path[1] as string),
 		5,
 	);
 	return {

@@ -11,7 +11,9 @@ const isManualManager = (manager: string | null | undefined): boolean =>
 /** Says whether a revert or a takeover will last. */
 export function describeRewrites(managers: ReadonlyArray<string | null | undefined>): string {
 	const controllers = [
-		...new Set(managers.filter(manager => manager && !isManualManager(manager) && manager !== 'helm')),
+		...new Set(
+			managers.filter(manager => typeof manager === 'string' && !isManualManager(manager) && manager !== 'helm'),
+		),
 	];
 	return controllers.length === 0
 		? 'First ask why it was changed.'

@@ -114,7 +114,13 @@ export async function guardObjects(trial: Trial): Promise<Trial> {
 		kubectl: async (arguments_, options) => trial.kubectl(arguments_, options).finally(begin(arguments_)),
 		async end() {
 			const operations = [...commands, ...(await readActions(trial.home))].toSorted((a, b) => a.start - b.start);
-			const versions = await recorder.stop(Boolean(operations.at(-1)?.action)).finally(trial.end);
+			let versions: readonly ObjectVersion[];
+			try {
+				versions = await recorder.stop(Boolean(operations.at(-1)?.action));
+			} finally {
+				await trial.end();
+			}
+
 			const losses = operations.flatMap(({start, action}, index) =>
 				// While one of the test's own commands is running, a change cannot be attributed.
 				action === null || operations.slice(0, index).some(({end}) => end > start)
@@ -125,7 +131,9 @@ export async function guardObjects(trial: Trial): Promise<Trial> {
 							action,
 						),
 			);
-			expect(losses, 'what actions destroyed without naming it or backing it up').toEqual([]);
+			expect(losses, `what actions destroyed without naming it or backing it up: ${losses.join('; ')}`).toEqual(
+				[],
+			);
 		},
 	};
 }
