@@ -142,7 +142,7 @@ function formatField(change: FieldChange, options: FieldDiffOptions): readonly S
 			];
 }
 
-export type FieldDiffOptions = DiffOptions & {
+type FieldDiffOptions = DiffOptions & {
 	readonly formatPath?: (path: FieldPath) => string;
 	/** Shortens the lines of one field. */
 	readonly limit?: (lines: readonly StyledLine[]) => readonly StyledLine[];

@@ -147,18 +147,18 @@ describe('group rollback in the UI', () => {
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
 		ui.press('down', 'down');
-		await ui.see('code: owned-elsewhere');
+		await ui.see('Blocker owned-elsewhere');
 		ui.press('acknowledge');
 		await ui.see(
 			'Acknowledged monitoring/prometheus:owned-elsewhere',
 			'STOP, 1 of 2 releases blocked',
-			'code: conflict',
+			'Blocker conflict',
 		);
 		ui.press('force');
 		await ui.see('Planned with "force conflicts"', 'F without force');
-		await ui.gone('code: conflict', 'replanning');
+		await ui.gone('Blocker conflict', 'replanning');
 		ui.press('force');
-		await ui.see('code: conflict', 'F force conflicts');
+		await ui.see('Blocker conflict', 'F force conflicts');
 		await ui.gone('replanning');
 		ui.press('dependents');
 		await ui.see('5 releases in 5 namespaces', 'Replanning with dependent releases.');

@@ -155,7 +155,7 @@ describe('blocked rollback plan', () => {
 			'STOP, 1 blocker',
 			'1 deleted, 1 created, 1 changed',
 			'✖ Deployment/web: ',
-			'Blocker code: autoscaled',
+			'Blocker autoscaled',
 			'6 replicas',
 			'reduce it to 2',
 			'Press a to acknowledge this blocker',

@@ -72,7 +72,7 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await ui.see('is failing (OOMKilled)', 'so Helm is unlikely', 'loading model');
 	ui.press('logs');
 	await ui.see('starting fraud 1.9.0');
-	await ui.gone('is failing');
+	await ui.see('a new pod is failing · ctrl-o');
 	ui.press('back');
 	await ui.see('◷ run helm rollback');
 

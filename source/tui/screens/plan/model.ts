@@ -286,7 +286,7 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		detail:
 			blocker === undefined
 				? details.map(text => withKeys(text))
-				: [`${describeBlocker(state, blocker)} Blocker code: ${blocker.code}`],
+				: [`Blocker ${blocker.code}. ${describeBlocker(state, blocker)}`],
 	};
 }
 

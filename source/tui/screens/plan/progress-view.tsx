@@ -101,7 +101,7 @@ const appendSection = (
 	return section.length === 0 ? lines : [...lines, blankLine, ...section];
 };
 
-/** The cause and the result come first. The pods, the records and Helm's output get the rows that remain. */
+/** The cause and the result come first. The records, the pods and Helm's output get the rows that remain. */
 function renderProgress(model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): readonly LineSpec[] {
 	const top = [
 		justifyLine(
@@ -119,18 +119,11 @@ function renderProgress(model: SafeRunModel, columns: number, height: number, gl
 	];
 	const [header, ...pods] = model.pods === null ? [] : renderTable(model.pods, columns, glyphs);
 	const outputRows = model.output.length === 0 ? 0 : 3;
-	const withPods = appendSection(top, height, rows =>
-		header === undefined
-			? []
-			: renderPinnedLayout(
-					{top: [header], middle: pods, bottom: [], spaced: false},
-					Math.max(rows - outputRows, 2),
-				),
+	const withRecords = appendSection(top, height, rows => renderHistoryComparison(model).slice(0, rows));
+	const withPods = appendSection(withRecords, height - outputRows, rows =>
+		header === undefined ? [] : renderPinnedLayout({top: [header], middle: pods, bottom: [], spaced: false}, rows),
 	);
-	const withRecords = appendSection(withPods, height - outputRows, rows =>
-		renderHistoryComparison(model).slice(0, rows),
-	);
-	return appendSection(withRecords, height, rows =>
+	return appendSection(withPods, height, rows =>
 		outputRows === 0
 			? []
 			: [

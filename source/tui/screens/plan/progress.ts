@@ -145,7 +145,9 @@ export function selectHealth(
 		return [{glyph: verdictGlyphs[verdict], text: summary}, ...details.map(text => ({glyph: null, text}))];
 	}
 
-	const progress = outcome && measureProgress(outcome);
+	// The pods were last counted while Helm was running.
+	const isCountStale = outcome?.phase === 'check' && 'output' in outcome;
+	const progress = outcome === null || isCountStale ? null : measureProgress(outcome);
 	if (progress === null) {
 		return [];
 	}

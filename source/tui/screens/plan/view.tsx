@@ -88,7 +88,7 @@ function renderRow(
 				...(index === 0 ? lead : [gap(measurePieces(lead))]),
 				piece(part, isAside ? 'quiet' : 'plain'),
 			],
-			selected: selected || (index === 0 ? false : undefined),
+			selected: index === 0 ? selected : undefined,
 		})),
 		...(command === null ? [] : renderParagraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'})),
 	];
