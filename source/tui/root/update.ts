@@ -244,7 +244,8 @@ const handleIntent = (state: RootState, intent: Intent, sender = getTopScreen(st
 			return chainUpdates(
 				toUpdate(state),
 				state.screens.filter(({id}) => id !== sender),
-				(updated, {id}) => sendToScreen(updated, id, {kind: 'changed', release: intent.release}),
+				(updated, {id}) =>
+					sendToScreen(updated, id, {kind: 'changed', release: intent.release, isByAction: true}),
 			);
 		}
 

@@ -45,7 +45,8 @@ export type ScreenEvent =
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
 	| {readonly kind: 'resized'}
-	| {readonly kind: 'changed'; readonly release: ReleaseName};
+	/** `isByAction` means that one of our own actions made the change. */
+	| {readonly kind: 'changed'; readonly release: ReleaseName; readonly isByAction?: boolean};
 
 export const isReloadEvent = (event: ScreenEvent): boolean =>
 	event.kind === 'opened' || event.kind === 'changed' || (event.kind === 'verb' && event.verb === 'reload');

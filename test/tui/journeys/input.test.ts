@@ -46,6 +46,11 @@ describe('pasted Helm errors', () => {
 		await ui.see('1 Triage', 'loose', '⏎ preview');
 		ui.press('open');
 		await ui.see('adopt', 'ConfigMap/loose', 'digest');
+		ui.type('rweb\r');
+		await ui.see('Adopted');
+		ui.press('back');
+		await ui.see('1 Triage');
+		await ui.gone('Upgrade failed');
 	});
 
 	it('reads a log file, and says so if the text has no known error', async () => {

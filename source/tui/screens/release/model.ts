@@ -104,7 +104,7 @@ const verdictIcons: Readonly<Record<Glyph, string>> = {
 
 /** The Triage tab says more, but the other tabs would not show that the release is failing. */
 function selectVerdict({opened: {value}}: ReleaseState): TonedText | null {
-	const glyph = value && getFindingGlyph(value);
+	const glyph = value && (value.triage.observed.status === 'failing' ? 'broken' : getFindingGlyph(value));
 	if (value === null || glyph === null || glyph === 'gone') {
 		return null;
 	}

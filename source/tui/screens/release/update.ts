@@ -2,9 +2,15 @@ import {parsePositionals} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
-import type {EffectEvent} from '../../state/effect.ts';
+import type {EffectEvent, LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {buildLockOverridePrompt, formatExpiredOverride, releaseTabs} from '../../state/intent.ts';
+import {
+	buildLockOverridePrompt,
+	formatExpiredOverride,
+	releaseTabs,
+	type Intent,
+	type LockOverride,
+} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {recordParts} from '../../state/record.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
@@ -231,6 +237,12 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	}
 };
 
+/** The rollback that an override allowed takes a lock of its own, which needs no notice. */
+const describeExpiredOverride = (override: LockOverride, {history}: LoadedRelease): readonly Intent[] =>
+	history.revisions[0]?.status === 'pending-rollback'
+		? []
+		: [{kind: 'flash', tone: 'said', text: formatExpiredOverride(override)}];
+
 const handleTriageEffect = (
 	state: ReleaseState,
 	event: Extract<EffectEvent, {use: 'triage-release'}>,
@@ -247,7 +259,7 @@ const handleTriageEffect = (
 		return nextState(
 			withoutOverride,
 			[requestTriage(withoutOverride)],
-			[{kind: 'flash', tone: 'said', text: formatExpiredOverride(state.clientDeadOverride)}],
+			describeExpiredOverride(state.clientDeadOverride, opened.value!),
 		);
 	}
 
@@ -352,7 +364,9 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'changed': {
-			return refreshIfOutdated(nextState({...state, isOutdated: true}));
+			// A pasted error describes the release as it was before the action.
+			const isLogOutdated = event.isByAction === true && event.release.name === state.release.name;
+			return refreshIfOutdated(nextState({...state, isOutdated: true, log: isLogOutdated ? null : state.log}));
 		}
 
 		case 'verb': {
