@@ -158,7 +158,7 @@ describe('blocked rollback plan', () => {
 			'Blocker autoscaled',
 			'6 replicas',
 			'reduce it to 2',
-			'Press a to acknowledge this blocker',
+			'Press a to acknowledge it',
 		);
 		ui.press('acknowledge');
 		await ui.see('GO, with 1 acknowledged blocker');
