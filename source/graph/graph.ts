@@ -1,5 +1,14 @@
 /** Resolves the references between resources. Edges are computed on first use, so building a graph is cheap. */
-import {getLabels, getNamespace, getPodTemplate, getUid, mapAt, textAt} from '../kubernetes/fields.ts';
+import {
+	getLabels,
+	getNamespace,
+	getPodTemplate,
+	getUid,
+	mapAt,
+	textAt,
+	isPodActive,
+	listAt,
+} from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {getOwnField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {referenceKinds, type ReferenceKind} from './reference-kinds.ts';
@@ -44,6 +53,16 @@ const isCompatible = (a: NodeName, b: NodeName): boolean =>
 	(a.namespace === null || b.namespace === null || a.namespace === b.namespace) &&
 	(!a.apiVersion || !b.apiVersion || getApiGroup(a.apiVersion) === getApiGroup(b.apiVersion));
 
+/** A finished pod gets no traffic, and the template of an owned ReplicaSet or Job may be that of an old revision. */
+const isSelectable = (object: ApiObject): boolean =>
+	object['kind'] === 'Pod'
+		? isPodActive(object)
+		: 'spec' in getPodTemplate(object) &&
+			!(
+				['ReplicaSet', 'Job'].includes(String(object['kind'])) &&
+				listAt(object, 'metadata.ownerReferences').length > 0
+			);
+
 const toKey = ({kind, name}: NodeName): string => `${kind}/${name}`;
 
 /** Whether a Service's selector matches a pod or pod template. An empty selector matches nothing. */
@@ -75,7 +94,7 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 	function findTargets(from: ApiObject, to: Reference, source: ApiObject): readonly ApiObject[] | undefined {
 		if (to.name === '') {
 			podSources ??= Map.groupBy(
-				objects.filter(object => 'spec' in getPodTemplate(object)),
+				objects.filter(object => isSelectable(object)),
 				object => getNamespace(object),
 			);
 			const selected = (podSources.get(to.namespace) ?? []).filter(item => selects(from, getPodTemplate(item)));

@@ -22,6 +22,23 @@ it.each([
 	expect(recommended?.id).toBe('rollback');
 });
 
+it.each([
+	['peers-hidden-by-headless-service', 'peers-not-published'],
+	['webhook-keeps-old-certificate', 'webhook-certificate-stale'],
+])('names the cause of %s', async (name, code) => {
+	const {stdout} = await runCli(['triage', 'shop', `--from=fixtures/graph/${name}.tar.gz`, '-o=json']);
+	expect((JSON.parse(stdout) as Triage).findings[0]?.cause?.code).toBe(code);
+});
+
+it('recommends rolling back the release whose renamed port broke this one', async () => {
+	const from = '--from=fixtures/graph/shared-proxy-port-name-mismatch.tar.gz';
+	const {stdout} = await runCli(['triage', 'shop', from, '-o=json']);
+	const {findings, recommended} = JSON.parse(stdout) as Triage;
+	expect(findings[0]?.title).toContain('targetPort orders-main');
+	expect(findings[0]?.changes?.[0]?.after).toBe('order-k3x9q');
+	expect(recommended?.title).toMatch(/^Roll back release .*sqlproxy to revision 1/v);
+});
+
 it('reports what the diagnosis of another release finds', async () => {
 	const session = await createRealSession({from: 'fixtures/real/dependency-port-moved'});
 	const breakTargetPort = (item: JsonValue): JsonValue =>
