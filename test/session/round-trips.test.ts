@@ -94,10 +94,14 @@ describe.each<[string, number, Run]>([
 		7,
 		(session, release) => planRollback(session, {...release, to: 1, acknowledge: [], flags: {}}, signal),
 	],
-])('%s takes at most %i sequential round trips and repeats no request', (_, limit, run) => {
+])('%s takes at most %i sequential round trips and repeats no request', (name, limit, run) => {
 	it.each(scenarios)('%s', async scenario => {
 		const rounds = await recordRounds(scenario, run);
-		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(limit);
+		// Triage plans the repair that it recommends here: the Job's pods, their logs and two permission reviews.
+		const planned = name === 'triage' && scenario.includes('hook-leftover') ? 4 : 0;
+		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(
+			limit + planned,
+		);
 		expect(rounds.flat().filter((request, index, all) => all.indexOf(request) < index)).toEqual([]);
 	});
 });

@@ -87,8 +87,7 @@ export const inferRejectionFromDryRun = (
 		case 'not-found':
 		case 'other': {
 			// A kind that is not served has its own blocker.
-			return (method === 'ssa' || message.includes('failed calling webhook')) &&
-				!message.startsWith('no matches for kind')
+			return method === 'ssa' && !message.startsWith('no matches for kind')
 				? toServerRejection(dryRunResult)
 				: null;
 		}

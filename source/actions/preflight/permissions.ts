@@ -87,11 +87,16 @@ const buildPatchQueries = (
 	return verbs.flatMap(verb => buildResourceQueries(verb, patch.target, kinds));
 };
 
-const findWritePermissionBlockers = async (
-	cluster: Cluster,
+/** Skipped for a dump, which has no user to check. */
+export const findWritePermissionBlockers = async (
+	{cluster, backend}: Pick<Session, 'cluster' | 'backend'>,
 	plan: Plan,
 	signal: AbortSignal,
 ): Promise<readonly Blocker[]> => {
+	if (cluster === null || backend === 'folder') {
+		return [];
+	}
+
 	const discovery = await cluster.discover(signal);
 	const kinds = discovery.ok ? discovery.value.kinds : [];
 	const checks = plan.steps.flatMap(({patch}) =>
@@ -107,14 +112,13 @@ const findWritePermissionBlockers = async (
 	}));
 };
 
-/** Rebuilds the plan with blockers if any permissions are missing. Skipped for a dump, which has no user to check. */
+/** Rebuilds the plan with blockers if any permissions are missing. */
 export const addPermissionBlockers = async <P extends Plan>(
-	{cluster, backend}: Pick<Session, 'cluster' | 'backend'>,
+	session: Pick<Session, 'cluster' | 'backend'>,
 	plan: P,
 	rebuild: (denied: readonly Blocker[]) => P,
 	signal: AbortSignal,
 ): Promise<P> => {
-	const denied =
-		cluster === null || backend === 'folder' ? [] : await findWritePermissionBlockers(cluster, plan, signal);
+	const denied = await findWritePermissionBlockers(session, plan, signal);
 	return denied.length === 0 ? plan : rebuild(denied);
 };

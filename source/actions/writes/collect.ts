@@ -5,9 +5,9 @@ import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import type {Result} from '../../shared/result.ts';
 import {getPlanVerdict, type Plan} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
+import {toPlanBlocker} from '../preflight/blocker.ts';
 import {finishPlanning} from '../preflight/collect.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {findWritePermissionBlockers} from '../preflight/permissions.ts';
 import {listWriteChanges} from './consequences.ts';
 import type {WritePlanContext} from './plan.ts';
 
@@ -30,12 +30,12 @@ export async function planWrites<P extends Plan>(
 	const draft = build(context);
 	const predict = (lookup: RelatedLookup): readonly Consequence[] =>
 		predictConsequences(listWriteChanges(draft.steps, lookup), lookup, history);
-	const consequences = predict(await collectRelated(session.cluster, predict, signal));
+	const [related, denied] = await Promise.all([
+		collectRelated(session.cluster, predict, signal),
+		findWritePermissionBlockers(session, draft, signal),
+	]);
+	const consequences = predict(related);
 	const plan = consequences.length === 0 ? draft : build({...context, consequences});
-	const block = (denied: readonly Blocker[]): P => {
-		const reasons = [...plan.reasons, ...denied.map(blocker => toPlanBlocker(blocker, acknowledge))];
-		return {...plan, reasons, verdict: getPlanVerdict(reasons)};
-	};
-
-	return finishPlanning(await addPermissionBlockers(session, plan, block, signal), signal);
+	const reasons = [...plan.reasons, ...denied.map(blocker => toPlanBlocker(blocker, acknowledge))];
+	return finishPlanning({...plan, reasons, verdict: getPlanVerdict(reasons)}, signal);
 }

@@ -344,7 +344,7 @@ describe('inferRejectionFromDryRun', () => {
 			refused('other', 'Internal error occurred: failed calling webhook "a": x509: expired'),
 			'csa',
 			true,
-			'refused',
+			'may-be-refused',
 		],
 		['ignores a dry run that was not attempted', {kind: 'not-tried', why: 'no server'} as const, 'ssa', true, null],
 	] as const)('%s', (...[, dryRunResult, method, exists, code]) => {

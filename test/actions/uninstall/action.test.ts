@@ -389,17 +389,18 @@ describe('incomplete uninstalls', () => {
 });
 
 describe('undoing an uninstall', () => {
-	it('restores the release records so that a rollback can recreate the resources', async () => {
+	it('restores the release records and ConfigMaps, so that a rollback can recreate what is missing', async () => {
 		const fixture = createActionFixture(deployedRevisions, {live: liveResources});
 		const {backupId} = unwrapResult(await getUninstallResult(fixture, await getUninstallPlan(fixture)));
 		const undo = await getUndoPlan(fixture, backupId!);
 		expect([undo.verdict, getBlockerCodes(undo)]).toEqual(['go', []]);
-		expect(undo.notes.join(' ')).toContain('Roll back afterward to recreate the deleted resources');
+		expect(undo.notes.join(' ')).toContain('Roll back afterward to recreate the other resources');
 		await runUndoPlan(fixture, backupId!, undo);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([
 			['1 superseded', '2 deployed'],
-			[],
+			['more', 'web'],
 		]);
+		fixture.memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'more'});
 		const rollbackPlan = await getRollbackPlan(fixture, {to: 2});
 		await rollBack(fixture, rollbackPlan);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([
