@@ -74,7 +74,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		row: 'pending-rollback',
 		verdict: 'stale',
 		recommended: 'rollback',
-		back: 'low',
+		back: 'medium',
 		target: 2,
 		not: ['1: it is not known to fix the failure'],
 	},
@@ -118,7 +118,7 @@ const expected: Readonly<Record<string, Expected>> = {
 	'post-upgrade-hook-failed': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
 	'hook-timed-out': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
 	'upgrade-timed-out-healthy': {row: 'wait-timed-out', recommended: null, back: 'medium', target: 1},
-	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'rollback', back: 'low', target: 1},
+	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'rollback', back: 'medium', target: 1},
 	'upgrade-recovered': {
 		row: 'upgrade-rolled-back',
 		recommended: 'fix',

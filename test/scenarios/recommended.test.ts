@@ -56,7 +56,7 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 	'claim-dropped': [null],
 	'claim-template-changed': ['upgrade'],
 	conflict: ['upgrade'],
-	'custom-resource-edited': [null],
+	'custom-resource-edited': ['upgrade'],
 	'definition-missing': ['upgrade'],
 	'flags-clash': ['upgrade'],
 	'forbidden-records': ['upgrade'],
@@ -164,7 +164,7 @@ describe('recommendations', () => {
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
 			expect(getInstructions(option)).toMatch(
-				/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v,
+				/helm rollback \S+ \d+ .*--history-max=0|helm-triage rollback \S+ \d+|removed first|paused first/v,
 			);
 		}
 	});

@@ -165,6 +165,7 @@ describe('undo', () => {
 		expect(backups).toEqual([
 			{
 				id: expect.stringMatching(/-shop-web$/v) as string,
+				configs: [],
 				action: 'unlock',
 				release: {namespace: 'shop', name: 'web', driver: 'secret'},
 				context: 'kind',

@@ -113,7 +113,7 @@ describe('recreating a StatefulSet', () => {
 				`StatefulSet.apps "web" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas' are forbidden`,
 			),
 		});
-		expect(findings[0]?.options.some(({title}) => title.startsWith('Delete'))).toBe(expected);
+		expect(findings[0]?.options.some(({title}) => title.startsWith('Recreate'))).toBe(expected);
 	});
 });
 
