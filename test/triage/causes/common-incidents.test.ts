@@ -102,7 +102,16 @@ describe('recreating a StatefulSet', () => {
 	it.each([
 		[{podManagementPolicy: 'Parallel'}, true],
 		[{volumeClaimTemplates: [{metadata: {name: 'data'}}]}, false],
-		[{selector: {matchLabels: {a: 'b'}}, persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}, false],
+		// The new selector matches the pods, so orphaning them also keeps the claims.
+		[{selector: {matchLabels: {a: 'b'}}, persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}, true],
+		[
+			{
+				selector: {matchLabels: {a: 'b'}},
+				template: {metadata: {labels: {a: 'b'}}, spec: {containers: []}},
+				persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'},
+			},
+			false,
+		],
 	])('that had %j is offered: %s', async (spec, expected) => {
 		const before = workload({kind: 'StatefulSet', spec});
 		const {findings} = await diagnose({
