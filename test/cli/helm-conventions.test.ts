@@ -138,6 +138,6 @@ describe('a release name on a terminal', () => {
 				return 0;
 			},
 		});
-		expect(opened).toEqual([{namespace: 'shop', name: 'web', revision}]);
+		expect(opened).toEqual([{namespace: 'shop', name: 'web', revision, isRecord: false}]);
 	});
 });

@@ -348,7 +348,7 @@ describe('drift', () => {
 
 	it('reports crashing pods but no drift for payments/fraud', async () => {
 		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
-		expect(stdout).toContain('4 resources: 4 equal');
+		expect(stdout).toContain('4 resources: 4 unchanged');
 		expect(stdout).toContain('is in CrashLoopBackOff');
 	});
 });
