@@ -13,7 +13,8 @@ import {sessionOptions} from '../support/builders/session-options.ts';
 /**
  * Command lines that share one simulated cluster and one state folder; without a scenario they run as typed.
  *
- * A line that ends in `--confirm` is planned, acknowledged and then executed. `BACKUP` stands for the newest backup.
+ * A line that ends in `--confirm` is planned, acknowledged and then executed. `BACKUP` stands for the newest backup,
+ * and `FIRST_BACKUP` for the oldest.
  */
 export type Case = {readonly scenario?: string; readonly config?: string; readonly commands: readonly string[]};
 
@@ -107,8 +108,12 @@ export const runCase = async (testCase: Case): Promise<readonly Document[]> => {
 		};
 
 		for (const command of testCase.commands) {
-			const backup = globSync('helm-triage/backups/*', {cwd: stateFolder}).toSorted().at(-1) ?? 'none';
-			const argv = command.split(' ').map(argument => (argument === 'BACKUP' ? path.basename(backup) : argument));
+			const backups = globSync('*', {cwd: path.join(stateFolder, 'helm-triage/backups')}).toSorted();
+			const placeholders = new Map([
+				['BACKUP', backups.at(-1) ?? 'none'],
+				['FIRST_BACKUP', backups[0] ?? 'none'],
+			]);
+			const argv = command.split(' ').map(argument => placeholders.get(argument) ?? argument);
 			await (argv.at(-1) === '--confirm' ? execute(argv.slice(0, -1), run) : run(argv));
 		}
 

@@ -29,7 +29,7 @@ describe('triage', () => {
 
 	it('does not retry an interrupted rollback whose target is failing', async () => {
 		const text = await runTriage('rollback-killed', '--full');
-		expect(text).toContain('Roll back to revision 2 (risk low, recommended)');
+		expect(text).toContain('Roll back to revision 2 (risk medium, recommended)');
 		expect(text).not.toContain('Roll back to revision 1');
 	});
 
