@@ -9,7 +9,8 @@ import {openClusterSession} from './harness/session.ts';
 import {inTrial, isFullRun, sample} from './harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from './harness/trial.ts';
 
-const timeoutMs = 60_000;
+/** A new pod counts as working after a minute. */
+const timeoutMs = 150_000;
 
 /** With one replica, the old pod stays ready during a failed rollout, so the count of ready pods shows no problem. */
 async function deploy(trial: Trial, major: Major, name: string, fate?: 'crash'): Promise<void> {

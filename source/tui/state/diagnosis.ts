@@ -1,4 +1,5 @@
 import {getRevisionVerdict} from '../../health/verdict.ts';
+import {doubtLabels} from '../../triage/facts/doubts.ts';
 import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {describeChecks, getHealthVerdict} from '../../triage/render/view.ts';
 import type {Option, Triage} from '../../triage/types.ts';
@@ -8,7 +9,7 @@ import type {Glyph} from './model.ts';
 
 const getHealthGlyph = ({observed}: Triage): Glyph | null => verdictGlyphs[observed.status];
 
-export const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as const;
+const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as const;
 
 /** Without a problem, the icon shows the state of the release: in progress, uninstalled or healthy. */
 export function getFindingGlyph({triage, history}: TriagedRelease, finding = triage.findings[0]): Glyph | null {
@@ -42,6 +43,8 @@ export type Diagnosis = {
 	readonly option: Pick<Option, 'title' | 'risk'> | null;
 	readonly avoid: string | null;
 	readonly requests: number;
+	/** Its pods were too young to count as working, so the verdict changes with time alone. */
+	readonly isProvisional: boolean;
 };
 
 export const previewedRevisions = 5;
@@ -77,5 +80,6 @@ export function summarizeRelease(
 		option: triage.recommended && {title: triage.recommended.title, risk: triage.recommended.risk},
 		avoid: finding?.avoid[0] ?? null,
 		requests,
+		isProvisional: triage.workloads.some(({reason}) => reason === doubtLabels.young),
 	};
 }

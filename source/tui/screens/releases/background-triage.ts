@@ -28,7 +28,40 @@ const debounceMs = 150;
 /** Drift and logs can change without any sign in the list's watches. Only a list in use looks again. */
 const maxAgeMs = 300_000;
 
+const provisionalAgeMs = 30_000;
+
 type ListUpdate = ScreenUpdate<ReleasesState>;
+
+const startTriage = (
+	state: ReleasesState,
+	row: RowWithHealth,
+	priority: NonNullable<ReleasesState['triaging']>['priority'],
+	delayMs: number,
+): ListUpdate =>
+	nextState(
+		{...state, triaging: {key: getReleaseRowKey(row), name: row.name, version: getRowVersion(row), priority}},
+		[
+			{
+				use: 'summarize-release',
+				key: 'summary',
+				mode: 'watch',
+				input: {namespace: row.namespace, name: row.name, delayMs},
+			},
+		],
+	);
+
+/** No watch reports that a new pod has lasted, so its release is triaged again. */
+function recheckProvisional(state: ReleasesState, visible: readonly RowWithHealth[], now: number): ListUpdate {
+	for (const row of visible) {
+		const entry = findDiagnosis(state, row);
+		if (entry?.result.ok === true && entry.result.value.isProvisional) {
+			const at = Math.max(entry.at + provisionalAgeMs, state.nextTriageAt, now);
+			return startTriage(state, row, 'recheck', at - now);
+		}
+	}
+
+	return nextState(state);
+}
 
 export function requestDiagnosis(state: ReleasesState, {size, height, now, backend}: ScreenContext): ListUpdate {
 	const {health, triaging, position, rows} = state;
@@ -40,34 +73,33 @@ export function requestDiagnosis(state: ReleasesState, {size, height, now, backe
 		row.newest !== null && state.usedAt - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
 	const selected = getSelectedRow(state);
 	const isAwaited = selected !== null && isWideLayout(size) && isDue(selected);
-	if (triaging !== null && (!isAwaited || (triaging.isAwaited && triaging.key === getReleaseRowKey(selected)))) {
+	const isBusy = isAwaited
+		? triaging?.priority === 'awaited' && triaging.key === getReleaseRowKey(selected)
+		: triaging !== null && triaging.priority !== 'recheck';
+	if (isBusy) {
 		return nextState(state);
 	}
 
-	// Problems that the list cannot see by itself come first.
-	const due = rows
-		.slice(position.top, position.top + getReleaseListHeight(state, height))
+	if (isAwaited) {
+		return startTriage(state, selected, 'awaited', debounceMs);
+	}
+
+	const visible = rows.slice(position.top, position.top + getReleaseListHeight(state, height));
+	const due = visible
 		.filter(row => isDue(row))
 		// A crash loop changes its row all the time, and the row already shows that problem.
 		.filter(row => !isUnhealthy(row.health) || !state.diagnoses.has(getReleaseRowKey(row)));
-	const row = isAwaited
-		? selected
-		: (due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ?? due[0]);
+	// Problems that the list cannot see by itself come first.
+	const row = due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ?? due[0];
 	if (row === undefined) {
-		return nextState(state);
+		return triaging === null && backend === 'cluster' ? recheckProvisional(state, visible, now) : nextState(state);
 	}
 
-	const delayMs = isAwaited || backend !== 'cluster' ? debounceMs : Math.max(state.nextTriageAt - now, 1000);
-	return nextState(
-		{...state, triaging: {key: getReleaseRowKey(row), name: row.name, version: getRowVersion(row), isAwaited}},
-		[
-			{
-				use: 'summarize-release',
-				key: 'summary',
-				mode: 'watch',
-				input: {namespace: row.namespace, name: row.name, delayMs},
-			},
-		],
+	return startTriage(
+		state,
+		row,
+		'background',
+		backend === 'cluster' ? Math.max(state.nextTriageAt - now, 1000) : debounceMs,
 	);
 }
 

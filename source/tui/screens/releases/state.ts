@@ -56,7 +56,7 @@ export type ReleasesState = {
 		readonly key: string;
 		readonly name: string;
 		readonly version: string;
-		readonly isAwaited: boolean;
+		readonly priority: 'awaited' | 'background' | 'recheck';
 	} | null;
 	/** When the request budget allows the next background triage. */
 	readonly nextTriageAt: number;
