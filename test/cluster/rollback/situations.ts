@@ -158,7 +158,8 @@ export const situations: readonly Situation[] = [
 			deleted: [`ConfigMap/${namespace}/three`],
 			changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`],
 		}),
-		codes: () => ['deletes-unmarked', 'takes-over'],
+		// Only client-side apply also removes the key that was added to `one`.
+		codes: major => ['deletes-unmarked', 'takes-over', 'loses-values', ...(major === 3 ? ['loses-values'] : [])],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(configMap('one', {a: '1'}))]);
 			await trial.helm(major, [
@@ -176,7 +177,7 @@ export const situations: readonly Situation[] = [
 		predicted: ({namespace}, major) => ({
 			changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : [],
 		}),
-		codes: major => (major === 3 ? [] : ['conflict', 'conflict']),
+		codes: major => (major === 3 ? ['loses-values'] : ['conflict', 'conflict']),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...waitFlags]);
 			await trial.kubectl(['set', 'image', 'deployment/api', 'web=registry.example.test/web:hotfix']);
@@ -195,6 +196,7 @@ export const situations: readonly Situation[] = [
 	situation('manually edited fields, with --force-conflicts', {
 		majors: [4],
 		flags: () => ({forceConflicts: true}),
+		codes: () => ['loses-values'],
 		predicted: ({namespace}) => ({
 			changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`],
 		}),
