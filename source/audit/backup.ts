@@ -22,7 +22,7 @@ export const failBackupNotFound = (id: string): ReturnType<typeof fail> =>
 
 /** Prevents path traversal through names taken from record metadata. */
 const isSafeFileName = (name: string): boolean =>
-	name !== '' && name !== '.' && name !== '..' && !/[\0\/\\]/u.test(name);
+	name !== '' && name !== '.' && name !== '..' && !/[\0/\\]/u.test(name);
 
 /** A backup file must be directly in the backup directory or in its subdirectory for live resources. */
 const isSafeBackupPath = (name: string): boolean =>

@@ -129,7 +129,7 @@ export const commitReminder = 'Commit this to your repository, or the next pipel
 export const overwriteReminder = 'Review the lost changes with';
 
 /** The backup ID is the last segment of a POSIX or Windows path. */
-const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/u).at(-1) ?? null;
+const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[/\\]/u).at(-1) ?? null;
 
 const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry =>
 	step === null

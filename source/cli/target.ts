@@ -14,7 +14,7 @@ const notAReleaseCodes: ReadonlySet<AppErrorCode> = new Set(['not-found', 'forbi
 
 /** Whether an argument that is not a valid release name may still name a resource or a URL. */
 export const mayNameResource = ({positionals, flags}: Pick<CommandContext, 'positionals' | 'flags'>): boolean =>
-	!flags.given('revision') && positionals.length === 1 && /^[^\/@]+\/[^@]+$/u.test(positionals[0]!);
+	!flags.given('revision') && positionals.length === 1 && /^[^/@]+\/[^@]+$/u.test(positionals[0]!);
 
 /**
  * Reads the release that the argument names or, if there is none, the release that owns the resource or host of that

@@ -5,7 +5,7 @@ import {formatGoDuration} from '../shared/time.ts';
 import {settingsByOperation, type Policy, type PolicySource} from './policy.ts';
 
 /** Handles both POSIX and Windows paths. */
-const getBaseName = (file: string): string => file.split(/[\/\\]/u).at(-1) ?? file;
+const getBaseName = (file: string): string => file.split(/[/\\]/u).at(-1) ?? file;
 
 /** Returns a short location such as `config.yaml:12`. */
 const formatConfigLocation = (file: string, line: number): string => `${getBaseName(file)}:${line}`;

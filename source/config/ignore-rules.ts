@@ -41,7 +41,7 @@ const parseJsonPointer = (text: string): FieldPatternResult => {
 
 /** Matches the first segment of a dotted field path. */
 const pathSegmentPattern =
-	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/u;
+	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/u;
 
 const parseQuotedKey = (text: string): string | null => {
 	try {
@@ -60,7 +60,7 @@ const parseKeySelector = (text: string): PatternSegment => ({
 
 /** Parses a path in the format of the drift output: `spec.template.spec.containers[name=api].image`. */
 const parseDottedPath = (text: string): FieldPatternResult => {
-	if (/^\$[.\[]/u.test(text)) {
+	if (/^\$[.[]/u.test(text)) {
 		return rejectPattern(
 			'looks like JSONPath, which is not supported; ' +
 				'use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)',

@@ -143,7 +143,7 @@ export type ReleasePolicies = {
 
 export const emptyPolicySection = mapSettings(() => null) as PolicySection;
 
-export const emptyPolicyTree: PolicyTree = {
+const emptyPolicyTree: PolicyTree = {
 	wide: emptyPolicySection,
 	rollback: emptyPolicySection,
 	uninstall: emptyPolicySection,

@@ -14,7 +14,7 @@ export const looksLikeProduction = (name: string): boolean =>
 		.split(/\P{Letter}+/u)
 		.some(word => productionKeywords.some(keyword => word.startsWith(keyword) || word.endsWith(keyword)));
 
-export type NamePatterns = {readonly contexts: readonly Glob[]; readonly namespaces: readonly Glob[]};
+type NamePatterns = {readonly contexts: readonly Glob[]; readonly namespaces: readonly Glob[]};
 
 /**
  * Configured overrides: `also` protects additional names, and `except` exempts names that would otherwise be protected.

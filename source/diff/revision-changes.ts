@@ -40,7 +40,7 @@ const indexImages = (documents: ReadonlySet<string>): ReadonlyMap<string, string
 
 /** Drops the repository if it did not change, and abbreviates digests. */
 function shortenImages(before: string, after: string): ImageChange {
-	const [oldParts, newParts] = [before, after].map(image => /^(.+?)[:@]([^\/]+)$/u.exec(image));
+	const [oldParts, newParts] = [before, after].map(image => /^(.+?)[:@]([^/]+)$/u.exec(image));
 	const abbreviate = (text: string): string => text.replace(/(sha256:[\da-f]{12})[\da-f]+/u, '$1');
 	return oldParts && newParts && oldParts[1] === newParts[1]
 		? {before: abbreviate(oldParts[2]!), after: abbreviate(newParts[2]!)}

@@ -19,7 +19,7 @@ function matchesPattern(pattern: string | null, text: string): boolean {
 	try {
 		return (
 			pattern === null ||
-			(!/\)[*+\{]|(?:[*+][^*+]*){5}/u.test(pattern) && new RegExp(`^(?:${pattern})$`, 'u').test(text))
+			(!/\)[*+{]|(?:[*+][^*+]*){5}/u.test(pattern) && new RegExp(`^(?:${pattern})$`, 'u').test(text))
 		);
 	} catch {
 		return false;

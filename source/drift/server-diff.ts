@@ -38,7 +38,7 @@ const formatServerSegment = (segment: FieldPathSegment): string => {
 export const formatServerPath = (path: FieldPath): string => path.map(segment => formatServerSegment(segment)).join('');
 
 const isWithinServerPath = (path: string, ancestor: string): boolean =>
-	path === ancestor || (path.startsWith(ancestor) && /^[.\[]/u.test(path.slice(ancestor.length)));
+	path === ancestor || (path.startsWith(ancestor) && /^[.[]/u.test(path.slice(ancestor.length)));
 
 /**
  * Finds a field's owner in the conflicts of an unforced apply, or returns null if no conflict involves the field.

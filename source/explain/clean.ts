@@ -50,11 +50,11 @@ const escapedColorPattern =
 
 /** A YAML or JSON key that precedes a message, including the opening quote or block scalar indicator. */
 const messageKeyPattern =
-	/^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>\|][+\-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>\|][+\-]?$))/u;
+	/^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>|][+-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>|][+-]?$))/u;
 
 /** Removes the closing quote and any JSON punctuation after it. */
 const stripClosingQuote = (text: string, quote: string): string => {
-	const trimmed = text.replace(/[\s,\]\}]{0,20}$/u, '');
+	const trimmed = text.replace(/[\s,\]}]{0,20}$/u, '');
 	return trimmed.endsWith(quote) ? trimmed.slice(0, -1) : text;
 };
 

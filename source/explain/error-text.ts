@@ -14,7 +14,7 @@ export function summarizeError(text: string | null): string {
 
 const rejectionPatterns: readonly RegExp[] = [
 	/denied (?:the )?request: (?<reason>.+)/u,
-	/Invalid value: (?:"(?:[^"\\]|\\.)*"|[\w\-.]+|.*[\)\]\}]): (?<reason>.+)/u,
+	/Invalid value: (?:"(?:[^"\\]|\\.)*"|[\w\-.]+|.*[)\]}]): (?<reason>.+)/u,
 	/Unsupported value: "[^"]*": (?<reason>.+)/u,
 	/: (?<reason>(?:Required value|Forbidden|Duplicate value|Not found|Too long|Too many)\b.*)/u,
 	/(?<reason>unknown field "[^"]+"|missing required field "[^"]+"|field not declared in schema)/u,

@@ -150,7 +150,7 @@ const isPositionBefore = (a: LogPosition, b: LogPosition): boolean =>
 const trimFindingText = (text: string): string => {
 	const end = text
 		.trim()
-		.replace(/"[\s,\]\}]{0,20}$/u, match => ((text.match(/"/gu)?.length ?? 0) % 2 === 1 ? '' : match));
+		.replace(/"[\s,\]}]{0,20}$/u, match => ((text.match(/"/gu)?.length ?? 0) % 2 === 1 ? '' : match));
 	return end.length > maxFindingTextLength ? `${end.slice(0, maxFindingTextLength)}…` : end;
 };
 

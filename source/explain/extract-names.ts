@@ -16,10 +16,10 @@ const dottedKeyMaps: ReadonlySet<string> = new Set([
 	'requests',
 ]);
 
-const fieldNamePattern = /\.?([^.\[\]]{1,300})/uy;
+const fieldNamePattern = /\.?([^.[\]]{1,300})/uy;
 const listIndexPattern = /\[(\d{1,9})\]/uy;
 const listKeysPattern = /\[((?:[\w\-.]{1,100}=(?:"(?:[^"\\]|\\.){0,300}"|[^,\]]{0,300}),?){1,8})\]/uy;
-const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^\[\]]{1,300})\]/uy;
+const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^[\]]{1,300})\]/uy;
 
 const stripDoubleQuotes = (text: string): string =>
 	text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text;
@@ -91,11 +91,11 @@ const fieldErrorPatterns: readonly RegExp[] = [
 		'u',
 	),
 	// Server-side apply: conflicting, undeclared and duplicate fields.
-	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/u,
+	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'),;[\]]|\[[^\n[\]]{0,200}\]){1,300})/u,
 	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPathPattern}:`, 'u'),
 	/(?:errors:\s*)?(?<=\s|^)(?<path>\.[$A-Z_a-z][^\s:]{0,400}):\s*(?:duplicate\s+entries|field\s+not\s+declared|expected\s)/u,
 	/\bunknown\s+field\s+"(?<path>[$A-Z_a-z][^\s"]{0,400}\.[^\s"]{1,300})"/u,
-	/ValidationError\(\w{1,63}\.(?<path>[^\s\)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/u,
+	/ValidationError\(\w{1,63}\.(?<path>[^\s)]{1,400})\)(?::\s+unknown\s+field\s+"(?<field>[^\s"]{1,100})")?/u,
 	// Policy engine messages that include a path.
 	new RegExp(String.raw`\bpath:\s*${fieldPathPattern}:`, 'u'),
 	// The values key in a template or schema error.
@@ -132,12 +132,12 @@ const releaseNamePatterns: readonly RegExp[] = [
 	/release-name"?:?\s+must\s+(?:be\s+set\s+to|equal)\s+"(?<release>[^\s"]{1,253})"/u,
 	/\b(?:Upgrade|Rollback|Release|Install(?:ation)?|Uninstall)\s+"(?<release>[^\s"]{1,253})"\s+failed/u,
 	/\brelease\s+"?(?<release>[^\s"]{1,253})"?\s+failed(?:,\s+and\s+has|:\s)/u,
-	/\bfailed\s+for\s+(?:the\s+)?release\s+"?(?<namespace>[^\s"\/]{1,63})\/(?<release>[^\s"\/]{1,253}?)(?:\.v\d{1,9})?"?\s+with\s+chart/u,
-	/\b[Rr]elease\s+"?(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)(?:\.v\d{1,9})?"?(?=[\s,:]|$)/u,
+	/\bfailed\s+for\s+(?:the\s+)?release\s+"?(?<namespace>[^\s"/]{1,63})\/(?<release>[^\s"/]{1,253}?)(?:\.v\d{1,9})?"?\s+with\s+chart/u,
+	/\b[Rr]elease\s+"?(?<namespace>[-0-9a-z]{1,63})\/(?<release>[0-9a-z][-.0-9a-z]{0,60}?)(?:\.v\d{1,9})?"?(?=[\s,:]|$)/u,
 	/"(?<release>[^\s"]{1,253})"\s+has\s+no\s+deployed\s+releases/u,
 	/\bfailed\s+release\s+"(?<release>[^\s"]{1,253})"\s+\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/u,
 	/\b[Hh]elm\s+[Cc]hart\s+"?(?<release>[^\s":]{1,253})"?\s+in\s+namespace\s+"?(?<namespace>[^\s":]{1,63})"?/u,
-	/\bsh\.helm\.release\.v1\.(?<release>[0-9a-z][\-.0-9a-z]{0,60}?)\.v\d{1,9}\b/u,
+	/\bsh\.helm\.release\.v1\.(?<release>[0-9a-z][-.0-9a-z]{0,60}?)\.v\d{1,9}\b/u,
 	/\bnot\s+loaded:\s+(?<release>[^\s":]{1,253}):/u,
 	/\bfailed\s+to\s+delete\s+release:\s+"?(?<release>[^\s":]{1,253})/u,
 	/\b(?:the\s+)?release\s+(?:named\s+)?"(?<release>[^\s"]{1,253})"/iu,
@@ -145,11 +145,11 @@ const releaseNamePatterns: readonly RegExp[] = [
 	/\b(?:releaseName|release_name|release-name|release)=(?<release>[^\s",;]{1,253})/u,
 	/\b(?:upgrade|install|rollback|uninstall)(?:ation)?\s+failed"?\s+name="?(?<release>[^\s",;]{1,253})/u,
 	/"?HelmRelease"?:\s*\{\s*"?name"?:\s*"(?<release>[^\s"]{1,253})",\s*"?namespace"?:\s*"(?<namespace>[^\s"]{1,63})"/u,
-	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iu,
+	/\bhelmrelease\/(?<namespace>[-0-9a-z]{1,63})\/(?<release>[0-9a-z][-.0-9a-z]{0,60})/iu,
 ];
 
 const inNamespacePattern =
-	/\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/u;
+	/\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/u;
 
 /** Ordered from most to least reliable. */
 const namespacePatterns: readonly RegExp[] = [
@@ -157,9 +157,9 @@ const namespacePatterns: readonly RegExp[] = [
 	inNamespacePattern,
 	/\bto\s+namespace\s+"(?<namespace>[^\s"]{1,63})"/u,
 	/\bnamespaces\s+"(?<namespace>[^\s"]{1,63})"\s+(?:not\s+found|is\s+forbidden)/u,
-	/\/namespaces\/(?<namespace>[\-0-9a-z]{1,63})\//u,
+	/\/namespaces\/(?<namespace>[-0-9a-z]{1,63})\//u,
 	/\(namespace:\s+"(?<namespace>[^\s"]{1,63})"\)/u,
-	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/u,
+	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][-0-9a-z]{0,62})"?(?=[\s),;]|$)/u,
 ];
 
 const toValidNamespace = (text: string | undefined): string | null =>

@@ -74,7 +74,7 @@ const buildLogEntry = (fields: readonly LogField[]): StructuredLogEntry => {
 	return {
 		// A simple message and its short fields form one sentence: `waiting for resource kind=Rollout`.
 		texts: [
-			...(/^\s|[\n\\\{]/u.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]),
+			...(/^\s|[\n\\{]/u.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]),
 			...messageValues,
 		],
 		about: findReleaseInFields(fields),
@@ -156,7 +156,7 @@ const logLevelPattern = 'ERROR|ERRO|ERR|WARNING|WARN|INFO|DEBUG|DEBU|FATAL|FATA|
 
 const logPrefixes: readonly LogPrefix[] = [
 	// Indentation, Terraform box drawing, and quoting in emails and issues.
-	{pattern: /[\s>\|─━│┃┌└├╎╭╯╰╵╷]+/uy, opens: null},
+	{pattern: /[\s>|─━│┃┌└├╎╭╯╰╵╷]+/uy, opens: null},
 	// Timestamps from Docker, CI runners and loggers, optionally followed by a GitLab or container runtime stream
 	// marker.
 	{
@@ -190,19 +190,19 @@ const logPrefixes: readonly LogPrefix[] = [
 	// GitHub Actions, GitLab CI and Azure Pipelines markers.
 	{
 		pattern:
-			/##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/uy,
+			/##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^[\]]{0,100}\])?/uy,
 		opens: 'level',
 	},
 	{pattern: new RegExp(String.raw`\[?(?:${logLevelPattern})\]?(?:[:\|]|(?=\s)|\[\d{4,8}\])`, 'uy'), opens: 'level'},
 	{pattern: /\[(?:error|warn(?:ing)?|info|debug|fatal|trace)\]:?/uy, opens: 'level'},
 	// A tool, pod or step name: `[deploy]`, `api-7d8f | `, `stderr: `.
-	{pattern: /\[[^\s"\[\]][^"\[\]]{0,79}\](?=\s)/uy, opens: null},
-	{pattern: /[\w\-.\/@]{1,80}\s{1,40}\|(?=\s|$)/uy, opens: null},
-	{pattern: /(?:stderr|stdout|STDERR|STDOUT)\s?[:\|](?=\s)/uy, opens: null},
+	{pattern: /\[[^\s"[\]][^"[\]]{0,79}\](?=\s)/uy, opens: null},
+	{pattern: /[\w\-./@]{1,80}\s{1,40}\|(?=\s|$)/uy, opens: null},
+	{pattern: /(?:stderr|stdout|STDERR|STDOUT)\s?[:|](?=\s)/uy, opens: null},
 ];
 
 /** A lowercase log level, which loggers print after the timestamp and pad with whitespace. */
-const lowercaseLevelPattern = /(?:error|warn(?:ing)?|info|debug|fatal|trace)(?:\s{2,20}|\s(?=[\-\[]))/uy;
+const lowercaseLevelPattern = /(?:error|warn(?:ing)?|info|debug|fatal|trace)(?:\s{2,20}|\s(?=[-[]))/uy;
 
 /** Prefixes can be stacked, so they are stripped in several passes. */
 const maxPrefixPasses = 8;
@@ -214,7 +214,7 @@ const skipMatch = (pattern: RegExp, text: string, offset: number): number => {
 
 /** Fast path: most error messages start with a lowercase word that cannot be a prefix. */
 const possiblePrefixPattern =
-	/^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/u;
+	/^[\s\d"#(:>A-Z[|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-./@]{1,80}(?: {0,40}\||\.go:\d))/u;
 
 /** An entry header is stronger evidence of a new entry than a log level. */
 const pickStrongerMarker = (a: LogEntryMarker | null, b: LogEntryMarker | null): LogEntryMarker | null =>

@@ -53,9 +53,9 @@ const helmBooleanFlags: ReadonlySet<string> = new Set([
 ]);
 
 const helmCommandPattern =
-	/\bhelm(?:_v3|3)?\s+((?:-\S{1,60}\s+(?:[^\s\-]\S{0,200}\s+)?){0,6})(?:upgrade|install|rollback|uninstall|delete|test|status|history)\s+(.{1,4000})/u;
+	/\bhelm(?:_v3|3)?\s+((?:-\S{1,60}\s+(?:[^\s-]\S{0,200}\s+)?){0,6})(?:upgrade|install|rollback|uninstall|delete|test|status|history)\s+(.{1,4000})/u;
 
-const namespaceFlagPattern = /(?:^|\s)(?:-n|--namespace)(?:=|\s{1,4})["']?([0-9a-z][\-0-9a-z]{0,62})["']?(?=\s|$)/u;
+const namespaceFlagPattern = /(?:^|\s)(?:-n|--namespace)(?:=|\s{1,4})["']?([0-9a-z][-0-9a-z]{0,62})["']?(?=\s|$)/u;
 
 const extractPositionals = (tokens: readonly string[]): readonly string[] => {
 	const found: string[] = [];
@@ -80,7 +80,7 @@ const findReleaseInCommand = (text: string): ReleaseHint | null => {
 		return null;
 	}
 
-	const rest = match[2]!.split(/\s(?:&&|\|\||[;\|])\s/u)[0]!;
+	const rest = match[2]!.split(/\s(?:&&|\|\||[;|])\s/u)[0]!;
 	const [first] = extractPositionals(rest.split(/\s+/u).filter(token => token !== '' && token !== '\\')).map(token =>
 		stripArgumentQuotes(token),
 	);
@@ -106,7 +106,7 @@ const findReleaseInProgressLine = (text: string): ReleaseHint | null => {
 };
 
 const terraformIdPattern =
-	/\b(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}):\s[^\[]{1,100}\[id=(?<release>[^\s,\]]{1,63})/u;
+	/\b(?<address>(?:module\.[\w"\-.[\]]{1,200}\.)?helm_release\.[\w"\-.[\]]{1,200}):\s[^[]{1,100}\[id=(?<release>[^\s,\]]{1,63})/u;
 
 /**
  * Maps a Terraform resource address to its release name, using the ID in a progress line. The address itself need not
@@ -121,7 +121,7 @@ const parseTerraformProgress = (text: string): readonly [address: string, releas
 
 /** Parses the `with helm_release.NAME,` line that Terraform prints below an error. */
 const parseTerraformErrorAddress = (text: string): string | null =>
-	/^with\s+(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}),$/u.exec(text)?.groups?.[
+	/^with\s+(?<address>(?:module\.[\w"\-.[\]]{1,200}\.)?helm_release\.[\w"\-.[\]]{1,200}),$/u.exec(text)?.groups?.[
 		'address'
 	] ?? null;
 

@@ -240,7 +240,7 @@ const mentionFormats: readonly MentionFormat[] = [
 ];
 
 /** Argo CD's error for a missing CRD gives the kind separately from `requested resource NS/NAME`. */
-const argoMissingKindPattern = /could\s+not\s+find\s+(?<group>[\-.0-9a-z]{1,253})\/(?<kind>[A-Z]\w{1,62})\s+for/u;
+const argoMissingKindPattern = /could\s+not\s+find\s+(?<group>[-.0-9a-z]{1,253})\/(?<kind>[A-Z]\w{1,62})\s+for/u;
 
 const fillInArgoKind = (text: string, read: ParsedGroupKind): ParsedGroupKind => {
 	const groups = read.kind === '' ? argoMissingKindPattern.exec(text)?.groups : undefined;

@@ -18,13 +18,13 @@ const endsInsideQuotedName = (before: string): boolean => {
 };
 
 /** Punctuation that cannot start a word, and so must continue the previous line. */
-const continuationStartPattern = /^(?:[\),.:;\]]|[\-\/]\w|"(?:[\s\),.:;]|$))/u;
+const continuationStartPattern = /^(?:[),.:;\]]|[-/]\w|"(?:[\s),.:;]|$))/u;
 
 /**
  * A line that ends mid-token: after a separator, or in a field path or service account name whose colon is still to
  * come.
  */
-const unfinishedTokenPattern = /\w[\-.\/]$|\bis invalid:\s+[\w.\[\]]+$|\bservice\s+account\s+[^\s:]+$/u;
+const unfinishedTokenPattern = /\w[-./]$|\bis invalid:\s+[\w.[\]]+$|\bservice\s+account\s+[^\s:]+$/u;
 
 const isKindSplitAcrossLines = (before: string, next: string): boolean => {
 	const begin = /^\w+/u.exec(next)?.[0] ?? '';
@@ -34,7 +34,7 @@ const isKindSplitAcrossLines = (before: string, next: string): boolean => {
 
 const isWordSplitAcrossLines = (before: string, next: string): boolean =>
 	continuationStartPattern.test(next) ||
-	(unfinishedTokenPattern.test(before) && /^[0-9A-Z\[a-z]/u.test(next)) ||
+	(unfinishedTokenPattern.test(before) && /^[0-9A-Z[a-z]/u.test(next)) ||
 	(/\bresource\s+[A-Z]\w*\/\S+$/u.test(before) &&
 		/^[0-9a-z]/u.test(next) &&
 		!/^(?:not\s+ready|still\s+exists)/u.test(next)) ||
@@ -81,7 +81,7 @@ const possibleContinuationPattern = /^(?:- |\+ \s|are the ways|If you intend|@@)
 
 const fieldErrorLinePattern = /^\.[a-z][^\s:]{0,400}: /u;
 
-const listIntroductionPattern = /(?:\berrors?|occurred|chart\(s\)|\busing [\w\-.\/]{1,253}):$/u;
+const listIntroductionPattern = /(?:\berrors?|occurred|chart\(s\)|\busing [\w\-./]{1,253}):$/u;
 
 const messageStartPattern =
 	/^(?:Error\b|FATAL|panic:|Warning\b|(?:Upgrade|Rollback|Release) "|Helm (?:install|upgrade|rollback|uninstall|test)|UPGRADE FAILED|INSTALLATION FAILED|[$+] |NAME:|STATUS:|LAST DEPLOYED|NAMESPACE:|REVISION:|TEST SUITE:|helm_release\.|with helm_release|on \S+\.tf line|make(?:\[\d+\])?:|npm |["']?(?:reason|status|type|message|lastTransitionTime|lastUpdateTime|observedGeneration|conditions|phase)["']?:(?:\s|$))/u;

@@ -93,7 +93,7 @@ export function listConfiguredAddresses(graph: ResourceGraph, workload: ApiObjec
 	// A host and its port are often two variables with one prefix.
 	const ports = new Map(text.matchAll(/^(\w*)PORT=(\d+)$/gmu).map(([, prefix, port]) => [prefix, port]));
 	return listAddresses(
-		text.replaceAll(/^(\w+_)HOST(?:NAME)?=[\w.\-]+$/gmu, (setting, prefix: string) =>
+		text.replaceAll(/^(\w+_)HOST(?:NAME)?=[\w.-]+$/gmu, (setting, prefix: string) =>
 			ports.has(prefix) ? `${setting}:${ports.get(prefix)}` : setting,
 		),
 		getNamespace(workload),

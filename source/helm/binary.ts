@@ -83,7 +83,7 @@ type HelmVersion = {readonly version: string; readonly major: number; readonly m
  * null if there is none.
  */
 export const parseHelmVersion = (text: string): HelmVersion | null => {
-	const version = /\bv\d[^\s",\}]*/u.exec(text)?.[0];
+	const version = /\bv\d[^\s",}]*/u.exec(text)?.[0];
 	const [major, minor] = (version ?? '')
 		.slice(1)
 		.split(/[+\-.]/u)

@@ -2,7 +2,7 @@ import {formatGoDuration} from '../shared/time.ts';
 import {defaultPolicyValues, type PolicyValues} from './options.ts';
 import type {HelmBinary} from './types.ts';
 
-const releaseNamePattern = /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?(?:\.[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?)*$/u;
+const releaseNamePattern = /^[0-9a-z](?:[-0-9a-z]*[0-9a-z])?(?:\.[0-9a-z](?:[-0-9a-z]*[0-9a-z])?)*$/u;
 
 /**
  * Applies Helm's release name rules (`pkg/chartutil/validate_name.go`). Checked before running any command, so that a
@@ -11,11 +11,11 @@ const releaseNamePattern = /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?(?:\.[0-9a-z](?:[\-
 export const isValidReleaseName = (name: string): boolean => name.length <= 53 && releaseNamePattern.test(name);
 
 /** Namespace names are DNS labels. */
-export const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[\-0-9a-z]{0,61}[0-9a-z])?$/u.test(name);
+export const isValidNamespaceName = (name: string): boolean => /^[0-9a-z](?:[-0-9a-z]{0,61}[0-9a-z])?$/u.test(name);
 
 export const hasControlCharacters = (text: string): boolean => /\p{Control}/u.test(text);
 
-const shellSafePattern = /^[\w%+,\-.\/:@]+$/u;
+const shellSafePattern = /^[\w%+,\-./:@]+$/u;
 
 const quoteShellArgument = (text: string): string =>
 	shellSafePattern.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
@@ -31,7 +31,7 @@ export const quoteCommand = (command: readonly string[]): string =>
 				throw new TypeError('A command cannot contain control characters');
 			}
 
-			const value = /^(?<name>--[a-z][\-a-z]*=)(?<value>.*)$/u.exec(argument)?.groups;
+			const value = /^(?<name>--[a-z][-a-z]*=)(?<value>.*)$/u.exec(argument)?.groups;
 			return value === undefined
 				? quoteShellArgument(argument)
 				: value['name']! + (value['value'] === '' ? '' : quoteShellArgument(value['value']!));

@@ -84,7 +84,7 @@ const openRuns = new Set<string>();
 
 const stripPidSuffix = (file: string): string => file.slice(0, file.lastIndexOf('-'));
 
-const formatFileTimestamp = (): string => new Date().toISOString().replaceAll(/[\-:]|\.\d+/gu, '');
+const formatFileTimestamp = (): string => new Date().toISOString().replaceAll(/[-:]|\.\d+/gu, '');
 
 /**
  * Creates a file for Helm's output (mode 0600, directories 0700). Its name contains our process ID until Helm's is

@@ -49,7 +49,7 @@ const maxListRestarts = 2;
  * The server writes list metadata before the items, so the next page can be requested before parsing megabytes of JSON.
  */
 const peekContinueToken = (text: string): string | null => {
-	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w.\/]+",)?"metadata":(?<metadata>\{[^\{\}]*\})/u.exec(
+	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w./]+",)?"metadata":(?<metadata>\{[^{}]*\})/u.exec(
 		text.slice(0, 4096),
 	)?.groups?.['metadata'];
 	try {
@@ -77,7 +77,7 @@ const parseListPage = (response: ApiResponse, server: string): Result<ListRespon
 };
 
 const listHeadPattern =
-	/^\{"kind":"\w+","apiVersion":"[\w.\/]+","metadata":\{[^\{\}]*\},"items":\[(?=(?<firstKey>\{"\w+":))/u;
+	/^\{"kind":"\w+","apiVersion":"[\w./]+","metadata":\{[^{}]*\},"items":\[(?=(?<firstKey>\{"\w+":))/u;
 
 /**
  * Parses the items of a list in batches as its text arrives. `rest` returns the list without those items.

@@ -3,7 +3,7 @@ import {stripControlCharacters} from '../shared/safe-text.ts';
 import type {LogQuery} from './types.ts';
 
 /** The kubelet always prints nine decimals, which sets its timestamps apart from those of most applications. */
-const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+\-]\d\d:\d\d)(?: |$)/u;
+const kubeletTimestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d)(?: |$)/u;
 
 /** The kubelet sends status 200 before it opens the log, so its own errors arrive as the body. */
 export const kubeletLogErrorPattern =

@@ -15,7 +15,7 @@ const decimalSuffixExponents: Readonly<Record<string, number>> = {
 
 const binarySuffixExponents: Readonly<Record<string, bigint>> = {Ki: 10n, Mi: 20n, Gi: 30n, Ti: 40n, Pi: 50n, Ei: 60n};
 
-const quantityPattern = /^([+\-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+\-]?\d+))?$/u;
+const quantityPattern = /^([+-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+-]?\d+))?$/u;
 
 // These limits exceed any realistic quantity and bound the cost of the BigInt arithmetic.
 const maxQuantityLength = 64;

@@ -7,7 +7,7 @@ import type {ServedKind} from './types.ts';
  * (apimachinery's `ValidatePathSegmentName`).
  */
 export const isPathSegment = (name: string): boolean =>
-	name !== '' && name !== '.' && name !== '..' && !/[%\/]/u.test(name);
+	name !== '' && name !== '.' && name !== '..' && !/[%/]/u.test(name);
 
 /** Every valid release name is also a valid label value. */
 export const isLabelValue = (value: string): boolean => /^(?:[0-9a-z](?:[\w\-.]{0,61}[0-9a-z])?)?$/iu.test(value);

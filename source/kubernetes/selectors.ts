@@ -22,9 +22,9 @@ const createLabelPredicate =
 	object =>
 		matchesRequirement({key, operator, values}, getLabels(object));
 
-const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/u;
-const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/u;
-const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/u;
+const setTermPattern = /^(?<key>[^\s!(),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^()]*)\)$/u;
+const equalityTermPattern = /^(?<key>[^\s!(),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!(),=]*)$/u;
+const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!(),=]+)$/u;
 
 const parseLabelTerm = (term: string): ObjectPredicate | null => {
 	const setMatch = setTermPattern.exec(term)?.groups;

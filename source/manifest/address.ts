@@ -143,7 +143,7 @@ const matchesApiGroup = ({apiVersion}: ResolvableKind, group: string): boolean =
 	getApiGroup(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
 
 /** Checks for the form `TYPE/NAME` or `TYPE/NAMESPACE/NAME`. */
-export const isResourceAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2}$/u.test(text);
+export const isResourceAddress = (text: string): boolean => /^[^\s/]+(?:\/[^\s/]+){1,2}$/u.test(text);
 
 /**
  * Resolves `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME` or a kubectl form (`deployment/name`,

@@ -39,7 +39,7 @@ const checkInteger = allowMissing((value, path) =>
 );
 
 const rfc3339Pattern =
-	/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)$/u;
+	/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+-]\d\d:\d\d)$/u;
 const checkTimestamp = allowMissing((value, path) =>
 	typeof value === 'string' && rfc3339Pattern.test(value)
 		? []

@@ -8,7 +8,7 @@ import type {RawDocument} from './types.ts';
 
 /** Whether a string needs no quotes in either block or flow context. For example, `y` needs them in Helm's YAML 1.1. */
 const isSafeUnquoted = (text: string): boolean => {
-	if (!/^[\w.][\w\-.\/]*$/u.test(text)) {
+	if (!/^[\w.][\w\-./]*$/u.test(text)) {
 		return false;
 	}
 
@@ -37,7 +37,7 @@ type YamlSource = {readonly text: string; readonly locations: YamlRangeMap};
 /** Returns the offset after the key's colon, or null if there is none, as with a key on its own line. */
 const findValueOffset = (text: string, {start, end}: YamlRange): number | null => {
 	const entry = text.slice(start, end);
-	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/u.exec(entry) ?? /^[^\n]*?:(?=[\s,\[\]\{\}]|$)/u.exec(entry);
+	const key = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')\s*:/u.exec(entry) ?? /^[^\n]*?:(?=[\s,[\]{}]|$)/u.exec(entry);
 	return key === null ? null : start + key[0].length;
 };
 

@@ -156,7 +156,7 @@ const isListKind = ({kind}: KindVersion): boolean => kind.endsWith('List');
 export const scanManifestKinds = (manifest: string): readonly KindVersion[] => {
 	const kinds = new Map<string, KindVersion>();
 	for (const {text} of splitRawDocuments(manifest)) {
-		const apiVersion = /^apiVersion: *["']?(?<value>[\w\-.\/]+)/mu.exec(text)?.groups?.['value'];
+		const apiVersion = /^apiVersion: *["']?(?<value>[\w\-./]+)/mu.exec(text)?.groups?.['value'];
 		const kind = /^kind: *["']?(?<value>\w+)/mu.exec(text)?.groups?.['value'];
 		if (apiVersion !== undefined && kind !== undefined) {
 			kinds.set(`${apiVersion} ${kind}`, {apiVersion, kind});

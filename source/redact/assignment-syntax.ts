@@ -21,7 +21,7 @@ const adjustAnnotationSensitivity = (text: string, start: number, sensitivity: K
 		return 'none';
 	}
 
-	return sensitivity === 'ambiguous' && /[\w\-]\.[a-z]{2,}\/$/u.test(before) ? 'reference' : sensitivity;
+	return sensitivity === 'ambiguous' && /[\w-]\.[a-z]{2,}\/$/u.test(before) ? 'reference' : sensitivity;
 };
 
 const expandKeyMatch = (text: string, index: number, length: number): KeyMatch => {
@@ -35,7 +35,7 @@ const expandKeyMatch = (text: string, index: number, length: number): KeyMatch =
 		end++;
 	}
 
-	const name = text.slice(start, end).replaceAll(/^[\-.]{1,9}|[\-.]{1,9}$/gu, '');
+	const name = text.slice(start, end).replaceAll(/^[-.]{1,9}|[-.]{1,9}$/gu, '');
 	return {start, end, found: adjustAnnotationSensitivity(text, start, getKeySensitivity(name))};
 };
 
@@ -91,8 +91,7 @@ export const findClosingQuote = (text: string, start: number, opener: string): n
 };
 
 /** Matches the separator in `name: value`, `"name": value`, `name = value` and `name => value`. */
-const assignmentSeparatorPattern =
-	/\\{0,7}["'`]?(?:\]|>>)?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![\/:=]|\\(?!\\*["'])))[\t ]*/uy;
+const assignmentSeparatorPattern = /\\{0,7}["'`]?(?:\]|>>)?[\t ]{0,8}(?::=|=>|=(?!=)|:(?![/:=]|\\(?!\\*["'])))[\t ]*/uy;
 /** Matches the verb in `your password is hunter2`. */
 const proseSeparatorPattern = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S*\d)/uy;
 /** Matches the space in a config directive such as `password "value"`. */
@@ -106,12 +105,12 @@ const tupleStartPattern = /(?:\{|(?<![\w\])])\()(?::|(?:<<|b)?\\{0,7}["'])?$/u;
  */
 const stringWrapperPattern =
 	/(?:[A-Z][a-z]\w{0,30}\(|<<|\[\]\w{1,20}\{|string\(\d+\) |~c|[&@bu]){1,3}(?=\\{0,7}["'])|\[(?=(?:b|<<)["'])(?:b|<<)/uy;
-const shellDefaultSeparatorPattern = /:?[\-=]/uy;
+const shellDefaultSeparatorPattern = /:?[-=]/uy;
 /** Matches the gap in `"name": "DB_PASSWORD", "value": "…"`, including its YAML, XML attribute and Go struct forms. */
 const nameValueSeparatorPattern = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/uy;
 /** Matches the gap in `--name value`, also when they are separate list items. */
 const flagSeparatorPattern =
-	/[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/uy;
+	/[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"-]|'[^'-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/uy;
 const xmlTagEndPattern = /(?:\s[^\n<>]{0,200})?>/uy;
 /** Matches the text between a field path and the rejected value in an API validation error. */
 const fieldErrorSeparatorPattern =

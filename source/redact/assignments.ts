@@ -31,7 +31,7 @@ const isProse = (line: string): boolean =>
 	line
 		.toLowerCase()
 		.split(/\s+/u)
-		.some(bareWord => proseWords.has(bareWord.replace(/^\(|[\),.:;]{1,3}$/u, '')));
+		.some(bareWord => proseWords.has(bareWord.replace(/^\(|[),.:;]{1,3}$/u, '')));
 
 const findValueLineEnd = (text: string, start: number): number => {
 	const end = text.indexOf('\n', start);
@@ -39,12 +39,12 @@ const findValueLineEnd = (text: string, start: number): number => {
 };
 
 const openingQuotePattern = /\\{0,7}["'`]/uy;
-const blockIndicatorPattern = /[>\|][+\-]?\d?[\t ]*(?:#[^\n]*)?\n/uy;
+const blockIndicatorPattern = /[>|][+-]?\d?[\t ]*(?:#[^\n]*)?\n/uy;
 const xmlContentPattern = /[^<>]{0,4000}/uy;
 
 // Nothing follows the repeated group, so the pattern cannot backtrack into it.
 
-const bareWord = /(?:\$\([^\n\)]{0,300}\)|\$?\{[^\n\}]{0,300}\}{1,2}|<[^\n<>]{0,300}>|[^\s"\u{26}'\),;<>\\\]`\}])+/uy;
+const bareWord = /(?:\$\([^\n)]{0,300}\)|\$?\{[^\n}]{0,300}\}{1,2}|<[^\n<>]{0,300}>|[^\s"\u{26}'),;<>\\\]`}])+/uy;
 
 /** Reads a YAML block scalar: the lines indented deeper than its key. */
 const readAssignedBlock = (text: string, name: number, start: number): AssignedValue | null => {
@@ -82,13 +82,13 @@ const readRestOfLine = (text: string, start: number): AssignedValue | null => {
 		return {start, end: start + first.length, syntax: 'word'};
 	}
 
-	const hasTrailingSyntax = /^[\u{26}\),;\]\}]+$|^[\u{26},;][\w\-.]{1,80}=|\s[\w\-.]{1,80}[:=]/u.test(remainder);
+	const hasTrailingSyntax = /^[\u{26}),;\]}]+$|^[\u{26},;][\w\-.]{1,80}=|\s[\w\-.]{1,80}[:=]/u.test(remainder);
 	const token = first === '' ? (/^\S*/u.exec(line)?.[0] ?? '') : first;
 	const {length} = hasTrailingSyntax ? token : line;
 	return length === 0 ? null : {start, end: start + length, syntax: 'rest'};
 };
 
-const afterClosingQuotePattern = /[\s#\u{26}\),:;<>\\\]\|\}]|$/uy;
+const afterClosingQuotePattern = /[\s#\u{26}),:;<>\\\]|}]|$/uy;
 
 /** If text directly follows the closing quote, the quotes are part of a value that fills the line. */
 const readAssignedQuotedValue = (
@@ -118,10 +118,10 @@ const readEnclosedValue = (text: string, start: number, quote: string): Assigned
 };
 
 /** Matches the start of a list or map in any notation. */
-const collectionStartPattern = /[\[\{](?:[\s"'\[\\\]\{\}]|[\w\-.]+\s*[,:=]|$)|\[[^\n\]]*\]/uy;
+const collectionStartPattern = /[[{](?:[\s"'[\\\]{}]|[\w\-.]+\s*[,:=]|$)|\[[^\n\]]*\]/uy;
 
 /** A stricter version for use directly after `=`, where a scalar may start with a bracket. */
-const strictCollectionStartPattern = /[\[\{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/uy;
+const strictCollectionStartPattern = /[[{](?:[\s"'\\]|$)|\[[\w ,\-.]*\]/uy;
 
 /** Matches a single unquoted value in brackets, as in Go's `map[Key:[value]]` and Java's `Optional[value]`. */
 const bracketedValuePattern =
@@ -187,7 +187,7 @@ const readAssignedValue = (
 
 	const collectionPattern = text[start - 1] === '=' ? strictCollectionStartPattern : collectionStartPattern;
 	collectionPattern.lastIndex = start;
-	if (collectionPattern.test(text) && !/^\{[.\{]/u.test(text.slice(start, start + 2))) {
+	if (collectionPattern.test(text) && !/^\{[.{]/u.test(text.slice(start, start + 2))) {
 		return null;
 	}
 
@@ -209,7 +209,7 @@ const credentialStatusWords = parseWordSet(`
 	unknown unset valid weak wrong
 `);
 
-const clauseEndPattern = /[\t ]*(?:[\),;]|\r?\n|$)/uy;
+const clauseEndPattern = /[\t ]*(?:[),;]|\r?\n|$)/uy;
 
 /** Whether a word in the middle of a line is an assigned value rather than part of a sentence. */
 const isInlineValue = (text: string, {found: sensitivity}: KeyMatch, {start, end}: AssignedValue): boolean => {
@@ -238,7 +238,7 @@ const isPlausibleSecretValue = (text: string, name: KeyMatch, value: AssignedVal
 	return !isCount || isAtLineStart(text, name.start);
 };
 
-const quotedListItemPattern = /[,\[]\s{0,40}\\{0,7}["'`]([^"'\\\]`]{1,4000})\\{0,7}["'`]/uy;
+const quotedListItemPattern = /[,[]\s{0,40}\\{0,7}["'`]([^"'\\\]`]{1,4000})\\{0,7}["'`]/uy;
 
 const findListItemSpans = (text: string, offset: number): SecretSpan[] => {
 	const spans: SecretSpan[] = [];
@@ -253,13 +253,13 @@ const findListItemSpans = (text: string, offset: number): SecretSpan[] => {
 
 /** Whether the preceding text has an unclosed bracket. */
 const isInBrackets = (before: string): boolean =>
-	(before.match(/[\[\{]/gu)?.length ?? 0) > (before.match(/[\]\}]/gu)?.length ?? 0);
+	(before.match(/[[{]/gu)?.length ?? 0) > (before.match(/[\]}]/gu)?.length ?? 0);
 
 const assignmentLookbehindLength = 60;
 
 /** Whether the name is in an inline collection, query string or flag, so that its value ends at the next delimiter. */
 const isInlineAssignment = (before: string): boolean =>
-	/[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/u.test(before) ||
+	/[\u{26}?[{]\s*\\{0,7}["']?$|-[-DPX]?$/u.test(before) ||
 	(/,\s*\\{0,7}["']?$/u.test(before) && isInBrackets(before));
 
 const getAssignmentContext = (
@@ -279,7 +279,7 @@ const isSecretList = (text: string, name: KeyMatch, offset: number): boolean =>
 	/^\[\s{0,40}(?:\\{0,7}["'`]|\])/u.test(text.slice(offset, offset + 50)) &&
 	(name.found === 'secret' || name.found === 'ambiguous' || /s$/iu.test(text.slice(name.start, name.end)));
 
-const commandSubstitutionPattern = /\\{0,7}"?(?:\$\( ?(?:<|[\-.\/0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/uy;
+const commandSubstitutionPattern = /\\{0,7}"?(?:\$\( ?(?:<|[-./0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/uy;
 const echoedLiteralPattern = /\\{0,7}"?\$\( ?(?:echo|printf) (?!(?:-n |["']?%s["']? )?\\{0,7}"?\$)/uy;
 
 /** Shell code that fetches a secret, such as `"$(< "$FILE")"`. `$(echo "literal")` contains the secret instead. */

@@ -83,7 +83,7 @@ const labelValueRule: RedactionRule = ({path}) =>
 const imageReferenceKeys = parseWordSet('image imageID repository tag digest registry imageTag baseImage');
 
 const imageReferenceRule: RedactionRule = ({text, key}) =>
-	imageReferenceKeys.has(key) && /^[\w\-.\/:@]+$/u.test(text) && !text.includes('://') ? keepDecision : null;
+	imageReferenceKeys.has(key) && /^[\w\-./:@]+$/u.test(text) && !text.includes('://') ? keepDecision : null;
 
 const digestWords = parseWordSet('checksum digest fingerprint revision uid resourceversion commit');
 
@@ -91,7 +91,7 @@ const digestWords = parseWordSet('checksum digest fingerprint revision uid resou
 const digestValueRule: RedactionRule = ({text, key}) => {
 	const words = splitKeyIntoWords(key);
 	const isNamedDigest = [words.at(0), words.at(-1)].some(word => digestWords.has(word ?? ''));
-	return isNamedDigest && /^(?:sha\d{1,3}[\-:])?\p{ASCII_Hex_Digit}{6,128}$/u.test(text)
+	return isNamedDigest && /^(?:sha\d{1,3}[-:])?\p{ASCII_Hex_Digit}{6,128}$/u.test(text)
 		? definiteSecretsOnlyDecision
 		: null;
 };
@@ -125,7 +125,7 @@ const getLocationSensitivity = ({
 
 /** Annotations such as `auth-secret: name` refer to a Secret by name. */
 const isSecretNameAnnotation = ({text, path, key}: ScalarContext): boolean =>
-	path.includes('annotations') && /secrets?$/u.test(key) && /^[\w\-.\/]+$/u.test(text) && !/\d{4}/u.test(text);
+	path.includes('annotations') && /secrets?$/u.test(key) && /^[\w\-./]+$/u.test(text) && !/\d{4}/u.test(text);
 
 /** A port number under a key such as `smtpPort`, or in a mapping such as `containerPorts`. */
 export const isPortField = (text: string, {path, beside: siblingName}: NodeLocation): boolean =>
@@ -133,7 +133,7 @@ export const isPortField = (text: string, {path, beside: siblingName}: NodeLocat
 	[...path.slice(-2), siblingName ?? ''].some(key => /^ports?$/u.test(splitKeyIntoWords(key).at(-1) ?? ''));
 
 const isReadableName = (text: string): boolean =>
-	/^(?:[\-.0-9_a-z]+|[0-9A-Z_]+)$/u.test(text) && hasOnlyPlainWords(text);
+	/^(?:[-.0-9_a-z]+|[0-9A-Z_]+)$/u.test(text) && hasOnlyPlainWords(text);
 
 /** The name of a key in a Secret, recognized by the Secret reference around it. */
 export const isSecretKeyName = (text: string, {path, parent}: NodeLocation): boolean => {
@@ -176,7 +176,7 @@ const portOrSecretNameRule: RedactionRule = context =>
 
 const sensitiveKeyRule: RedactionRule = context => {
 	const {text, location, isKept: isAllowlisted} = context;
-	const isFlag = location.after !== null && /^--?[a-z][\w\-]*(?:[=].*)?$/isu.test(text);
+	const isFlag = location.after !== null && /^--?[a-z][\w-]*(?:[=].*)?$/isu.test(text);
 	return !isFlag &&
 		shouldMaskValue(getLocationSensitivity(location), text, isAllowlisted) &&
 		!isSecretNameAnnotation(context)
@@ -196,8 +196,7 @@ const identifierValueRule: RedactionRule = ({text, key, location}) => {
 	const isIdentifierKey = identifierKeySuffixes.has(
 		splitKeyIntoWords(name).findLast(word => !/^\d/u.test(word)) ?? '',
 	);
-	return /^[\w+\-.\/:=@]+$/u.test(text) &&
-		(isIdentifierKey || isDigestOrIdKey(name) || isPlaceholderOrReference(text))
+	return /^[\w+\-./:=@]+$/u.test(text) && (isIdentifierKey || isDigestOrIdKey(name) || isPlaceholderOrReference(text))
 		? definiteSecretsOnlyDecision
 		: null;
 };

@@ -213,7 +213,7 @@ const isRenderedIn = (rendered: string, value: string): boolean => {
 		return true;
 	}
 
-	const literals = value.split(/\{\{[^\{\}]*\}\}/u).map(part => collapseWhitespace(part));
+	const literals = value.split(/\{\{[^{}]*\}\}/u).map(part => collapseWhitespace(part));
 	return (
 		literals.length > 1 &&
 		literals.some(part => part.length >= 8) &&
@@ -224,7 +224,7 @@ const isRenderedIn = (rendered: string, value: string): boolean => {
 /** A path of plain words can still be a credential, such as an ntfy topic, so the link must also look public. */
 const isPublicLink = (text: string, {path}: NodeLocation): boolean =>
 	isPlainLink(text) &&
-	(/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/u.test(text) ||
+	(/^https?:\/\/[^/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/u.test(text) ||
 		/docs|documentation|runbook|dashboard|homepage|link/iu.test(path.at(-1) ?? ''));
 
 const isDistinctive = (text: string): boolean =>

@@ -13,15 +13,15 @@ const passwordSyntaxes: readonly PasswordSyntax[] = [
 	{
 		hints: ['mysql', 'mariadb', 'mongo', 'sqlcmd'],
 		pattern:
-			/(?<=\b(?:mysql|mariadb|mongo|sqlcmd)\w{0,20}\b[^\n;\|]{0,200}\s-[Pp] ?["']?)(?![\s"$'\-])[^\s"']{3,128}/gu,
+			/(?<=\b(?:mysql|mariadb|mongo|sqlcmd)\w{0,20}\b[^\n;|]{0,200}\s-[Pp] ?["']?)(?![\s"$'-])[^\s"']{3,128}/gu,
 	},
-	{hints: ['redis-cli'], pattern: /(?<=\bredis-cli\b[^\n;\|]{0,200}\s-a ["']?)(?![\s"$'\-])[^\s"']{3,128}/gu},
-	{hints: ['sshpass'], pattern: /(?<=\bsshpass -p ?["']?)(?![\s"$'\-])[^\s"']{3,128}/gu},
-	{hints: ['login'], pattern: /(?<=\blogin\b[^\n;\|]{0,200}\s-p ?["']?)(?![\s"$'\-])[^\s"']{3,128}/gu},
+	{hints: ['redis-cli'], pattern: /(?<=\bredis-cli\b[^\n;|]{0,200}\s-a ["']?)(?![\s"$'-])[^\s"']{3,128}/gu},
+	{hints: ['sshpass'], pattern: /(?<=\bsshpass -p ?["']?)(?![\s"$'-])[^\s"']{3,128}/gu},
+	{hints: ['login'], pattern: /(?<=\blogin\b[^\n;|]{0,200}\s-p ?["']?)(?![\s"$'-])[^\s"']{3,128}/gu},
 	{
 		hints: ['password-stdin'],
 		pattern:
-			/(?<=\becho\s{1,8}(?:-n\s{1,8})?["']?)[^\s"$'\|]{3,128}(?=["']?\s{0,8}\|[^\n]{0,200}--password-stdin)/gu,
+			/(?<=\becho\s{1,8}(?:-n\s{1,8})?["']?)[^\s"$'|]{3,128}(?=["']?\s{0,8}\|[^\n]{0,200}--password-stdin)/gu,
 	},
 	{
 		hints: ['htpasswd'],

@@ -26,7 +26,7 @@ const mayDefineSecret = (text: string): boolean =>
 	/:\/\/|[@\\]|-----BEGIN/u.test(text) || findCandidateKeys(text).some(({found}) => found !== 'none');
 
 /** A line with a plain key, which may also start a list item. */
-const keyLinePattern = /^(- +)?([\w$][\w\-.\/]*):(?: |$)/u;
+const keyLinePattern = /^(- +)?([\w$][\w\-./]*):(?: |$)/u;
 
 type Entry = {readonly line: number; readonly column: number; readonly isInSchema: boolean};
 
@@ -56,7 +56,7 @@ const selectLines = (lines: readonly string[], hasSecret: (text: string) => bool
 						.map(line => line.slice(indents[start]))
 						.join('\n');
 		const verdict =
-			verdicts.get(text) ?? !(/: +[\u{21}\u{26}*\[\{]/u.test(text) || mayDefineSecret(text) || hasSecret(text));
+			verdicts.get(text) ?? !(/: +[\u{21}\u{26}*[{]/u.test(text) || mayDefineSecret(text) || hasSecret(text));
 		verdicts.set(text, verdict);
 		return verdict;
 	};

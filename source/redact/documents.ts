@@ -33,7 +33,7 @@ export const splitAtDocumentMarkers = (text: string): string[] => {
 };
 
 /** Matches the start of a mapping, list or block scalar after a key. */
-const nestedValueStartPattern = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>\[\{\|]/uy;
+const nestedValueStartPattern = /["']?[\t ]{0,8}:[\t ]{0,8}(?:#[^\n]{0,200})?[\n\r\u{21}\u{26}>[{|]/uy;
 /** Matches the start of the next list item after a flag. */
 const nextListItemPattern = /\\{0,7}["']\s{0,8},|["']?\r?\n[\t ]*-/uy;
 /** Matches a preceding `name:` or similar key, as in a container's `env` entry. */
@@ -92,11 +92,11 @@ const maxEmbeddedDocumentDepth = 4;
 const noScalarChange: ScalarChange = {change: 'none'};
 
 const looksLikeJsonDocument = (text: string): boolean =>
-	/^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/u.test(text) && /[\]\}]\s*$/u.test(text);
+	/^\s*(?:\{\s*["}]|\[\s*["[\]{])/u.test(text) && /[\]}]\s*$/u.test(text);
 /** Matches a line that could be YAML: indented text, a key, list item, comment, document marker or closing bracket. */
-const possibleYamlLinePattern = /^(?:[\s#\]\}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-.\/]+["']?[\t ]*:(?:\s|$))/u;
+const possibleYamlLinePattern = /^(?:[\s#\]}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-./]+["']?[\t ]*:(?:\s|$))/u;
 
-const yamlKeyLinePattern = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$.\/][\w$\-.\/]*["']?:(?:\s|$)/mu;
+const yamlKeyLinePattern = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$./][\w$\-./]*["']?:(?:\s|$)/mu;
 
 const looksLikeYamlDocument = (text: string): boolean =>
 	text.includes('\n') &&

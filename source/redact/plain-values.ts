@@ -10,8 +10,8 @@ export const stripBase64Padding = (digits: string): string => {
 	return digits.slice(0, end);
 };
 
-const standardBase64Pattern = /^[\s+\/0-9A-Za-z]*(?:={1,2}\s*)?$/u;
-const urlSafeBase64Pattern = /^[\w\-]*={0,2}$/u;
+const standardBase64Pattern = /^[\s+/0-9A-Za-z]*(?:={1,2}\s*)?$/u;
+const urlSafeBase64Pattern = /^[\w-]*={0,2}$/u;
 
 const strictUtf8Decoder = new TextDecoder('utf-8', {fatal: true});
 
@@ -55,7 +55,7 @@ export type NameAllowlist = {
 export const formatAllowlistField = (key: string, value: string): string => `${key}=${value}`;
 
 /** The characters allowed in a DNS label, a DNS name and an image reference. */
-const nameCharacterPatterns = [/[\-0-9a-z]/iu, /[\w\-.]/iu, /[\w\-.\/:@]/iu] as const;
+const nameCharacterPatterns = [/[-0-9a-z]/iu, /[\w\-.]/iu, /[\w\-./:@]/iu] as const;
 
 /** How many characters on each side of a match are searched for an enclosing name. */
 const nameSearchDistance = 300;
@@ -69,9 +69,9 @@ export const createNameAllowlist = (): NameAllowlist => {
 			}
 
 			names.add(name);
-			if (/[\/:@]/u.test(name)) {
+			if (/[/:@]/u.test(name)) {
 				const [repository = ''] = name.split('@', 1);
-				const parts = [...name.split(/[\/:@]/u), repository, repository.replace(/:[^\/:]{1,128}$/u, '')];
+				const parts = [...name.split(/[/:@]/u), repository, repository.replace(/:[^/:]{1,128}$/u, '')];
 				for (const part of parts) {
 					names.add(part);
 				}
@@ -140,32 +140,32 @@ export const isToggleValue = (value: string): boolean => toggleValues.has(value.
  * headers.
  */
 const placeholderPatterns: readonly RegExp[] = [
-	/^\$\([^\)]*\)$/u,
+	/^\$\([^)]*\)$/u,
 	/^\$\{[\w\-.:]*\}$/u,
 	/^\$\d$/u,
-	/^\$\{\w+:?\?[^\}]*\}$/u,
-	/^\$\{\w+:?[\-=](?:\$[A-Z_][0-9A-Z_]*|\$\{\w+(?::-)?\})\}$/u,
+	/^\$\{\w+:?\?[^}]*\}$/u,
+	/^\$\{\w+:?[-=](?:\$[A-Z_][0-9A-Z_]*|\$\{\w+(?::-)?\})\}$/u,
 	/^\$[A-Z_][0-9A-Z_]*$/u,
 	/^\$[a-z]+(?:_[a-z]+)*$/u,
-	/^\{\{[^\}]*\}\}$/u,
-	/^\{\.[^\}]*\}$/u,
-	/^<[\p{Letter}_][\w "',\-.\/:]*>$/u,
-	/^\$[A-Z_a-z][\w\-]*(?:\.[\w\-]+)+$/u,
+	/^\{\{[^}]*\}\}$/u,
+	/^\{\.[^}]*\}$/u,
+	/^<[\p{Letter}_][\w "',\-./:]*>$/u,
+	/^\$[A-Z_a-z][\w-]*(?:\.[\w-]+)+$/u,
 	/^%(?:[a-z]|\(\w+\)s)$/u,
 	/^[*x•]{3,}$/iu,
-	/^[>\|][+\-]?\d?$/u,
-	/^your[\-_][\w\-]+$/iu,
-	/^[\(\[]?(?:redacted|filtered|hidden|masked)[\)\]]?$/iu,
+	/^[>|][+-]?\d?$/u,
+	/^your[-_][\w-]+$/iu,
+	/^[([]?(?:redacted|filtered|hidden|masked)[)\]]?$/iu,
 ];
 
 /** Matches a reference to a secret store, file or environment variable by its scheme. */
 const secretStoreReferencePattern =
-	/^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iu;
-const cloudSecretIdPattern = /^(?:arn:aws[\w\-]*:(?:secretsmanager|ssm|kms):|projects\/[\w\-]+\/secrets\/)/u;
+	/^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-./:=?]+$/iu;
+const cloudSecretIdPattern = /^(?:arn:aws[\w-]*:(?:secretsmanager|ssm|kms):|projects\/[\w-]+\/secrets\/)/u;
 
-const filePathPattern = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w\-]+\.\w{1,5}$/u;
+const filePathPattern = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w-]+\.\w{1,5}$/u;
 const keyFileNamePattern =
-	/^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/u;
+	/^[\w-]+(?:\.[\w-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/u;
 
 /** Whether the value is a placeholder or points to a secret, rather than being one. */
 export const isPlaceholderOrReference = (value: string): boolean => {
@@ -190,15 +190,15 @@ const plainWordPattern =
 
 /** Whether the value consists of ordinary words and short numbers, like a mode, method or license name. */
 export const hasOnlyPlainWords = (value: string): boolean =>
-	value.length <= 120 && value.split(/[ ,\-.\/:_]+/u).every(part => part === '' || plainWordPattern.test(part));
+	value.length <= 120 && value.split(/[ ,\-./:_]+/u).every(part => part === '' || plainWordPattern.test(part));
 
 /** Whether the value could be a Kubernetes resource name, optionally prefixed with a namespace. */
 export const looksLikeResourceName = (value: string): boolean =>
-	value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/u.test(value);
+	value.length <= 253 && /^[0-9a-z](?:[-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[-.0-9a-z]*[0-9a-z])?)?$/u.test(value);
 
 /** Matches common Secret keys other than passwords and tokens. */
 const commonSecretKeyPattern =
-	/^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iu;
+	/^key$|(?:^|[-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iu;
 
 /** Whether the value looks like the name of a key in a Secret, such as `postgres-password`, `tls.key` or `username`. */
 export const looksLikeKeyName = (value: string): boolean =>
@@ -206,7 +206,7 @@ export const looksLikeKeyName = (value: string): boolean =>
 	/^[\w\-.]+$/u.test(value) &&
 	(getKeySensitivity(value) !== 'none' || keyFileNamePattern.test(value) || commonSecretKeyPattern.test(value));
 
-export const isNumericText = (value: string): boolean => /^[+\-]?\d[\d,._]*$/u.test(value);
+export const isNumericText = (value: string): boolean => /^[+-]?\d[\d,._]*$/u.test(value);
 
 export const isHostAndPort = (value: string): boolean =>
 	/^[-0-9a-z]+(?:\.[-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,5})$/u.test(value);
@@ -215,11 +215,11 @@ export const isPortNumber = (value: string): boolean => /^[1-9]\d{0,4}$/u.test(v
 
 /** An HTTP URL with no login and no query, whose path consists of ordinary words. */
 export const isPlainLink = (value: string): boolean => {
-	const match = /^https?:\/\/[\w\-.]+(?::\d+)?(?<path>\/[\w#\-.\/]*)?$/u.exec(value);
+	const match = /^https?:\/\/[\w\-.]+(?::\d+)?(?<path>\/[\w#\-./]*)?$/u.exec(value);
 	return (
 		match !== null &&
 		(match.groups?.['path'] ?? '')
-			.split(/[#\-.\/_]/u)
+			.split(/[#\-./_]/u)
 			.every(word => /^(?:[A-Z]?[a-z]{1,15}\d?|\d{0,3})$/u.test(word))
 	);
 };

@@ -104,7 +104,7 @@ export const looksRandom = (token: string): boolean => {
 		return false;
 	}
 
-	const segments = token.split(/[+\-\/=_]+/u);
+	const segments = token.split(/[+\-/=_]+/u);
 	if (
 		segments.some(
 			segment =>
@@ -125,7 +125,7 @@ export const looksRandom = (token: string): boolean => {
 	);
 };
 
-const tokenCandidatePattern = /[\w+\-\/]{20,}={0,2}/gu;
+const tokenCandidatePattern = /[\w+\-/]{20,}={0,2}/gu;
 
 /** Words that label a long hex or base64 string as a digest, revision or ID. */
 const digestOrIdWords: ReadonlySet<string> = parseWordSet(`
@@ -133,7 +133,7 @@ const digestOrIdWords: ReadonlySet<string> = parseWordSet(`
 `);
 
 /** Matches the label and separator before a token, such as `checksum/config: `, `commit ` or `sha256:`. */
-const precedingLabelPattern = /(?:^|[\s"'\(,@\[\{])\\*["']?([\w\-.\/]{2,80})\\*["']?(?:\s?[:=@]\s?|\s|@)\\*["']?$/u;
+const precedingLabelPattern = /(?:^|[\s"'(,@[{])\\*["']?([\w\-./]{2,80})\\*["']?(?:\s?[:=@]\s?|\s|@)\\*["']?$/u;
 
 export const isDigestOrIdKey = (name: string): boolean => {
 	const words = splitKeyIntoWords(name);
@@ -145,7 +145,7 @@ export const isDigestOrIdKey = (name: string): boolean => {
 };
 
 const hasDigestOrIdLabel = (before: string): boolean => {
-	if (/sha(?:1|256|384|512)[\-:]$/u.test(before)) {
+	if (/sha(?:1|256|384|512)[-:]$/u.test(before)) {
 		return true;
 	}
 
@@ -172,14 +172,14 @@ const isFilePathToken = (token: string, before: string): boolean => {
 /** Whether the token is part of a host name, URL path, image reference or file path. */
 const isPartOfAddress = (text: string, start: number, token: string): boolean => {
 	const end = start + token.length;
-	if (/^\.[\-0-9a-z]+(?:\.[\-0-9a-z]+)*\.[a-z]{2,}/u.test(text.slice(end, end + 120))) {
+	if (/^\.[-0-9a-z]+(?:\.[-0-9a-z]+)*\.[a-z]{2,}/u.test(text.slice(end, end + 120))) {
 		return true;
 	}
 
 	const before = text.slice(Math.max(0, start - 300), start);
 	const url = /:\/\/[^\s"'<>]*$/u.exec(before)?.[0] ?? (before.endsWith(':') && token.startsWith('//') ? '' : null);
 	return url === null
-		? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/u.test(before) || isFilePathToken(token, before)
+		? /[\w\-.]\/[\w\-./]*:[\w\-.]*$/u.test(before) || isFilePathToken(token, before)
 		: !url.includes('?');
 };
 

@@ -17,7 +17,7 @@ import {parseYamlTree, type ScalarRange} from './yaml-tree.ts';
 const embeddedFingerprintsPattern = new RegExp(fingerprintPattern.source, 'gu');
 
 /** Embedded files, such as the value of `session.json`, are redacted line by line. */
-const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<\[\{]/u.test(text);
+const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<[{]/u.test(text);
 
 /**
  * Whether the sensitivity of its key requires masking the entire value. Resource names stay readable, except under a
@@ -61,7 +61,7 @@ export const shouldMaskValue = (
 		}
 
 		case 'connection': {
-			return !/[\/:=]/u.test(text) && !hasOnlyPlainWords(text) && !isPortNumber(text);
+			return !/[/:=]/u.test(text) && !hasOnlyPlainWords(text) && !isPortNumber(text);
 		}
 	}
 };

@@ -77,8 +77,8 @@ export const createFingerprinter = (
 
 /** Matches the lines that change in most resources with every upgrade: version labels, checksums and tagged images. */
 const versionLinePattern =
-	/( (?:app\.kubernetes\.io\/version|helm\.sh\/chart|chart|image|checksum\/[\w\-]+): "?[\-.\/:a-z]*?)(?:[\da-f]{64}|\d+\.\d[\d.]*)(?="?\n)/gu;
-const taggedImagePattern = / image: "?([\w\-.\/:]+)"?\n/gu;
+	/( (?:app\.kubernetes\.io\/version|helm\.sh\/chart|chart|image|checksum\/[\w-]+): "?[-./:a-z]*?)(?:[\da-f]{64}|\d+\.\d[\d.]*)(?="?\n)/gu;
+const taggedImagePattern = / image: "?([\w\-./:]+)"?\n/gu;
 
 const toPathValueKey = (path: readonly string[], text: string): string => JSON.stringify([...path, text]);
 

@@ -16,7 +16,7 @@ type ScannedYamlLine = {
 };
 
 const yamlLinePrefixPattern =
-	/^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':\[\]\{\}][^:]*):(?:[\t ]+|$))?/u;
+	/^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':[\]{}][^:]*):(?:[\t ]+|$))?/u;
 
 const scanYamlLine = (text: string, start: number): ScannedYamlLine => {
 	const match = yamlLinePrefixPattern.exec(text);
@@ -86,7 +86,7 @@ const yamlLineValuePattern =
 
 /** Whether the content is empty, already masked or a block scalar header. */
 const hasNothingToMask = (content: string): boolean =>
-	content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/u.test(content);
+	content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>|][\d+-]*)$/u.test(content);
 
 /**
  * Finds the line's value, and its trailing comment unless that is plain words. A line that is not valid YAML is treated
@@ -116,7 +116,7 @@ const findValueColumn = (line: ScannedYamlLine): number => {
 
 const yamlNullPattern = /^(?:null|~)?\s*$/u;
 
-const flowMappingValuePattern = /(?<=:\s{0,8}["']?)[^\s"',\}][^"',\}]*/gu;
+const flowMappingValuePattern = /(?<=:\s{0,8}["']?)[^\s"',}][^"',}]*/gu;
 
 const secretTopLevelFields: ReadonlySet<string> = new Set([
 	'apiVersion',
@@ -197,7 +197,7 @@ function findDocumentDataSpans(lines: readonly ScannedYamlLine[]): SecretSpan[] 
 }
 
 const hasSecretKindLine = (text: string): boolean =>
-	/Secret\b(?<=^[\t \-]*["']?kind["']?:[\t ]*["']?Secret)/mu.test(text);
+	/Secret\b(?<=^[\t -]*["']?kind["']?:[\t ]*["']?Secret)/mu.test(text);
 
 /**
  * Finds Secret data in YAML that may not parse, such as a malformed manifest or one embedded in other text.

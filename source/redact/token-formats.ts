@@ -51,11 +51,11 @@ const isBasicAuthCredential = (base64: string): boolean => {
 	return login !== null && login.includes(':') && isPrintableText(login);
 };
 
-const looksLikeBearerToken = (token: string): boolean => token.length >= 20 || /[\d+.\/=~]/u.test(token);
+const looksLikeBearerToken = (token: string): boolean => token.length >= 20 || /[\d+./=~]/u.test(token);
 
 /** Token formats as documented by their vendors. */
 const tokenFormats: readonly TokenFormat[] = [
-	{hints: ['eyJ'], pattern: /(?<![\w\-])eyJ[\w\-]{10,}\.[\w\-]{4,}(?:\.[\w\-]*)*/gu},
+	{hints: ['eyJ'], pattern: /(?<![\w-])eyJ[\w-]{10,}\.[\w-]{4,}(?:\.[\w-]*)*/gu},
 	{hints: ['AKIA', 'ASIA', 'ABIA', 'ACCA'], pattern: /(?<![0-9A-Z])A(?:KIA|SIA|BIA|CCA)[2-7A-Z]{16}(?![0-9A-Z])/gu},
 	{hints: ['gho_', 'ghp_', 'ghs_', 'ghu_', 'ghr_'], pattern: /gh[oprsu]_[0-9A-Za-z]{16,}/gu},
 	{hints: ['github_pat_'], pattern: /github_pat_\w{20,}/gu},
@@ -63,48 +63,48 @@ const tokenFormats: readonly TokenFormat[] = [
 		hints: ['glpat-', 'gldt-', 'glrt-', 'glcbt-', 'glptt-', 'glsoat-'],
 		pattern: /gl(?:pat|dt|rt|cbt|ptt|soat)-[\w\-.]{16,}/gu,
 	},
-	{hints: ['xox', 'xapp-'], pattern: /(?:xox[abeoprs]|xapp)-[\-0-9A-Za-z]{10,}/gu},
+	{hints: ['xox', 'xapp-'], pattern: /(?:xox[abeoprs]|xapp)-[-0-9A-Za-z]{10,}/gu},
 	{
 		hints: ['sk_', 'rk_', 'whsec_'],
-		pattern: /(?<![0-9A-Za-z])(?:[rs]k_(?:live|test|prod)_[0-9A-Za-z]{10,}|whsec_[\w+\-\/=]{16,})/gu,
+		pattern: /(?<![0-9A-Za-z])(?:[rs]k_(?:live|test|prod)_[0-9A-Za-z]{10,}|whsec_[\w+\-/=]{16,})/gu,
 	},
 	{
 		hints: ['sk-'],
-		pattern: /(?<![\w\-])sk-[\w\-]{20,}/gu,
+		pattern: /(?<![\w-])sk-[\w-]{20,}/gu,
 		accepts: token => /\d/u.test(token) && /\p{Uppercase_Letter}/u.test(token),
 	},
-	{hints: ['AIza'], pattern: /(?<![\w\-])AIza[\w\-]{35}/gu},
-	{hints: ['ya29.', 'GOCSPX-'], pattern: /ya29\.[\w\-]{20,}|GOCSPX-[\w\-]{20,}/gu},
-	{hints: ['SG.'], pattern: /(?<![\w.])SG\.[\w\-]{16,}\.[\w\-]{16,}/gu},
+	{hints: ['AIza'], pattern: /(?<![\w-])AIza[\w-]{35}/gu},
+	{hints: ['ya29.', 'GOCSPX-'], pattern: /ya29\.[\w-]{20,}|GOCSPX-[\w-]{20,}/gu},
+	{hints: ['SG.'], pattern: /(?<![\w.])SG\.[\w-]{16,}\.[\w-]{16,}/gu},
 	{hints: ['npm_'], pattern: /\bnpm_[0-9A-Za-z]{30,}/gu},
-	{hints: ['pypi-'], pattern: /(?<![\w\-])pypi-[\w\-]{32,}/gu},
-	{hints: ['dckr_pat_'], pattern: /dckr_pat_[\w\-]{20,}/gu},
+	{hints: ['pypi-'], pattern: /(?<![\w-])pypi-[\w-]{32,}/gu},
+	{hints: ['dckr_pat_'], pattern: /dckr_pat_[\w-]{20,}/gu},
 	{hints: ['_v1_'], pattern: /\bdo[opr]_v1_\p{ASCII_Hex_Digit}{32,}/gu},
-	{hints: ['hvs.', 'hvb.'], pattern: /\bhv[bs]\.[\w\-]{20,}/gu},
+	{hints: ['hvs.', 'hvb.'], pattern: /\bhv[bs]\.[\w-]{20,}/gu},
 	{hints: ['dapi'], pattern: /\bdapi\p{ASCII_Hex_Digit}{32}/gu},
 	{hints: ['shp'], pattern: /\bshp(?:at|ca|pa|ss)_\p{ASCII_Hex_Digit}{32}/gu},
-	{hints: ['lin_api_', 'hf_', 'glsa_', 'sntrys_'], pattern: /\b(?:lin_api|hf|glsa|sntrys)_[\w+\/=]{30,}/gu},
-	{hints: ['NRAK-', 'tskey-', 'nvapi-'], pattern: /\b(?:NRAK|tskey|nvapi)-[\w\-]{16,}/gu},
-	{hints: ['.atlasv1.'], pattern: /\b\w{10,40}\.atlasv1\.[\w\-]{40,}/gu},
-	{hints: ['key-'], pattern: /(?<![\w\-])key-\p{ASCII_Hex_Digit}{32}(?!\p{ASCII_Hex_Digit})/gu},
-	{hints: ['/bot'], pattern: /(?<=\/bot)\d{6,12}:[\w\-]{30,}/gu},
+	{hints: ['lin_api_', 'hf_', 'glsa_', 'sntrys_'], pattern: /\b(?:lin_api|hf|glsa|sntrys)_[\w+/=]{30,}/gu},
+	{hints: ['NRAK-', 'tskey-', 'nvapi-'], pattern: /\b(?:NRAK|tskey|nvapi)-[\w-]{16,}/gu},
+	{hints: ['.atlasv1.'], pattern: /\b\w{10,40}\.atlasv1\.[\w-]{40,}/gu},
+	{hints: ['key-'], pattern: /(?<![\w-])key-\p{ASCII_Hex_Digit}{32}(?!\p{ASCII_Hex_Digit})/gu},
+	{hints: ['/bot'], pattern: /(?<=\/bot)\d{6,12}:[\w-]{30,}/gu},
 	{hints: ['AGE-SECRET-KEY-'], pattern: /AGE-SECRET-KEY-1[0-9A-Z]{20,}/gu},
-	{hints: ['$2a$', '$2b$', '$2y$'], pattern: /\$2[aby]\$\d\d\$[.\/0-9A-Za-z]{53}/gu},
+	{hints: ['$2a$', '$2b$', '$2y$'], pattern: /\$2[aby]\$\d\d\$[./0-9A-Za-z]{53}/gu},
 	{
 		hints: ['$apr1$', '$1$', '$5$', '$6$', '$y$', '$argon2', '$pbkdf2', '$scrypt$'],
-		pattern: /\$(?:apr1|[156y]|argon2i?d?|pbkdf2[\w\-]*|scrypt)\$[\w$+,\-.\/=]{8,}/gu,
+		pattern: /\$(?:apr1|[156y]|argon2i?d?|pbkdf2[\w-]*|scrypt)\$[\w$+,\-./=]{8,}/gu,
 	},
 	{
 		hints: ['{SHA', '{SSHA', '{MD5', '{CRYPT'],
-		pattern: /(?<=\{(?:S?SHA(?:256|512)?|S?MD5|CRYPT)\})[\w$+\-.\/=]{8,}/gu,
+		pattern: /(?<=\{(?:S?SHA(?:256|512)?|S?MD5|CRYPT)\})[\w$+\-./=]{8,}/gu,
 	},
-	{hints: ['SCRAM-SHA-'], pattern: /(?<=SCRAM-SHA-(?:1|256|512)\$\d{3,7}:)[\w$+\-\/:=]{20,}/gu},
-	{hints: ['earer '], pattern: /(?<=\b[Bb]earer {1,8})[\w+\-.\/=~]{8,}/gu, accepts: looksLikeBearerToken},
-	{hints: ['asic '], pattern: /(?<=\b[Bb]asic {1,8})[+\/0-9A-Za-z]{6,}={0,2}/gu, accepts: isBasicAuthCredential},
-	{hints: ['sig='], pattern: /(?<=[&;?]sig=)[\w%+\-\/=]{20,}/gu},
+	{hints: ['SCRAM-SHA-'], pattern: /(?<=SCRAM-SHA-(?:1|256|512)\$\d{3,7}:)[\w$+\-/:=]{20,}/gu},
+	{hints: ['earer '], pattern: /(?<=\b[Bb]earer {1,8})[\w+\-./=~]{8,}/gu, accepts: looksLikeBearerToken},
+	{hints: ['asic '], pattern: /(?<=\b[Bb]asic {1,8})[+/0-9A-Za-z]{6,}={0,2}/gu, accepts: isBasicAuthCredential},
+	{hints: ['sig='], pattern: /(?<=[&;?]sig=)[\w%+\-/=]{20,}/gu},
 	{
 		hints: ['PuTTY-User-Key-File', 'Private-Lines:'],
-		pattern: /(?<=Private-Lines: \d{1,3}\n)(?:[+\/0-9=A-Za-z]{4,}\n?)+/gu,
+		pattern: /(?<=Private-Lines: \d{1,3}\n)(?:[+/0-9=A-Za-z]{4,}\n?)+/gu,
 	},
 ];
 
@@ -122,7 +122,7 @@ const matchTokenFormat = (text: string, {pattern, accepts}: TokenFormat): Secret
 const tokenHintPattern = new RegExp(
 	tokenFormats
 		.flatMap(({hints}) => hints)
-		.map(hint => hint.replaceAll(/[$.\/\{]/gu, String.raw`\$&`))
+		.map(hint => hint.replaceAll(/[$./{]/gu, String.raw`\$&`))
 		.join('|'),
 	'u',
 );

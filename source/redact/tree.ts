@@ -127,9 +127,9 @@ const pairNameKeys = parseWordSet('name Name key Key header parameter variable e
 
 /** Matches the keys of mappings whose values are secrets, such as `secretEnv` and `passwordValues`. */
 const secretCollectionKeyPattern =
-	/^(?:\p{Letter}+[\-_]?)?(?:secrets?|passwords?|sensitive)[\-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iu;
+	/^(?:\p{Letter}+[-_]?)?(?:secrets?|passwords?|sensitive)[-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iu;
 const pluralSecretKeyPattern =
-	/^(?:(?:envs?|extra|app|application)?[\-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iu;
+	/^(?:(?:envs?|extra|app|application)?[-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iu;
 
 /** Keys that are not sensitive even inside a collection of secrets. */
 const nonSensitiveKeys = parseWordSet(`

@@ -16,14 +16,14 @@ const percentDecode = (text: string): string => {
  * password.
  */
 const findUserInfoEnd = (rest: string): number => {
-	const authority = /^[^#\/?]*/u.exec(rest)?.[0] ?? '';
+	const authority = /^[^#/?]*/u.exec(rest)?.[0] ?? '';
 	const offset = authority.lastIndexOf('@');
 	if (offset !== -1) {
 		return offset;
 	}
 
 	// In `app:p/ss@db`, the text after the colon is not a port, so the slash belongs to the password.
-	return /^[^:\[\]]+:(?!\d*$)/u.test(authority) ? rest.lastIndexOf('@') : -1;
+	return /^[^:[\]]+:(?!\d*$)/u.test(authority) ? rest.lastIndexOf('@') : -1;
 };
 
 /** Whether the username is itself a credential, as in an error tracker's DSN or a Git URL with a token. */
@@ -32,11 +32,11 @@ const isTokenUsername = (user: string): boolean =>
 	/^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/u.test(user);
 
 const webhookUrlPattern =
-	/(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iu;
+	/(?:^|[./])(?:web)?hooks?(?:[./]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iu;
 
 /** A page about webhooks, as opposed to a webhook whose secret path happens to consist of words. */
 const isDocumentationLink = (rest: string): boolean =>
-	/(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/u.test(rest) &&
+	/(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[./]|\.(?:html|md)$|#/u.test(rest) &&
 	isPlainLink(`https://${rest}`);
 
 /** Finds the secret part of a webhook path, starting at the first segment that is not a plain word. */
@@ -58,7 +58,7 @@ const findWebhookSecret = (rest: string, start: number): SecretSpan | null => {
 
 /** Matches userinfo whose password contains brackets or quotes that would normally end a URL: `user:pass(word@host`. */
 const unescapedUserInfoPattern =
-	/[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/uy;
+	/[^\s"#()/:<>?@[\\\]`{|}]{0,64}:[^\s"/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'),/:;?]|$))/uy;
 
 /** `rest` is the URL after `://`, and `start` is its offset in the text. */
 const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
@@ -81,10 +81,10 @@ const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
 };
 
 /** A URL ends at whitespace, a quote, a bracket or a backslash. Variable references count as part of it. */
-const urlAfterSchemePattern = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'\{\}]*\}\}?|<[\w\-]+>|[^\s"'\(\)<>\\`\{\|\}]){0,1000}/uy;
+const urlAfterSchemePattern = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'{}]*\}\}?|<[\w-]+>|[^\s"'()<>\\`{|}]){0,1000}/uy;
 
 const schemelessCredentialsPattern =
-	/(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gu;
+	/(?<=^|[\s"'(,=])[\w\-.]{1,64}:[^\s"'/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gu;
 const oracleCredentialsPattern = /(?<=jdbc:oracle:\w{1,8}:)[\w#$]{1,64}\/[^\s"'@]{1,128}@/gu;
 
 /**

@@ -23,7 +23,7 @@ const scalarStylesByToken = {
 	'block-scalar': 'block',
 } as const;
 
-const yamlNumberPattern = /^[+\-]?(?:\d[\d_]*(?:\.\d*)?(?:e[+\-]?\d+)?|0x\p{ASCII_Hex_Digit}+|0o[0-7]+)$/iu;
+const yamlNumberPattern = /^[+-]?(?:\d[\d_]*(?:\.\d*)?(?:e[+-]?\d+)?|0x\p{ASCII_Hex_Digit}+|0o[0-7]+)$/iu;
 const yamlBooleanOrNullPattern = /^(?:null|~|true|false|yes|no|on|off|[ny])$/iu;
 
 const getYamlScalarKind = (text: string, style: ScalarRange['style']): ScalarNode['kind'] => {
@@ -64,7 +64,7 @@ const findBlockBodyStart = (token: CST.BlockScalar): number => {
 
 /** Finds everything that looks like a YAML anchor, without parsing. */
 export const findAnchorNames = (text: string): ReadonlySet<string> =>
-	new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gu), ({groups}) => groups!['name']!));
+	new Set(Array.from(text.matchAll(/&(?<name>[^\s,[\]{}]+)/gu), ({groups}) => groups!['name']!));
 
 /**
  * Converts YAML tokens to trees while collecting scalar ranges, comments and syntax errors. `anchors` lists the valid

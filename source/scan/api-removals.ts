@@ -68,7 +68,7 @@ const formatApi = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${
 
 /** Returns the minor version of `1.32`, `v1.32.4` or `v1.32.4-gke.100`. */
 export function parseKubeVersion(text: string): Result<number> {
-	const minor = /^v?1\.(\d{1,3})(?:\.\d+)?(?:[+\-][\w+\-.]*)?$/u.exec(text)?.[1];
+	const minor = /^v?1\.(\d{1,3})(?:\.\d+)?(?:[+-][\w+\-.]*)?$/u.exec(text)?.[1];
 	return minor === undefined
 		? fail(
 				'usage',

@@ -30,7 +30,7 @@ const parseHook = (document: ManifestDocument): Resource['hook'] => {
 		? {
 				name: document.name ?? '',
 				events: events.split(',').map(event => event.trim().toLowerCase()),
-				weight: /^[+\-]?\d+$/u.test(weight) ? Number(weight) : 0,
+				weight: /^[+-]?\d+$/u.test(weight) ? Number(weight) : 0,
 			}
 		: undefined;
 };

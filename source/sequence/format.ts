@@ -132,7 +132,7 @@ export const formatSequence = (report: SequenceReport): readonly StyledLine[] =>
 /** Labels are redacted first, because escaping could hide a secret from the redactor. */
 export const formatMermaid = ({batches}: SequenceReport, redact: (text: string) => string): string => {
 	const escape = (text: string): string =>
-		redact(text).replaceAll(/[^\w ,.\/\-\(\)]/gu, character => `#${character.codePointAt(0)};`);
+		redact(text).replaceAll(/[^\w ,./\-()]/gu, character => `#${character.codePointAt(0)};`);
 	return [
 		'flowchart TD',
 		...batches.flatMap(({number, title, state, objects, current}, index) => {

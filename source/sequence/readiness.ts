@@ -19,10 +19,10 @@ type Comparison = {readonly path: string; readonly operator: keyof typeof compar
 type Check = Comparison & Pick<Condition, 'type' | 'expression'>;
 
 const maxExpressionLength = 1000;
-const expressionPattern = /^\{(?<path>(?:"[^"]*"|'[^']*'|[^"'\}])*)\}\s*(?<operator>[!<=>]*)\s*(?<value>.*)$/su;
+const expressionPattern = /^\{(?<path>(?:"[^"]*"|'[^']*'|[^"'}])*)\}\s*(?<operator>[!<=>]*)\s*(?<value>.*)$/su;
 
 /** Matches quoted text and decimal numbers, which stay as they are, or a field in dot notation. */
-const pathTokenPattern = /"[^"]*"|'[^']*'|\d+\.\d+|(\.{1,2})((?:\\.|[\w\-\/:\P{ASCII}])+)/gu;
+const pathTokenPattern = /"[^"]*"|'[^']*'|\d+\.\d+|(\.{1,2})((?:\\.|[\w\-/:\P{ASCII}])+)/gu;
 
 /** Kubernetes allows dashes, slashes and escaped dots in field names. RFC 9535 needs brackets for them. */
 const toStandardPath = (path: string): string =>
@@ -34,7 +34,7 @@ const toStandardPath = (path: string): string =>
 
 const isValidPath = (path: string): boolean => {
 	// Kubernetes has no functions or logical operators. Each recursive descent multiplies the number of matches.
-	if (/\w\(|[&\|]|(?:\.\..*){3}/u.test(path.replaceAll(/"[^"]*"|'[^']*'/gu, ''))) {
+	if (/\w\(|[&|]|(?:\.\..*){3}/u.test(path.replaceAll(/"[^"]*"|'[^']*'/gu, ''))) {
 		return false;
 	}
 
@@ -56,7 +56,7 @@ const parseExpression = (expression: string): Result<Comparison> => {
 		return fail('usage', `expected {.path} OPERATOR value, with one of ${Object.keys(comparisons).join(' ')}`);
 	}
 
-	if (!/^\s*[.\[]/u.test(path)) {
+	if (!/^\s*[.[]/u.test(path)) {
 		return fail('usage', 'the path must start with . or [');
 	}
 
@@ -120,7 +120,7 @@ const readStatusValue = (live: JsonValue, path: string): string | null => {
 		: matches.map(match => (typeof match === 'string' ? match : JSON.stringify(match))).join(' ');
 };
 
-const isNumeric = (text: string): boolean => /^[+\-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+\-]?\d+)?$/iu.test(text);
+const isNumeric = (text: string): boolean => /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/iu.test(text);
 
 const compare = (actual: string | null, {operator, expected}: Comparison): Pick<Condition, 'met' | 'warning'> => {
 	if (actual === null) {

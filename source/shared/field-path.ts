@@ -112,7 +112,7 @@ export type FieldPathSegment =
 /** The path from a resource's root to a field. Keys may contain dots. */
 export type FieldPath = readonly FieldPathSegment[];
 
-const unquotedKeyPattern = /^[$A-Z_a-z][\w$\-]*$/u;
+const unquotedKeyPattern = /^[$A-Z_a-z][\w$-]*$/u;
 
 export const formatPathScalar = (value: JsonValue): string =>
 	typeof value === 'string' ? value : JSON.stringify(value);

@@ -16,8 +16,8 @@ export const escapeMarkdownInline = (text: SafeText): SafeText =>
 		.replaceAll(/\s+/gu, ' ')
 		.trim()
 		.replaceAll('&', '&amp;')
-		.replaceAll(/[#$*<>\[\\\]_`\{\|\}~]/gu, String.raw`\$&`)
-		.replace(/^[+\-]|(?<=^\d+)[\).](?= )/u, String.raw`\$&`) as SafeText;
+		.replaceAll(/[#$*<>[\\\]_`{|}~]/gu, String.raw`\$&`)
+		.replace(/^[+-]|(?<=^\d+)[).](?= )/u, String.raw`\$&`) as SafeText;
 
 /** The fence is longer than any run of backticks in the commands, so none of them can close it. */
 export const formatMarkdownCodeBlock = (lines: readonly SafeText[]): SafeText => {

@@ -3,7 +3,7 @@ import {resolvePlainScalar} from './go-yaml/resolve.ts';
 import type {JsonValue} from './json.ts';
 
 /** Booleans and nulls in any case, bare exponents, YAML 1.2 octals and the merge key. */
-const reservedScalarPattern = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+\-]?0o[0-7]+|<<)$/iu;
+const reservedScalarPattern = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+-]?0o[0-7]+|<<)$/iu;
 const documentMarkerPattern = /^(?:---|\.{3})/u;
 
 /** Characters that some parsers reject or treat as line breaks. */

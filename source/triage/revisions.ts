@@ -106,7 +106,7 @@ export const compareReleaseManifests = (before: Release, after: Release): Manife
 };
 
 /** Drops the last name segment, a hash or version, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
-const stripNameSuffix = (name: string): string => name.replace(/-(?:v?\d+(?:[\-.]\d+)+|[\da-z]+)$/u, '');
+const stripNameSuffix = (name: string): string => name.replace(/-(?:v?\d+(?:[-.]\d+)+|[\da-z]+)$/u, '');
 
 /** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
 const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean =>

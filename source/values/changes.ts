@@ -19,11 +19,11 @@ const parseScalar = (text: string): JsonValue => {
 		return parseJson(text.toLowerCase());
 	}
 
-	return /^(?:0|[1-9]\d*|[+\-]\d+)$/u.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
+	return /^(?:0|[1-9]\d*|[+-]\d+)$/u.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : text;
 };
 
 const assignmentPattern =
-	/(?<key>(?:\\.|[^,=\\])+)=(?:\{(?<list>(?:\\.|[^\\\}])*)\}|(?!\{)(?<scalar>(?:\\.|[^,\\])*))(?:,|$)/gsuy;
+	/(?<key>(?:\\.|[^,=\\])+)=(?:\{(?<list>(?:\\.|[^\\}])*)\}|(?!\{)(?<scalar>(?:\\.|[^,\\])*))(?:,|$)/gsuy;
 
 type SetFlags = {readonly set?: readonly string[]; readonly setString?: readonly string[]};
 

@@ -42,7 +42,7 @@ export const stubSubcharts = (subcharts: readonly Subchart[]): ChartFiles =>
 		listDependencies(subcharts).map(dependency => {
 			const name = getStringField(dependency, 'name') ?? '';
 			const version =
-				/\d+(?:\.\d+){0,2}(?:-[\w.\-]+)?/u.exec(getStringField(dependency, 'version') ?? '')?.[0] ?? '0.0.0';
+				/\d+(?:\.\d+){0,2}(?:-[\w.-]+)?/u.exec(getStringField(dependency, 'version') ?? '')?.[0] ?? '0.0.0';
 			return [`charts/${name}/Chart.yaml`, encode(printYaml({apiVersion: 'v2', name, version}))];
 		}),
 	);
@@ -112,7 +112,7 @@ const replaceIdentifiers = (chart: ChartFiles, replace: (identifier: string) => 
 				? btoa(
 						atob(data).replaceAll(/\{\{.*?\}\}/gsu, action =>
 							action.replaceAll(/"(?:\\.|[^"\\])*"?|`[^`]*`?|\)?[\w$.]+/gu, token =>
-								/^["\)`]/u.test(token) ? token : (replace(token) ?? token),
+								/^[")`]/u.test(token) ? token : (replace(token) ?? token),
 							),
 						),
 					)

@@ -48,7 +48,7 @@ export function mentionsValue(content: JsonValue, value: JsonValue): boolean {
 	const text = listTexts(content).join('\n');
 	return listTexts(value).some(wanted => {
 		const parts = text.split(wanted);
-		return parts.slice(1).some((after, index) => !/[\w.\-]/u.test(parts[index]!.slice(-1) + after.charAt(0)));
+		return parts.slice(1).some((after, index) => !/[\w.-]/u.test(parts[index]!.slice(-1) + after.charAt(0)));
 	});
 }
 

@@ -33,7 +33,7 @@ function listSources(
 	values: UsageNode,
 	contents: readonly JsonValue[],
 ): readonly TemplateSource[] {
-	const byFolder = Map.groupBy(files, ({name}) => /(?<=^charts\/)[^\/]+(?=\/)/u.exec(name)?.[0] ?? null);
+	const byFolder = Map.groupBy(files, ({name}) => /(?<=^charts\/)[^/]+(?=\/)/u.exec(name)?.[0] ?? null);
 	const undeclared = [...byFolder.keys()].filter(
 		folder => folder !== null && dependencies.every(({name}) => name !== folder),
 	);

@@ -50,7 +50,7 @@ const bypassesSetting = (known: KnownKeys, path: ValuePath, guess: ValuePath): b
 	!isNamed(known, guess) &&
 	guess.slice(1, -1).some((_, index) => isNamed(known, [...guess.slice(0, index + 1), path.at(-1)!]));
 
-const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_\-]|(?:s|count)$/gu, '');
+const normalize = (key: string): string => key.toLowerCase().replaceAll(/[_-]|(?:s|count)$/gu, '');
 
 function findSimilarKey(key: string, candidates: readonly string[]): string | undefined {
 	const maxEdits = Math.min(2, Math.floor((key.length + 3) / 6));

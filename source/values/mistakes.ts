@@ -271,7 +271,7 @@ export function findSuppliedSource(
 			path.findLast(key => typeof key === 'string' && key !== 'value'),
 		]
 			.filter(name => typeof name === 'string')
-			.map(name => name.toLowerCase().replaceAll(/[_\-]/gu, ''));
+			.map(name => name.toLowerCase().replaceAll(/[_-]/gu, ''));
 	const [wanted = ''] = listNames(content, field.path.at(-1) === 'value' ? field.path : field.path.slice(-2));
 	const matches = listNodes(config).filter(
 		({path, value}) =>

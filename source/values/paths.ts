@@ -14,7 +14,7 @@ export const removeEscapes = (text: string): string => text.replaceAll(/\\(?<cha
 
 /** Parses a key in the syntax of `--set`, such as `a.b[0].c`. */
 export const parseValuePath = (key: string): ValuePath | null => {
-	const matches = key.matchAll(/(?<name>(?:\\.|[^.\[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsuy).toArray();
+	const matches = key.matchAll(/(?<name>(?:\\.|[^.[\\])+)(?<indexes>(?:\[\d+\])*)(?:\.(?!$)|$)/gsuy).toArray();
 	const path = matches.flatMap(({groups}) => [
 		removeEscapes(groups!['name']!),
 		...(groups!['indexes']!.match(/\d+/gu) ?? []).map(Number),
@@ -25,7 +25,7 @@ export const parseValuePath = (key: string): ValuePath | null => {
 
 export const formatValuePath = (path: ValuePath): string =>
 	path
-		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=\[\\]/gu, String.raw`\$&`)}`))
+		.map(part => (typeof part === 'number' ? `[${part}]` : `.${part.replaceAll(/[,.=[\\]/gu, String.raw`\$&`)}`))
 		.join('')
 		.slice(1);
 

@@ -36,7 +36,7 @@ export const maskQuotedSecrets = (
 	let masked = message;
 	for (const secret of secrets) {
 		masked = masked.replaceAll(secret, (_match, start: number, text: string) =>
-			/[\w\/]/u.test(text.charAt(start - 1) + text.charAt(start + secret.length))
+			/[\w/]/u.test(text.charAt(start - 1) + text.charAt(start + secret.length))
 				? secret
 				: redactor.fingerprint(secret),
 		);

@@ -88,7 +88,7 @@ function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 			: lock.find(({name}) => name === dependency['name']),
 	);
 	const sources = [...(manifest.match(/(?<=^# Source: ).+/gmu) ?? []), ...hooks.map(({path}) => path)];
-	const rendered = new Set(sources.flatMap(source => /(?<=^[^\/]+\/charts\/)[^\/]+/u.exec(source) ?? []));
+	const rendered = new Set(sources.flatMap(source => /(?<=^[^/]+\/charts\/)[^/]+/u.exec(source) ?? []));
 	const declared = dependencies.map((stored, index): Subchart => {
 		const dependency = {...stored, ...matches[index]} as Mapping;
 		const key = getSubchartKey(stored);

@@ -6,7 +6,7 @@ import {evaluateWorkloadPods, getWorkloads} from '../triage/facts/workloads.ts';
 import type {Facts, Workload} from '../triage/types.ts';
 import {maxReportedLines, type Section} from './hook-logs.ts';
 
-export type UnreadyPod = {
+type UnreadyPod = {
 	readonly name: string;
 	readonly state: string;
 	readonly events: readonly string[];

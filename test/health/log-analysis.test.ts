@@ -66,7 +66,7 @@ describe('log entries', () => {
 	);
 
 	it.each([
-		String.raw`{"level":"ERROR","message":"no start","stack_trace":"a.OuterException: x\n\tat a.B.c(B.java:1)${'\\n\\tat a.B.d(B.java:2)'.repeat(300)}\nCaused by: disk full\n\t... 57 common frames omitted"}`,
+		String.raw`{"level":"ERROR","message":"no start","stack_trace":"a.OuterException: x\n\tat a.B.c(B.java:1)${String.raw`\n\tat a.B.d(B.java:2)`.repeat(300)}\nCaused by: disk full\n\t... 57 common frames omitted"}`,
 		'{"s":"F","msg":"no start","attr":{"error":{"code":30,"errmsg":"disk full"}}}',
 		'{"level":50,"msg":"no start","err":{"message":"fetch failed","cause":{"message":"disk full"}}}',
 		'E0102 03:04:05.000001 1 run.go:9] "no start" err="disk full" logger="setup"',

@@ -18,7 +18,7 @@ import type {AdoptOptions, AdoptTarget} from './types.ts';
 const cliFieldManagers: ReadonlySet<string> = new Set(['kubectl', 'oc', 'helm', 'before-first-apply']);
 
 const isCliFieldManager = (manager: string): boolean =>
-	cliFieldManagers.has(manager) || manager.startsWith('kubectl-') || /^helm[\-34v]/u.test(manager);
+	cliFieldManagers.has(manager) || manager.startsWith('kubectl-') || /^helm[-34v]/u.test(manager);
 
 /**
  * Returns the field managers to remove on adoption: command-line tools and earlier Helm clients. Field values do not

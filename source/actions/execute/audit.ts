@@ -133,7 +133,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 };
 
 const formatBackupTimestamp = (milliseconds: number): string =>
-	new Date(milliseconds).toISOString().replaceAll(/[\-:]/gu, '').replace('.', '-').replace('Z', '');
+	new Date(milliseconds).toISOString().replaceAll(/[-:]/gu, '').replace('.', '-').replace('Z', '');
 
 /**
  * Returns `TIME-NAMESPACE-NAME`. The time includes milliseconds, so that backups made in the same second do not

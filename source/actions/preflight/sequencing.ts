@@ -36,7 +36,7 @@ export const detectSequencing = async <T extends SequencingFacts>(
 	}
 
 	const help = (await session.helm?.help?.(operation === 'install' ? 'upgrade' : operation, signal)) ?? '';
-	const orderedWait = /^\s*--wait[ =\[].*\bordered\b/mu.test(help);
+	const orderedWait = /^\s*--wait[ =[].*\bordered\b/mu.test(help);
 	// A rollback is sequenced only if its target was.
 	const isSequenced = operation !== 'rollback' || findStoredRelease(history, to)?.sequenced === true;
 	return {

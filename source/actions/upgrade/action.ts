@@ -15,7 +15,7 @@ const groupFlags: readonly Flag[] = [
 	keepPodsFlag,
 ];
 
-const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[+\-][\w+\-.]+)?$/u;
+const exactVersionPattern = /^v?\d+\.\d+\.\d+(?:[+-][\w+\-.]+)?$/u;
 
 const validateRequest = (request: UpgradeRequest): Result<UpgradeRequest> => {
 	const {chart = null, version = null, install = false} = request;

@@ -119,7 +119,7 @@ const listWarnings = (
 	const warn = (text: string, items: readonly string[]): readonly string[] =>
 		items.length === 0 ? [] : [`${text}: ${limitItems(items, 4).join(', ')}.`];
 	if (release === null || stored === null || getOperation(facts) === 'install') {
-		const crds = Object.keys(inputs.chart).filter(name => /^(?:charts\/[^\/]+\/)*crds\//u.test(name));
+		const crds = Object.keys(inputs.chart).filter(name => /^(?:charts\/[^/]+\/)*crds\//u.test(name));
 		return warn('Helm first applies these CRD files, which are not previewed', policy.skipCrds.value ? [] : crds);
 	}
 

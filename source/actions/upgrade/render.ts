@@ -77,7 +77,7 @@ const render = async (
 };
 
 const decodeEmbeddedBase64 = (text: string): string =>
-	text.replaceAll(/[\d+\/A-Za-z]{7,}={0,2}/gu, token => `${token} ${decodeBase64Text(token) ?? ''}`);
+	text.replaceAll(/[\d+/A-Za-z]{7,}={0,2}/gu, token => `${token} ${decodeBase64Text(token) ?? ''}`);
 
 /**
  * Helm reads every number in a values file as a float, and only `--set` gives an integer. If that changes the output,

@@ -44,7 +44,7 @@ export const checkSubchartResources = (
 			);
 		});
 
-const normalize = (name: string | number): string => String(name).toLowerCase().replaceAll(/[_\-]/gu, '');
+const normalize = (name: string | number): string => String(name).toLowerCase().replaceAll(/[_-]/gu, '');
 
 /** Without a lock file, the only hints are other subcharts, and a section whose settings the templates do not read. */
 function mayEnableUnlockedSubchart(stored: Release, [section, key]: ValuePath): boolean {

@@ -111,7 +111,7 @@ export const printCompletions = async (
 	const typed = line.slice(0, -1).map(token => expandArgument(token, run.host.environment));
 	const candidates = await findCandidates(typed, current, commands, run);
 	// Bash inserts candidates unquoted, and names in a file of records can contain anything.
-	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-.\/=@]+$/u.test(candidate));
+	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-./=@]+$/u.test(candidate));
 	run.output.print(
 		(candidates.includes(filesDirective)
 			? filesDirective
@@ -183,7 +183,7 @@ const findCandidates = async (
 const getPlaceholdersAt = (usage: string, position: number): readonly string[] => {
 	const placeholders = usage.split(/ \[?-/u, 1)[0]!.split(' ').slice(1);
 	const placeholder = placeholders[position] ?? placeholders.find(candidate => /(?:…|\.{3})\]?$/u.test(candidate));
-	return placeholder?.replaceAll(/NAMESPACE\/|@REVISION|[.\[\]…]/gu, '').split('|') ?? [];
+	return placeholder?.replaceAll(/NAMESPACE\/|@REVISION|[.[\]…]/gu, '').split('|') ?? [];
 };
 
 const completeArgument = async (placeholder: string, request: CompletionRequest): Promise<readonly string[]> => {

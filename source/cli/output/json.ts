@@ -53,7 +53,7 @@ export const toUtcTimestamp = (text: string | null): SafeText | null => {
 		moment: dateTime,
 		fraction = '',
 		zone,
-	} = /^(?<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?<fraction>\.\d{1,9})?(?<zone>Z|[+\-]\d\d:\d\d)$/u.exec(text ?? '')
+	} = /^(?<moment>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?<fraction>\.\d{1,9})?(?<zone>Z|[+-]\d\d:\d\d)$/u.exec(text ?? '')
 		?.groups ?? {};
 
 	if (dateTime === undefined || zone === undefined || dateTime.startsWith('0001-')) {

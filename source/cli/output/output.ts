@@ -165,7 +165,7 @@ export type Output = {
  * match it.
  */
 const isKubernetesName = (text: string): boolean =>
-	text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/u.test(text);
+	text.length <= 253 && /^[0-9a-z](?:[-.0-9a-z]*[0-9a-z])?$/u.test(text);
 
 export const createOutput = (host: Host, redactor: Redactor, color: boolean): Output => {
 	const progress = createProgressLine(host);

@@ -28,7 +28,7 @@ const scalarSchema: ValueSchema = {form: 'scalar'};
 
 const scalarPointerField: FieldSchema = {pointer: true, value: scalarSchema};
 
-const fieldNamePattern = /^[^*.:\[\{~]+/u;
+const fieldNamePattern = /^[^*.:[{~]+/u;
 
 const parseValueSchema = (text: string): ValueSchema => {
 	switch (text) {

@@ -15,7 +15,7 @@ import {
  */
 export const usesLatestTag = (image: string): boolean => {
 	const [name = '', digest] = image.split('@');
-	const tag = /:([^\/:]+)$/u.exec(name)?.[1];
+	const tag = /:([^/:]+)$/u.exec(name)?.[1];
 	return tag === undefined ? digest === undefined : tag === 'latest';
 };
 

@@ -74,7 +74,7 @@ const clusterConnectionPattern = new RegExp(
  * manifest.
  */
 const removedApiPattern =
-	/current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[\-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/u;
+	/current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/u;
 
 /** Errors caused by the cluster: admission denials, quotas, terminating namespaces, RBAC and connectivity. */
 export const clusterErrorSignatures: readonly ErrorSignature[] = [

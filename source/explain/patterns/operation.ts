@@ -37,7 +37,7 @@ const hookCreationFailurePattern = String.raw`\b[Ww]arning:\s+[Hh]ook\s+[\w,\-]{
  */
 export const operationErrorSignatures: readonly ErrorSignature[] = [
 	defineExactSignature('hook-failed', errorDepths.hook, ['hooks failed'], {
-		needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]\}]|\s*$)/u,
+		needs: /\b(?:pre|post)-(?:install|upgrade|rollback|delete)\s+hooks\s+failed(?:\s*["',:\]}]|\s*$)/u,
 	}),
 	defineExactSignature(
 		'hook-failed',
@@ -90,7 +90,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 	}),
 	defineExactSignature('hook-failed', errorDepths.hook, ['error: pod', 'failed: pod', '* pod'], {
 		confidence: 'likely',
-		needs: /(?:Error:|FAILED:|\*)\s+pod\s+[0-9a-z][\-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
+		needs: /(?:Error:|FAILED:|\*)\s+pod\s+[0-9a-z][-.0-9a-z]{0,252}\s+failed(?:\s|$)/u,
 	}),
 	defineExactSignature('hook-failed', errorDepths.hook, ['has reached the specified backoff limit'], {
 		confidence: 'likely',

@@ -101,4 +101,4 @@ export const chartRepositoryPattern =
 	/\.tgz\b|index\.yaml|chart\s+repository|\bregistry\b|\boci:\/\/|failed\s+to\s+(?:download|fetch|pull)|repo(?:sitory)?\s+(?:update|add)|\/v2\//iu;
 
 export const kubernetesApiUrlPattern =
-	/https?:\/\/[^\s"\/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/u;
+	/https?:\/\/[^\s"/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/u;

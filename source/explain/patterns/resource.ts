@@ -29,7 +29,7 @@ const immutableFieldMessages = [
 
 /** Matches an API validation error followed by its field and reason. */
 const validationErrorPattern =
-	/\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/u;
+	/\b[A-Z]\w{1,62}(?:\.[-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/u;
 
 /** Argo CD prints the API server's schema errors when it compares resources, too. */
 const argoDiffPattern =
@@ -155,7 +155,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		'object-invalid',
 		errorDepths.act,
 		['parse error at', 'parse error in', 'render error in', 'at <'],
-		{needs: /(?:error\s+(?:at|in)\s+["\(]|template:\s+|executing\s+")\S{1,300}\/templates\//u},
+		{needs: /(?:error\s+(?:at|in)\s+["(]|template:\s+|executing\s+")\S{1,300}\/templates\//u},
 	),
 	// A template needs a value that is missing.
 	defineBroadSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {
@@ -172,7 +172,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 	}),
 	defineBroadSignature('values-lost', errorDepths.template, ['execution error at'], {
 		confidence: 'likely',
-		needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/u,
+		needs: /\bexecution\s+error\s+at\s+\([^\n()]{1,400}\.(?:ya?ml|tpl|txt):\d/u,
 		alternatives: ['chart-changed-alone'],
 	}),
 	defineBroadSignature('values-lost', errorDepths.template, ['nil pointer evaluating'], {
@@ -184,7 +184,7 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		'record-too-large',
 		errorDepths.record,
 		['too long: must have at most 1048576', 'too long: may not be more than 1048576'],
-		{unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/u},
+		{unless: /\b[A-Z]\w{1,62}(?:\.[-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/u},
 	),
 	defineExactSignature('record-too-large', errorDepths.record, ['request is too large'], {
 		needs: /etcdserver:\s+request\s+is\s+too\s+large/u,
@@ -268,7 +268,7 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 	// metadata in these cases.
 	defineBroadSignature('ownership-refused', errorDepths.schema, ['already exists'], {
 		confidence: 'likely',
-		needs: /(?:(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):|(?:Error|FAILED|failed|resource):\s+\d+\s+errors?\s+occurred:\s+\*)\s+(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/u,
+		needs: /(?:(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):|(?:Error|FAILED|failed|resource):\s+\d+\s+errors?\s+occurred:\s+\*)\s+(?!jobs\.batch)[a-z][-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/u,
 		alternatives: ['mixed-writers', 'hook-leftover'],
 	}),
 	defineExactSignature(
@@ -322,7 +322,7 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		'invalid wait input',
 	]),
 	defineBroadSignature('mixed-writers', errorDepths.template, ['none of the others can be'], {
-		needs: /in\s+the\s+group\s+\[[^\[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/u,
+		needs: /in\s+the\s+group\s+\[[^[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/u,
 	}),
 	defineBroadSignature('mixed-writers', errorDepths.template, ['unknown flag: --'], {
 		confidence: 'likely',

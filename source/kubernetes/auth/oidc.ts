@@ -173,7 +173,7 @@ const refreshTokens = async (config: OidcConfig, context: OidcRequestContext): P
 };
 
 /** Whether a token can be inserted into YAML or JSON without quoting or escaping, as real tokens can. */
-const isSafeUnquotedToken = (token: string): boolean => /^[\w+\-.\/=~]+$/iu.test(token);
+const isSafeUnquotedToken = (token: string): boolean => /^[\w+\-./=~]+$/iu.test(token);
 
 /** The bytes of an ASCII token inside a UTF-16 file of either byte order. */
 const asUtf16 = (token: string): string => [...token].join('\0');

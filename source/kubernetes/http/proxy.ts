@@ -174,7 +174,7 @@ const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOpti
 			callback(error, undefined as unknown as Duplex);
 		};
 
-		const host = proxy.hostname.replaceAll(/[\[\]]/gu, '');
+		const host = proxy.hostname.replaceAll(/[[\]]/gu, '');
 		const request = (secure ? https : http).request({
 			...(secure && buildProxyTlsOptions(host, target)),
 			host,
@@ -233,7 +233,7 @@ export type HttpTransport = {
 /** Leaves room for 32 resource reads alongside 16 reads of release records and up to eight watches. */
 export const maxSockets = 56;
 
-const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gu, '');
+const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[[\]]/gu, '');
 
 /**
  * Creates a direct or proxied transport with one keep-alive agent.

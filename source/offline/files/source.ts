@@ -247,7 +247,7 @@ const createFolderSource = (folder: string, options: DumpSourceOptions): DumpSou
 	find: signal => walkFolder(folder, signal),
 	async parse(file, signal) {
 		// An editor's swap file would look like a corrupt copy of the file being edited.
-		if (/(?:^|[\/\\])\./u.test(file.name)) {
+		if (/(?:^|[/\\])\./u.test(file.name)) {
 			return ok({
 				records: [],
 				others: [],

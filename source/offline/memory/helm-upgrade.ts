@@ -16,7 +16,7 @@ import {removeFieldAtPath} from './merge.ts';
 
 const hasChart = ({release}: SimulatedRelease, {chart}: HelmInputs): boolean => {
 	const metadata = Buffer.from(chart['Chart.yaml'] ?? '', 'base64').toString();
-	return /(?:^version|"version"): ?["']?([\w.+\-]+)/mu.exec(metadata)?.[1] === release.chart.version;
+	return /(?:^version|"version"): ?["']?([\w.+-]+)/mu.exec(metadata)?.[1] === release.chart.version;
 };
 
 /** Returns the JSON of the next revision, from a stored revision or a recorded render with the same inputs. */

@@ -69,7 +69,7 @@ const detectOutermostLayer = (text: string): OutermostLayer | null => {
 	}
 
 	const isJson = encodedJsonPrefixPattern.test(start);
-	if (!isJson && /[^\n\r+\/0-9=A-Za-z]/u.test(text)) {
+	if (!isJson && /[^\n\r+/0-9=A-Za-z]/u.test(text)) {
 		return null;
 	}
 
@@ -212,7 +212,7 @@ const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly Pa
 	}
 
 	// `-o jsonpath` prints no final newline, so the next payload or the user name of the next prompt follows directly.
-	const end = text.search(/[^\d+\/=A-Za-z]/u);
+	const end = text.search(/[^\d+/=A-Za-z]/u);
 	const hasPrompt = end > 0 && /[#$%>](?: |$)/u.test(text.slice(end, end + 200));
 	return [
 		{text: text.replaceAll(/SDRzSUFBQUFB|H4sIAAAAAAA/gu, ' $&')},

@@ -20,9 +20,9 @@ type OpenSection = {
 	trailing: InputLine[];
 };
 
-const yamlKeyPattern = /^["']?(?<key>[a-z][\w\-.\/]*)["']?[\t ]*:(?:\s|$)/u;
+const yamlKeyPattern = /^["']?(?<key>[a-z][\w\-./]*)["']?[\t ]*:(?:\s|$)/u;
 const documentMarkerPattern = /^(?:---|\.\.\.)(?:\s|$)/u;
-const payloadStartPattern = /^["'`]?(?:H4sI|SDRzS)[\d+\/A-Za-z]{7}/u;
+const payloadStartPattern = /^["'`]?(?:H4sI|SDRzS)[\d+/A-Za-z]{7}/u;
 const payloadFieldPattern = /^"?release"?:\s*["']?(?:H4sI|SDRzS)/u;
 const logLinePattern = /^(?:warning:|error:|Error from server|[EIW]\d{4} \d\d:)/iu;
 const markdownFencePattern = /^(?:```|~~~)[\w `~]*$/u;
@@ -36,7 +36,7 @@ const detectFormat = ({head}: InputLine): SectionFormat | null => {
 		return 'payload';
 	}
 
-	if (/^(?:\{|\[\s*(?:["\[\]\{]|$))/u.test(head)) {
+	if (/^(?:\{|\[\s*(?:["[\]{]|$))/u.test(head)) {
 		return 'json';
 	}
 
@@ -60,10 +60,10 @@ const describeNoise = ({head}: InputLine): string | null => {
 
 const isBlankOrComment = ({head}: InputLine): boolean => head === '' || head.startsWith('#');
 
-const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/u.test(head);
+const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+/=A-Za-z]*["'`]?,?%?$/u.test(head);
 
 const isClosedJson = ({first, last}: OpenSection): boolean =>
-	last.indent <= first.indent && /[\]\}]%?$/u.test(last.text.trimEnd().slice(-2));
+	last.indent <= first.indent && /[\]}]%?$/u.test(last.text.trimEnd().slice(-2));
 
 const endsSection = (section: OpenSection, line: InputLine): boolean => {
 	const {format, first, last, topLevelKeys: keys} = section;
@@ -112,7 +112,7 @@ const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 			return (
 				line.head !== '' &&
 				!logLinePattern.test(line.head) &&
-				(!isClosedJson(section) || /^[,\]\}]/u.test(line.head))
+				(!isClosedJson(section) || /^[,\]}]/u.test(line.head))
 			);
 		}
 
@@ -122,7 +122,7 @@ const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 				!isBlankOrComment(line) &&
 				(line.indent > section.first.indent ||
 					detectFormat(line) !== null ||
-					/^(?:[\]\}]|[a-z]+$)/u.test(line.head))
+					/^(?:[\]}]|[a-z]+$)/u.test(line.head))
 			);
 		}
 	}

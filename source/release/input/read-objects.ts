@@ -289,7 +289,7 @@ const readYamlValue = (text: string): ParsedValues => {
 
 /** Falls back to YAML if JSON parsing fails, because flow-style YAML also starts with a bracket. */
 const parseDumpDocument = (text: string): ParsedValues => {
-	if (!/^\s*[\[\{]/u.test(text)) {
+	if (!/^\s*[[{]/u.test(text)) {
 		return readYamlValue(text);
 	}
 
@@ -298,7 +298,7 @@ const parseDumpDocument = (text: string): ParsedValues => {
 	return yaml.faults.length === 0 && yaml.values.length > 0 ? yaml : json;
 };
 
-const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[\-.0-9a-z]{1,60}\.v\d{1,10}/u;
+const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[-.0-9a-z]{1,60}\.v\d{1,10}/u;
 
 /** Makes line numbers relative to the file. If the document names a record, the first error is attributed to it. */
 const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: number): readonly DumpParseError[] => {

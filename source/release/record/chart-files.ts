@@ -27,7 +27,7 @@ export function readChartFiles({json}: Release, isWanted: (path: string) => bool
 
 /** Joins the manifests in the stored chart's `crds/` directory, like `helm show crds`. */
 export const readChartCrds = (release: Release): string =>
-	/"crds[\/\\]/u.test(release.json)
+	/"crds[/\\]/u.test(release.json)
 		? readChartFiles(release, path => /^crds\/.*\.(?:ya?ml|json)$/iu.test(path))
 				.map(
 					({name, text}) =>

@@ -178,7 +178,7 @@ const startsWithBytes = (bytes: Uint8Array, prefix: readonly number[]): boolean 
 const isTillerBody = (bytes: Uint8Array): boolean => {
 	const size = bytes[1] ?? 0;
 	const name = Buffer.from(bytes.subarray(2, 2 + size)).toString('latin1');
-	return bytes[0] === 0x0a && size > 0 && /^[0-9a-z]+(?:[\-.][0-9a-z]+)*$/u.test(name) && name.length === size;
+	return bytes[0] === 0x0a && size > 0 && /^[0-9a-z]+(?:[-.][0-9a-z]+)*$/u.test(name) && name.length === size;
 };
 
 /** Helm treats data as gzip only if something follows the three magic bytes (`decodeRelease` in Helm 3 and 4). */

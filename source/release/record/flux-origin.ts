@@ -6,7 +6,7 @@ export const isWrittenByFlux = ({writers}: StoredObject): boolean =>
 /** Flux labels every resource in the stored manifest with its HelmRelease. */
 export function findHelmReleaseLabels(manifest: string): {readonly namespace: string; readonly name: string} | null {
 	const name = / helm\.toolkit\.fluxcd\.io\/name: "?([\w\-.]+)/u.exec(manifest)?.[1];
-	const namespace = name && / helm\.toolkit\.fluxcd\.io\/namespace: "?([\w\-]+)/u.exec(manifest)?.[1];
+	const namespace = name && / helm\.toolkit\.fluxcd\.io\/namespace: "?([\w-]+)/u.exec(manifest)?.[1];
 	return name === undefined || namespace === undefined ? null : {namespace, name};
 }
 

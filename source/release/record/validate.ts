@@ -16,7 +16,7 @@ import {readManifestChunks, skipPlainBase64, toBuffer} from './large-strings.ts'
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
 const goTimePattern =
-	/^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+\-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/u;
+	/^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/u;
 
 const getDaysInMonth = (year: number, month: number): number => {
 	const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;

@@ -37,7 +37,7 @@ const digestPattern = /\b[\da-f]{32,128}\b/gu;
 const checksumKeyPattern = /checksum|hash|sha256|secret/iu;
 
 /** Base64 of gzip or zip, which the redactor cannot look into. Rancher stores whole objects this way. */
-const compressedPattern = /(?:H4sI|SDRzS|UEsDB)[\w+\/=\-]{16,}(?:\s*\n\s*[\w+\/=]+$)*/gmu;
+const compressedPattern = /(?:H4sI|SDRzS|UEsDB)[\w+/=-]{16,}(?:\s*\n\s*[\w+/=]+$)*/gmu;
 
 /** Triage needs to know whether a template generates values. */
 const templateFunctionPattern =
@@ -129,7 +129,7 @@ class SnapshotRedactor {
 	/** Upper case marks a value that could be generated, which the check for regenerated passwords relies on. */
 	#placeholder(secret: string): string {
 		const placeholder = `${this.#hash(secret).slice(0, 32)}-redacted`;
-		return /^[\w+\/=\-]{8,}$/u.test(secret) && /[A-Z]/u.test(secret) ? placeholder.toUpperCase() : placeholder;
+		return /^[\w+/=-]{8,}$/u.test(secret) && /[A-Z]/u.test(secret) ? placeholder.toUpperCase() : placeholder;
 	}
 
 	#replaceFingerprints(text: string): string {

@@ -42,7 +42,7 @@ const formatScientific = (mantissa: string, exponent: number): string =>
 
 const formatDecimal = (mantissa: string, exponent: number): string => {
 	const sign = mantissa.startsWith('-') ? '-' : '';
-	const digits = mantissa.replaceAll(/[\-.]/gu, '');
+	const digits = mantissa.replaceAll(/[-.]/gu, '');
 	if (exponent < 0) {
 		return `${sign}0.${'0'.repeat(-exponent - 1)}${digits}`;
 	}

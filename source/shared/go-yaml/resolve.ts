@@ -1,7 +1,7 @@
 /** Resolves scalar types like goyaml.v2, which Helm uses through sigs.k8s.io/yaml. */
 import {Buffer} from 'node:buffer';
 
-const base64Pattern = /^(?:[\d+\/A-Za-z]{4})*(?:[\d+\/A-Za-z]{2}==|[\d+\/A-Za-z]{3}=)?$/u;
+const base64Pattern = /^(?:[\d+/A-Za-z]{4})*(?:[\d+/A-Za-z]{2}==|[\d+/A-Za-z]{3}=)?$/u;
 
 /** Returns the byte length of the UTF-8 character at the offset, or 0 if it is invalid. */
 const getUtf8Length = (bytes: Buffer, offset: number): number => {
@@ -37,12 +37,12 @@ const decodeBinaryScalar = (text: string): string | null => {
 };
 
 const integerFormats: ReadonlyArray<{readonly form: RegExp; readonly prefix: string}> = [
-	{form: /^(?<sign>[+\-]?)(?<digits>0|[1-9]\d*)$/u, prefix: ''},
-	{form: /^(?<sign>[+\-]?)0x(?<digits>\p{ASCII_Hex_Digit}+)$/iu, prefix: '0x'},
-	{form: /^(?<sign>[+\-]?)0o?(?<digits>[0-7]+)$/iu, prefix: '0o'},
-	{form: /^(?<sign>[+\-]?)0b(?<digits>[01]+)$/iu, prefix: '0b'},
+	{form: /^(?<sign>[+-]?)(?<digits>0|[1-9]\d*)$/u, prefix: ''},
+	{form: /^(?<sign>[+-]?)0x(?<digits>\p{ASCII_Hex_Digit}+)$/iu, prefix: '0x'},
+	{form: /^(?<sign>[+-]?)0o?(?<digits>[0-7]+)$/iu, prefix: '0o'},
+	{form: /^(?<sign>[+-]?)0b(?<digits>[01]+)$/iu, prefix: '0b'},
 	// Go's integer parser rejects a sign after the prefix, but Helm's YAML parser accepts it.
-	{form: /^0b(?<sign>[+\-])(?<digits>[01]+)$/u, prefix: '0b'},
+	{form: /^0b(?<sign>[+-])(?<digits>[01]+)$/u, prefix: '0b'},
 ];
 
 const minInt64 = -(2n ** 63n);
@@ -99,7 +99,7 @@ const scalarKeywords: ReadonlyMap<string, ResolvedScalar> = new Map([
 	...['-.inf', '-.Inf', '-.INF'].map(keyword => [keyword, createScalar('float', -Infinity)] as const),
 ]);
 
-const floatPattern = /^[+\-]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[+\-]?\d+)?$/iu;
+const floatPattern = /^[+-]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[+-]?\d+)?$/iu;
 
 /** Also returns null on overflow: Go's parser rejects the number, so it stays a string. */
 const parseFloatScalar = (text: string): ResolvedScalar | null => {
@@ -141,7 +141,7 @@ export const resolvePlainScalar = (text: string): ResolvedScalar => {
 	const number =
 		first === '.'
 			? parseFloatScalar(text.replaceAll(/(?<=\d)_(?=\d)/gu, ''))
-			: /[\d+\-]/u.test(first)
+			: /[\d+-]/u.test(first)
 				? parseNumberScalar(text.replaceAll('_', ''))
 				: null;
 	return number ?? createScalar('string', text);
@@ -150,7 +150,7 @@ export const resolvePlainScalar = (text: string): ResolvedScalar => {
 const coreTagPrefix = 'tag:yaml.org,2002:';
 
 const timestampPattern =
-	/^\d{4}-\d{1,2}-\d{1,2}(?:[Tt]\d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?)?$/u;
+	/^\d{4}-\d{1,2}-\d{1,2}(?:[Tt]\d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?(?:Z|[+-]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?)?$/u;
 
 const allowedTypesByTag: Readonly<Record<string, readonly ScalarType[]>> = {
 	bool: ['boolean'],

@@ -60,7 +60,7 @@ const scanAnchor = (scan: ScannerState, kind: 'alias' | 'anchor'): void => {
 	pushToken(scan, kind, start, {text});
 };
 
-const tagUriPattern = /[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]*/uy;
+const tagUriPattern = /[\w!$%\u{26}'()*+,\-./:;=?@[\]~]*/uy;
 
 /** Reads a tag suffix. Returns null if its percent-encoding is invalid. */
 const readTagUri = (scan: ScannerState): string | null => {
@@ -131,7 +131,7 @@ const skipBlanks = (scan: ScannerState): void => {
 };
 
 const directivePattern =
-	/YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w\-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]+)(?=[\s\u{85}]|$)/uy;
+	/YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'()*+,\-./:;=?@[\]~]+)(?=[\s\u{85}]|$)/uy;
 
 /** Scans `%YAML 1.1` or `%TAG HANDLE PREFIX`. */
 const scanDirective = (scan: ScannerState): void => {

@@ -27,7 +27,7 @@ function toValueEdit({path, stored, live}: DriftChange): ValueEdit | null {
 			: {key: new RegExp(`${words.join('[._-]?')}$`, 'iu'), from: String(stored), to: live};
 	}
 
-	const [before, after] = [stored, live].map(image => /^([^@]+):([\w.\-]+)$/u.exec(image));
+	const [before, after] = [stored, live].map(image => /^([^@]+):([\w.-]+)$/u.exec(image));
 	return before && after && before[1] === after[1] ? {key: /image\.?tag$/iu, from: before[2]!, to: after[2]!} : null;
 }
 

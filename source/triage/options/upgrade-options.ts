@@ -138,7 +138,7 @@ export function formatSetFlag(key: string, value: JsonValue): string | null {
 			: null;
 	}
 
-	const flag = /^(?:true|false|null|[+\-]?\d+)$/iu.test(value) ? '--set-string' : '--set';
+	const flag = /^(?:true|false|null|[+-]?\d+)$/iu.test(value) ? '--set-string' : '--set';
 	return value.length > maxValueLength ? null : `${flag}=${key}=${value.replaceAll(/[,\\]|^\{/gu, String.raw`\$&`)}`;
 }
 

@@ -79,7 +79,7 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 
 function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, request}: Option): Option {
 	const edits = (request?.arguments ?? []).flatMap(flag => {
-		const [, verb, value] = /^--(set|unset)[\w\-]*=(.*)$/su.exec(flag) ?? [];
+		const [, verb, value] = /^--(set|unset)[\w-]*=(.*)$/su.exec(flag) ?? [];
 		return verb === undefined ? [] : [`${verb} ${value}`];
 	});
 	const subject = formatHelmRelease(flux.helmRelease);

@@ -22,5 +22,6 @@ export function listKeyEvidence({title, evidence}: Pick<Finding, 'title' | 'evid
 		evidence.filter(({seen, kind}) => seen && !(hasLog && kind === 'match')),
 		item => compareWithTitle(title, item),
 	);
-	return other.toSpliced(other.findLastIndex(({kind}) => kind === 'log') + 1 || other.length, 0, ...longer);
+	const lastLog = other.findLastIndex(({kind}) => kind === 'log');
+	return other.toSpliced(lastLog === -1 ? other.length : lastLog + 1, 0, ...longer);
 }

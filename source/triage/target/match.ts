@@ -69,7 +69,7 @@ const listIngressRoutes = (object: Mapping): readonly Route[] =>
 			object,
 			host: textAt(rule, 'host') ?? '',
 			// Controllers accept regular expressions, of which only the literal start can be compared.
-			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[\(\[*?$]).*/u, ''),
+			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[([*?$]).*/u, ''),
 			service: textAt(entry, 'backend.service.name'),
 		}));
 	});

@@ -201,7 +201,7 @@ const findHost = async (search: Search, url: URL, namespace: string | null): Pro
 
 /** Returns the resources that the text can name in a namespace, or in any namespace if that is null. */
 const parseResources = ({kinds}: Search, text: string, namespace: string | null): readonly ObjectName[] => {
-	if (!/^[\w\-.:\/]+$/u.test(text)) {
+	if (!/^[\w\-.:/]+$/u.test(text)) {
 		return [];
 	}
 

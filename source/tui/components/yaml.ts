@@ -3,7 +3,7 @@ import type {Tone} from '../state/model.ts';
 import {piece, type TextPiece} from './span.ts';
 
 const indentPattern = /^ *(?:- +)*/u;
-const keyPattern = /^(?:"[^"]*"|'[^']*'|[^\s"#'\[\{]\S*):(?: +|$)/u;
+const keyPattern = /^(?:"[^"]*"|'[^']*'|[^\s"#'[{]\S*):(?: +|$)/u;
 const quotedPattern = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^']|'')*')/u;
 const literalPattern = /^(?:true|false|null|~|-?\d+(?:\.\d+)?) *$/u;
 

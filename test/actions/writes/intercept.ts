@@ -52,7 +52,13 @@ export const interceptCalls = (session: Session, {before, after}: CallIntercepto
 							restore: wrap('restore', writer.restore),
 						},
 			objects:
-				objects === null ? null : {patch: wrap('patch', objects.patch), remove: wrap('delete', objects.remove), create: wrap('create', objects.create)},
+				objects === null
+					? null
+					: {
+							patch: wrap('patch', objects.patch),
+							remove: wrap('delete', objects.remove),
+							create: wrap('create', objects.create),
+						},
 			cluster: cluster === null ? null : {...cluster, identity: wrap('identity', cluster.identity)},
 			files: {
 				...files,

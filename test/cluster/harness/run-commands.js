@@ -13,16 +13,18 @@ let output = '';
 // Ages in the demo are relative to the clock.
 Date.now = () => Date.UTC(2026, 11, 1);
 
+const capture = text => {
+	output += String(text);
+	return true;
+};
+
 for (const stream of [process.stdout, process.stderr]) {
 	stream.setMaxListeners(0);
-	stream.write = text => {
-		output += String(text);
-		return true;
-	};
+	stream.write = capture;
 }
 
 for (const argv of JSON.parse(readFileSync(commandsFile, 'utf8'))) {
-	process.argv = [process.execPath, cli].concat(argv);
+	process.argv = [process.execPath, cli, ...argv];
 	output = '';
 	// The query makes Node evaluate the entry point again.
 	await import(`${pathToFileURL(cli).href}?run=${results.length}`);

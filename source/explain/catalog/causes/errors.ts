@@ -82,7 +82,7 @@ export const errorCauses: CauseEntries = {
 		meaning: 'The template printed nothing after the key, which YAML reads as null. Nothing was applied.',
 		fix: 'Set the value behind that field, or pipe it through quote in the template',
 		rules: ['object-invalid'],
-		pattern: /unknown object type "nil" in (?<subject>[\w\-.\[\]]*\w)/iu,
+		pattern: /unknown object type "nil" in (?<subject>[\w\-.[\]]*\w)/iu,
 	},
 	'merge-key-missing': {
 		title: 'A list entry lacks a required key',
@@ -137,7 +137,7 @@ export const errorCauses: CauseEntries = {
 			'the spelling of the field',
 		rules: ['object-invalid'],
 		pattern:
-			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iu,
+			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iu,
 	},
 	'chart-uses-removed-api': {
 		title: 'The chart uses an API version that the cluster does not serve',

@@ -48,7 +48,7 @@ const failInvalid = (reason: string): ReturnType<typeof fail> =>
 const parseUrl = (text: string): Settings | null => {
 	try {
 		const {hostname, port, username, password, pathname, searchParams} = new URL(text);
-		const host = hostname.replaceAll(/[\[\]]/gu, '');
+		const host = hostname.replaceAll(/[[\]]/gu, '');
 		return Object.fromEntries([
 			...Object.entries({host, port, user: username, password, dbname: pathname.slice(1)})
 				.filter(([, value]) => value !== '')

@@ -111,7 +111,7 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 	}
 
 	const values = JSON.stringify([release.config, release.chartValues]);
-	const path = secret.document?.source?.replace(/^[^\/]*\//u, '');
+	const path = secret.document?.source?.replace(/^[^/]*\//u, '');
 	const template = readChartFiles(release, name => name === path)[0]?.text;
 	const isRandom = randomFunctionPattern.test(template ?? '');
 	// Subcharts and library charts are not stored, so the shape of the value has to decide.
@@ -124,7 +124,7 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 		);
 		const isUnrelated =
 			value.split('').filter((character, index) => character !== old[index]).length > value.length / 2;
-		const looksRandom = old.length === value.length && /^[\w+\/=\-]{8,}$/u.test(value) && /[A-Z]/u.test(value);
+		const looksRandom = old.length === value.length && /^[\w+/=-]{8,}$/u.test(value) && /[A-Z]/u.test(value);
 		return (
 			old !== '' &&
 			!isSupplied &&

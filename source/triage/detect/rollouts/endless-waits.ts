@@ -140,7 +140,7 @@ function detectUnmountedClaim(facts: Facts, claim: ReleaseResource): Cause | nul
 	const isMountedLater = [
 		...hooks.map(({manifest}) => manifest),
 		...listReleaseResources(facts, 'CronJob').map(({document}) => document?.text ?? ''),
-	].some(text => text.matchAll(/claimName\W+([\w.\-]+)/gu).some(([, name]) => name === claim.name));
+	].some(text => text.matchAll(/claimName\W+([\w.-]+)/gu).some(([, name]) => name === claim.name));
 	return createCause({
 		code: 'claim-not-mounted',
 		rule: 'storage-unavailable',

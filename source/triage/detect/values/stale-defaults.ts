@@ -17,7 +17,7 @@ function findStaleImage(
 	{chart, chartValues, config, manifest}: Release,
 	origin: Release,
 ): {readonly key: string; readonly image: string} | undefined {
-	const images = (manifest.match(/(?<=\bimage: *["']?)[\w.\-\/:]+/gu) ?? []).filter(
+	const images = (manifest.match(/(?<=\bimage: *["']?)[\w.\-/:]+/gu) ?? []).filter(
 		image => !hasVersion(image, chart.appVersion),
 	);
 	return listLeaves(chartValues, false).flatMap(({path, value}) => {

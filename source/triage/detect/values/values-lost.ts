@@ -91,7 +91,7 @@ const findLostValues = (before: Release, after: Release): readonly LostValue[] =
 const maxInlineValueLength = 60;
 
 const canPrintUnquoted = (text: string): boolean =>
-	text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/u.test(text);
+	text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-./:@_]*$/u.test(text);
 
 const formatInlineString = (text: string): string | null => {
 	if (canPrintUnquoted(text)) {

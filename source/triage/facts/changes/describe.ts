@@ -56,7 +56,7 @@ export const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): strin
 
 function appearsIn(part: JsonValue, whole: JsonValue): boolean {
 	const normalize = (text: JsonValue): string =>
-		` ${(formatValue(text) ?? '').replaceAll(/[^\w.\-]+/gu, ' ').trim()} `;
+		` ${(formatValue(text) ?? '').replaceAll(/[^\w.-]+/gu, ' ').trim()} `;
 	return part === null || part === '' || normalize(whole).includes(normalize(part));
 }
 

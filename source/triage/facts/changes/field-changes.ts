@@ -82,7 +82,7 @@ export function flattenChange(change: DiffChange): readonly DiffChange[] {
 /** Indexes into the old and new list. `position` is where the difference is in the new list. */
 type ItemPair = {readonly before: number | null; readonly after: number | null; readonly position: number};
 
-const getSettingName = (text: string): string => /[\w.][\w.\-]*/u.exec(text)?.[0] ?? '';
+const getSettingName = (text: string): string => /[\w.][\w.-]*/u.exec(text)?.[0] ?? '';
 
 /** Pairs each new line or argument with the one that it replaces: by the name of its setting, or else by position. */
 function pairChangedItems(before: readonly string[], after: readonly string[]): readonly ItemPair[] {

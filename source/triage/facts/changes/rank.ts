@@ -46,7 +46,7 @@ const tokenize = (text: string | null): ReadonlySet<string> =>
 		text
 			?.slice(0, maxTextLength)
 			.toLowerCase()
-			.match(/\w(?:[\w.\-]*\w)?/gu),
+			.match(/\w(?:[\w.-]*\w)?/gu),
 	);
 
 /** Makes `MAX_CONNECTIONS`, `max-connections` and `maxConnections` comparable. */
@@ -70,7 +70,7 @@ type ParsedError = {
 
 /** Times, process IDs, error numbers and source locations would match numeric settings by chance. */
 const incidentalNumbersPattern =
-	/\d{4}[\-\/]\d\d[\-\/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[\):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giu;
+	/\d{4}[-/]\d\d[-/]\d\dT?|\d\d:\d\d:\d\d[\d,.]*|\[\d+\]|\(\d+[):]|\d+#\d+|(?:errno|code|line|column|char):? \d+|\.(?:go|js|py|java|conf|cfg):[\d:]+/giu;
 
 /** The other lines around an error, such as a startup banner, echo settings that work. */
 const complaintPattern =
@@ -102,12 +102,12 @@ function getSettingName(field: FieldChange): string {
 	const text = edit.after ?? edit.before ?? '';
 	const index = path.at(-1);
 	if (edit.line !== null || (typeof index === 'number' && /^-|^[\w.]+=/u.test(text))) {
-		return /[a-z][\w.\-]*/iu.exec(text)?.[0] ?? '';
+		return /[a-z][\w.-]*/iu.exec(text)?.[0] ?? '';
 	}
 
 	if (typeof index === 'number') {
 		const previous = lookupField(documents.after?.value ?? null, [...path.slice(0, -1), index - 1])?.value ?? null;
-		return /^--([\w.\-]+)$/u.exec(formatValue(previous) ?? '')?.[1] ?? '';
+		return /^--([\w.-]+)$/u.exec(formatValue(previous) ?? '')?.[1] ?? '';
 	}
 
 	return path.length === 0
@@ -137,7 +137,7 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 		});
 	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
 	const isQuoted = [edit.after, edit.before]
-		.flatMap(text => text?.replace(/^"?[\w.\-]+"?\s*[ :=]\s*/u, '').replaceAll(/^["'\[]|["'\]]?[,;]?$/gu, '') ?? [])
+		.flatMap(text => text?.replace(/^"?[\w.-]+"?\s*[ :=]\s*/u, '').replaceAll(/^["'[]|["'\]]?[,;]?$/gu, '') ?? [])
 		.some(value => error.text.includes(`"${value}"`) || error.text.includes(`'${value}'`));
 	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes this value'}] : clues;
 }
@@ -172,7 +172,7 @@ function listMountPaths({path, documents, edit}: FieldChange): readonly string[]
 		.flatMap(mount => textAt(mount, 'mountPath') ?? []);
 }
 
-export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w.\/\-]+/gu) ?? [];
+export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w./-]+/gu) ?? [];
 
 export const mentionsPath = (text: string, directory: string): boolean =>
 	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/u, '')}/`));

@@ -77,7 +77,7 @@ export function listApplicationSuspects(
 	const servers = new Set([
 		...listAddresses(text, workload.namespace).flatMap(({service}) => service?.name ?? []),
 		...releases.flatMap(release => getStoredGraph(release).edgesFrom(stored, 'address')).map(({to}) => to.name),
-		...text.split(/[^\w\-]+/u),
+		...text.split(/[^\w-]+/u),
 	]);
 	const neighbors = [
 		{resource: workload, path: workloadSettings},

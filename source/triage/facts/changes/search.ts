@@ -80,7 +80,7 @@ function listSuspects(cause: Cause, revisions: readonly DecodedRevision[]): read
 
 function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 	const {since} = cause;
-	const words = new Set(getError(cause).text.split(/[^\w\-]+/u));
+	const words = new Set(getError(cause).text.split(/[^\w-]+/u));
 	const suspects = listSuspects(cause, listRecentRevisions(facts.history).slice(0, 1)).filter(
 		({relation, resource: {kind, name}}) =>
 			relation !== 'neighbor' ||

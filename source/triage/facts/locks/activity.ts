@@ -32,7 +32,7 @@ import type {
  * name (`helm`, `helm3`, `helm-v4`) on resources.
  */
 const isHelmClientManager = (manager: string): boolean =>
-	isHelmRecordManager(manager) || /^helm(?:[\-.34_].*)?$/u.test(manager);
+	isHelmRecordManager(manager) || /^helm(?:[-.34_].*)?$/u.test(manager);
 
 /** Controllers write continuously, so their activity says nothing about a Helm client. */
 const controllerManagerPattern =

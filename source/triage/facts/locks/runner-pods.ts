@@ -173,7 +173,7 @@ const runnerKinds: readonly RunnerKind[] = [
 		label: 'a pod that runs Helm',
 		namespaces: [],
 		is: pod =>
-			pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/u.test(command)) ||
+			pod.commands.some(command => /(?:^|[\s"'/;])helm(?:file|sman)?\s/u.test(command)) ||
 			hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/u),
 	},
 ];
