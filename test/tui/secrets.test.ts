@@ -64,6 +64,20 @@ const scrollThroughPane = async (ui: Driver, pages = 20): Promise<void> => {
 	}
 };
 
+/** Moves down the Drift tab to the heading of a resource that has not been visited, and returns its name. */
+const selectNextDriftResource = async (ui: Driver, visited: ReadonlySet<string>): Promise<string> => {
+	for (let line = 0; line < 50; line++) {
+		const name = /^▸ [✔▲✖◆] (\S+)/mv.exec(await ui.frame())?.[1];
+		if (name !== undefined && !visited.has(name)) {
+			return name;
+		}
+
+		ui.press('down');
+	}
+
+	throw new Error(`No resource follows ${[...visited].join(', ')}; the screen shows:\n${await ui.frame()}`);
+};
+
 describe('redaction in the UI', () => {
 	it('never writes a secret to the terminal on any screen', async () => {
 		const {session, clock} = await demoSession({}, scenario => ({
@@ -121,13 +135,15 @@ describe('redaction in the UI', () => {
 				ui.press('all', 'first');
 				await scrollThroughPane(ui);
 				ui.press('first');
+				const visited = new Set<string>();
 				for (const _ of plantedLive) {
+					visited.add(await selectNextDriftResource(ui, visited));
 					ui.press('yaml');
 					await ui.see('Drift: - ');
 					await scrollThroughPane(ui, 3);
 					ui.press('back');
 					await ui.see('→ live');
-					ui.press('fold', 'down');
+					ui.press('fold');
 				}
 
 				ui.press('all');

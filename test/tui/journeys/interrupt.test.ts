@@ -38,6 +38,31 @@ describe('declaring the Helm client dead', () => {
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
 		await ui.see('was interrupted', 'stated by you');
+		// Another client starts a rollback, so the UI cannot know that its Helm has exited.
+		const otherClient = new AbortController();
+		const rollback = Array.fromAsync(
+			session.helm!.run(
+				['rollback', 'cart', '1', '--namespace=shop', '--wait=watcher', '--timeout=5m0s'],
+				otherClient.signal,
+			),
+		);
+		await ui.frame();
+		otherClient.abort();
+		await clock.pass(10_000);
+		await rollback;
+		ui.press('reload');
+		await ui.see('3 pending-rollback', 'Is its Helm client still running?');
+		await ui.gone('stated by you', 'the CI job was cancelled');
+	});
+
+	it('is not needed after our own Helm was seen to exit', async () => {
+		const {session, clock} = await demoSession();
+		const ui = openInTest(session);
+		await openRelease(ui, 'shop/cart');
+		await ui.see('Is its Helm client still running?');
+		ui.press('client-dead');
+		ui.type('the CI job was cancelled\r');
+		await ui.see('was interrupted', 'stated by you');
 		ui.press('rollback');
 		await ui.see('GO');
 		ui.type('rcart\r');
@@ -47,8 +72,11 @@ describe('declaring the Helm client dead', () => {
 		await clock.pass(10_000);
 		await ui.see('did not succeed');
 		ui.press('back');
-		await ui.see('3 pending-rollback', 'Is its Helm client still running?');
-		await ui.gone('the Helm client is no longer running: the CI job was cancelled');
+		await ui.see('3 pending-rollback', 'Rollback to revision 1 did not finish', '(certain)');
+		await ui.gone(
+			'Is its Helm client still running?',
+			'the Helm client is no longer running: the CI job was cancelled',
+		);
 	});
 });
 

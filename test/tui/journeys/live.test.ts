@@ -10,7 +10,9 @@ async function openLiveTab(name: string): Promise<Driver> {
 	ui.type(`/${name}\r\r`);
 	await ui.see('3 Live');
 	ui.press('tab-live');
-	await ui.see('RESTARTS');
+	// The Triage tab also has a pod table.
+	await ui.see('▸3 Live', 'RESOURCE', 'RESTARTS');
+	await ui.frame();
 	return ui;
 }
 
@@ -28,6 +30,7 @@ describe('Live tab', () => {
 		const first = getSelectedPod(ui);
 		ui.press('down');
 		await ui.gone(`▸✖ ├ ${first}`);
+		await ui.frame();
 		const pod = getSelectedPod(ui);
 		for (const [command, text] of [
 			['logs', 'following'],

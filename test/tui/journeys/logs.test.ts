@@ -60,14 +60,14 @@ describe('logs', () => {
 		await ui.see('deleted or restarted', 'request 70.');
 	});
 
-	it('quotes the last line as evidence, and the others in the details', async () => {
+	it('quotes the last line in the headline, the others as evidence, and all in the details', async () => {
 		const {ui} = await start('payments/fraud', () => ({
 			log: async () => ok(['2026-11-02T15:13:27Z compiled rules', '2026-11-02T15:13:28Z loading model']),
 		}));
-		await ui.see('log: loading model');
-		expect(await ui.frame()).not.toContain('compiled rules');
+		await ui.see('logging: loading model', 'log: compiled rules');
+		expect(await ui.frame()).not.toContain('log: loading model');
 		ui.press('fold');
-		await ui.see('log: compiled rules');
+		await ui.see('log: loading model', 'log: compiled rules');
 	});
 
 	it('opens the pod of a failed hook', async () => {

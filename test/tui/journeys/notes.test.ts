@@ -45,7 +45,7 @@ describe('drift.ignore rules', () => {
 		await ui.see('stuck, last OK rev 1');
 		await openRelease(ui, 'shop/orders');
 		ui.press('tab-drift');
-		await ui.see('ConfigMap/shop/orders-config  equal');
+		await ui.see('ConfigMap/orders-config  unchanged');
 		ui.press('last');
 		await ui.see(
 			'Unused ignore rules in config.yaml',

@@ -194,10 +194,9 @@ describe('blocked rollback plan', () => {
 			'STOP, 1 blocker',
 			'✖ Deployment/web: Server-side apply',
 			'Press F to force conflicts',
-			'image is owned by',
-			'kubectl-set',
 			'F force conflicts',
 		);
+		expect(await ui.frame()).toMatch(/image\s+is\s+owned\s+by\s+kubectl-set/v);
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
 		ui.press('force');

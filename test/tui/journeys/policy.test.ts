@@ -25,8 +25,8 @@ describe('release policy in the UI', () => {
 		await driver.see('GO', '--wait=legacy --timeout=10m0s');
 		driver.press('last');
 		await driver.see(
-			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), polls until ready',
-			'(entry 1, config.yaml:5), all revisions kept',
+			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), polls until',
+			'ready (entry 1, config.yaml:5), all revisions kept',
 		);
 	});
 
@@ -35,6 +35,9 @@ describe('release policy in the UI', () => {
 		await openRelease(driver, 'monitoring/prometheus');
 		await driver.see('Flux');
 		driver.press('rollback');
+		await driver.see('STOP, 3 blockers', 'Flux manages this release');
+		// Two field conflicts with helm-controller are listed first.
+		driver.press('down', 'down');
 		await driver.see('STOP', 'owned-elsewhere');
 		driver.press('last');
 		await driver.see('does not apply');

@@ -20,7 +20,10 @@ describe('uninstall in the UI', () => {
 		await ui.see('uninstall, keep history', 'H drop history');
 		await ui.gone('1 record deleted');
 		ui.press('keep-history');
-		await ui.see('1 record deleted');
+		await ui.see('1 record deleted', 'STOP, 1 blocker', 'loses-values');
+		// Each toggle starts a new plan, which drops the acknowledgement.
+		ui.press('acknowledge');
+		await ui.see('GO, with 1 acknowledged blocker');
 		ui.press('run');
 		await ui.see('uninstall', 'Type the release name');
 		ui.type('orders\r');

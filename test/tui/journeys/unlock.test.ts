@@ -27,8 +27,15 @@ describe('unlock in the UI', () => {
 		await ui.see('Type the release name');
 		ui.type('api\r');
 		await ui.see('Watching for a late write');
+		// The key goes back until it reaches the release list, where it would quit.
+		ui.press('quit');
+		await ui.see('1 Triage', 'ctrl-o shows it');
+		ui.press('quit');
+		await ui.see('1 of 23');
 		ui.press('quit');
 		await ui.see('Unavailable: the release is being watched');
+		ui.press('open');
+		await ui.see('1 Triage');
 		ui.press('stop');
 		await ui.see('Unlocked api: mark failed', 'restores them unless the release has', '2 failed');
 		expect(

@@ -47,8 +47,9 @@ describe('use cases on the worker thread', () => {
 			const {history} = await open(useCases);
 			const drift = await valueOf(useCases['read-drift']({history, revision: null, server: false}, signal));
 			return [
-				drift.summary,
-				await valueOf(useCases['read-object']({object: drift.objects[0]!}, signal)),
+				drift.headline,
+				drift.counts,
+				await valueOf(useCases['read-object']({object: drift.sections[0]!.object}, signal)),
 				await valueOf(
 					useCases['read-part'](
 						{
