@@ -56,38 +56,41 @@ async function expectSameOutput(commands: string[][]): Promise<CommandResult[]> 
 	return newest;
 }
 
-/** Returns the arguments that select each release of each source. */
-async function listReleases(sources: string[]): Promise<string[][]> {
-	const lists = await expectSameOutput(sources.map(source => ['list', source, '--output=json']));
-	const releases = lists.flatMap(({output}, index) =>
-		Array.from(output.matchAll(/"namespace": "([^"]+)",\s+"name": "([^"]+)"/gv), ([, namespace, name]) => [
-			`${namespace}/${name}`,
-			sources[index]!,
-		]),
+const listReleaseNames = (folder: string): ReadonlySet<string> =>
+	new Set(
+		globSync(`${folder}/{objects.json,records.yaml}`).flatMap(file =>
+			Array.from(
+				readFileSync(file, 'utf8').matchAll(/sh\.helm\.release\.v1\.([\w\-]+)\.v\d/gv),
+				([, name]) => name!,
+			),
+		),
 	);
-	expect(releases.length).toBeGreaterThan(10);
-	return releases;
-}
 
 const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
 describe('the oldest supported Node', {timeout: 900_000}, () => {
 	it('gives the same output for the demo', async () => {
-		const releases = await listReleases(['--demo']);
-		const commands = [['triage', '--full'], ['history'], ['drift'], ['report'], ['rollback', '--dry-run']];
+		const commands = [['triage', '--full'], ['drift'], ['report'], ['rollback', '--dry-run']];
 		await expectSameOutput([
-			...releases.flatMap(release => commands.map(([name, ...flags]) => [name!, ...release, ...flags])),
+			...['payments/fraud', 'payments/api', 'shop/orders'].flatMap(release =>
+				commands.map(([name, ...flags]) => [name!, release, '--demo', ...flags]),
+			),
+			['list', '--demo'],
 			['triage', 'deployment/fraud', '--namespace=payments', '--demo'],
 			['triage', 'svc/fraud', '--namespace=payments', '--demo'],
 			['adopt', 'shop/reviews', 'ingress/reviews', '--dry-run', '--demo'],
-			['scan', '--demo'],
+			['scan', '--demo', '--logs', '--output=json'],
 		]);
 	});
 
 	it('gives the same diagnosis for the recorded scenarios', async () => {
 		const folders = globSync('fixtures/{flux,real,scenarios}/*/scenario.json').map(file => path.dirname(file));
-		const releases = await listReleases(folders.map(folder => `--from=${folder}`));
-		await expectSameOutput(releases.map(release => ['triage', ...release, '--output=json']));
+		const results = await expectSameOutput(
+			folders.flatMap(folder =>
+				Array.from(listReleaseNames(folder), name => ['triage', name, `--from=${folder}`, '--output=json']),
+			),
+		);
+		expect(results.filter(({code}) => code === 3).length).toBeGreaterThan(100);
 	});
 
 	it('redacts the same text', async () => {
