@@ -11,7 +11,7 @@ import {
 } from './harness/interrupt.ts';
 import {createProgram, type Program} from './harness/program.ts';
 import {snapshotRecords} from './harness/record-snapshot.ts';
-import {startTrial} from './harness/start-trial.ts';
+import {startTrial, sampleEvery} from './harness/start-trial.ts';
 import {chart, majors, until, type Trial} from './harness/trial.ts';
 
 const bundle = getBundle();
@@ -52,7 +52,7 @@ describe.each(majors)('interrupted rollback with Helm %i', major => {
 		return (JSON.parse(stdout) as {verdict: string}).verdict === 'held';
 	};
 
-	it.for(points)('recovers from $signal when $when', async point => {
+	it.for(sampleEvery(2, points, major))('recovers from $signal when $when', async point => {
 		await trial.helm(major, [
 			'upgrade',
 			release,

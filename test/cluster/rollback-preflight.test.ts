@@ -4,7 +4,7 @@ import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
 import {workloadCases} from './drift-outcomes/cases-workloads.ts';
 import {createDriftedRelease, type Mode} from './drift-outcomes/run.ts';
-import {isOwnCluster, startTrial} from './harness/start-trial.ts';
+import {isOwnCluster, startTrial, sampleEvery} from './harness/start-trial.ts';
 import {chart, majors, openTrial, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {createRestrictedUser} from './incidents/setup.ts';
@@ -39,8 +39,11 @@ const expectPredictionMatches = ({plan, predicted, actual, stderr}: RollbackComp
 
 describe.skipIf(!isOwnCluster())('rollback plan', () => {
 	it.concurrent.for(
-		situations.flatMap(situation =>
-			situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
+		sampleEvery(
+			3,
+			situations.flatMap(situation =>
+				situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
+			),
 		),
 	)('predicts the changes Helm makes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
@@ -118,7 +121,7 @@ describe.skipIf(!isOwnCluster())('rollback plan after extensive manual edits', (
 		await trial.end();
 	});
 
-	it.for(modes)('predicts the changes Helm makes: $name', async mode => {
+	it.for(sampleEvery(3, modes))('predicts the changes Helm makes: $name', async mode => {
 		await inTrial(async trial => {
 			await createDriftedRelease(trial, mode, cases);
 			const comparison = await compareRollback(trial, mode.next, {
@@ -136,8 +139,11 @@ describe.skipIf(!isOwnCluster())('rollback plan after extensive manual edits', (
 
 describe.skipIf(!isOwnCluster())('rollback plan after an incident', () => {
 	it.concurrent.for(
-		incidents.flatMap(incident =>
-			incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
+		sampleEvery(
+			7,
+			incidents.flatMap(incident =>
+				incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
+			),
 		),
 	)('predicts the changes Helm makes: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {

@@ -11,7 +11,7 @@ import {
 } from './harness/interrupt.ts';
 import {createProgram} from './harness/program.ts';
 import {snapshotRecords} from './harness/record-snapshot.ts';
-import {inTrial} from './harness/start-trial.ts';
+import {inTrial, sampleEvery} from './harness/start-trial.ts';
 import {chart, majors, until, type Trial} from './harness/trial.ts';
 
 const release = 'shop';
@@ -42,7 +42,7 @@ const isRunning = ({namespace, program}: Trial): boolean =>
 const bundle = getBundle();
 
 describe.concurrent.each(majors)('interrupted uninstall with Helm %i', major => {
-	it.for(points)('recovers from $signal when $when', async point => {
+	it.for(sampleEvery(2, points, major))('recovers from $signal when $when', async point => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',

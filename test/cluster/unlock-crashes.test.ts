@@ -10,7 +10,7 @@ import {
 	stripServerMetadata,
 	type Snapshot,
 } from './harness/record-snapshot.ts';
-import {startTrial} from './harness/start-trial.ts';
+import {startTrial, sampleEvery} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 
@@ -54,7 +54,7 @@ describe.each(majors)('interrupted unlock with Helm %i', major => {
 		await trial.end();
 	});
 
-	it.for(points)('recovers from $signal when $when', async point => {
+	it.for(sampleEvery(2, points, major))('recovers from $signal when $when', async point => {
 		await restoreSnapshot(trial, release, locked);
 		const before = await snapshotRecords(trial, release);
 		const known = new Set(await program.backups());

@@ -29,3 +29,7 @@ export const isFullRun = (): boolean => !inject('isQuickRun');
 
 /** All cases in a full run; only the first in a quick run. */
 export const sample = <T>(cases: readonly T[]): readonly T[] => (isFullRun() ? cases : cases.slice(0, 1));
+
+/** All cases in a full run. A quick run takes one in `step`, and different offsets take different ones. */
+export const sampleEvery = <T>(step: number, cases: readonly T[], offset = 0): readonly T[] =>
+	cases.filter((_, index) => isFullRun() || (index + offset) % step === 0);
