@@ -87,7 +87,10 @@ describe('the archive', () => {
 			const environment = {HOME: trial.home, KUBECONFIG: trial.kubeconfig, HELM_NAMESPACE: trial.namespace};
 			const helm = async (...argv: string[]) => runWithoutNode(trial.program(major), argv, environment);
 			await helm('plugin', 'install', extracted);
-			await helm('triage', 'rollback', 'web', '1', '--confirm=web', '--watch-for=0');
+			const rollback = ['triage', 'rollback', 'web', '1', '--watch-for=0'];
+			const {stdout} = await helm(...rollback, '--dry-run', '--output=json');
+			const {plan} = JSON.parse(stdout) as {plan: {digest: string}};
+			await helm(...rollback, '--confirm=web', `--digest=${plan.digest}`);
 			const history = await helmHistory(trial, major, 'web');
 			expect(history.at(-1)).toMatchObject({status: 'deployed', description: 'Rollback to 1'});
 		})(),

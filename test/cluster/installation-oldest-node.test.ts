@@ -104,14 +104,14 @@ describe('the oldest supported Node', {timeout: 900_000}, () => {
 				writeInput(JSON.stringify({...release, info: {...release.info, notes}})),
 				'notes',
 			]),
-			...['manifest', 'values', 'hooks', 'notes'].map(part => ['decode', planted, part]),
+			...['manifest', 'values', 'hooks', 'notes'].map(part => ['decode', planted, part, '--redacted']),
 		]);
 		expect(results.filter(({output}) => output.includes('#⟩')).length).toBeGreaterThanOrEqual(secrets.length);
 	});
 
 	it('explains the same errors', async () => {
-		const samples = globSync('fixtures/errors/*.json').flatMap(
-			file => readJson(file) as Array<string | {text: string}>,
+		const samples = globSync('fixtures/errors/*.json').flatMap(file =>
+			Object.values(readJson(file) as Record<string, string | {text: string}>),
 		);
 		const files = [
 			...samples.map(sample => writeInput(typeof sample === 'string' ? sample : sample.text)),

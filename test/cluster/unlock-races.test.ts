@@ -13,14 +13,14 @@ import type {Result} from '../../source/shared/result.ts';
 import {interceptCalls, type IoCall} from '../actions/writes/intercept.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {restoreSnapshot, snapshotRecords, stripWriteMetadata, type Snapshot} from './harness/record-snapshot.ts';
-import {startTrial} from './harness/start-trial.ts';
+import {isFullRun, startTrial} from './harness/start-trial.ts';
 import {chart, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {openTestSession} from './rollback/compare.ts';
 
 const release = 'api';
 const pending = 'sh.helm.release.v1.api.v2';
-const runs = Number(process.env['HELM_TRIAGE_RACES'] ?? 20);
+const runs = Number(process.env['HELM_TRIAGE_RACES'] ?? (isFullRun() ? 20 : 6));
 
 const {signal} = new AbortController();
 
