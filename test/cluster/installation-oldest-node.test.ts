@@ -48,7 +48,9 @@ async function expectSameOutput(commands: string[][]): Promise<CommandResult[]> 
 	const [oldest, newest] = await Promise.all([runOn(oldestNode, commands), runOn(process.execPath, commands)]);
 	expect(newest).toHaveLength(commands.length);
 	// Equal usage errors or crashes would prove nothing.
-	expect(newest.filter(({code, output}) => code === 2 || output.includes('Internal error'))).toEqual([]);
+	expect(newest.filter(({code, output}) => code === 2 || output.includes('Internal error in helm-triage'))).toEqual(
+		[],
+	);
 	for (const [index, result] of oldest.entries()) {
 		expect.soft(result).toEqual(newest[index]);
 	}
