@@ -94,14 +94,14 @@ function awaitsDetail({first, lines, texts}: Group): boolean {
 	);
 }
 
+const isDetailLine = (line: string, {text}: SplitLine): boolean =>
+	detailPattern.test(text) ||
+	stackFramePattern.test(line) ||
+	/^(?:During handling of|The above exception was)/u.test(line);
+
 function continuesEntry(group: Group, {text: line, time}: LogLine, split: SplitLine): boolean {
 	const {lines, texts} = group;
-	if (
-		detailPattern.test(split.text) ||
-		stackFramePattern.test(line) ||
-		/^(?:During handling of|The above exception was)/u.test(line) ||
-		repeatsHeader(group, line, split)
-	) {
+	if (isDetailLine(line, split) || repeatsHeader(group, line, split)) {
 		return true;
 	}
 

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {drainSteps} from '../../../source/shared/progress.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -40,7 +41,7 @@ describe('declaring the Helm client dead', () => {
 		await ui.see('was interrupted', 'stated by you');
 		// Another client starts a rollback, so the UI cannot know that its Helm has exited.
 		const otherClient = new AbortController();
-		const rollback = Array.fromAsync(
+		const rollback = drainSteps(
 			session.helm!.run(
 				['rollback', 'cart', '1', '--namespace=shop', '--wait=watcher', '--timeout=5m0s'],
 				otherClient.signal,

@@ -80,7 +80,7 @@ function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean
 		['init', 'bootstrap'].some(task => hook.name.startsWith(`${workload.name}-${task}`)) &&
 		!workload.pods?.some(pod => isPodReady(pod)) &&
 		statuses.length > 0 &&
-		statuses.every(status => !('waiting' in objectAt(status, 'state')))
+		statuses.every(item => !('waiting' in objectAt(item, 'state')))
 	);
 }
 
