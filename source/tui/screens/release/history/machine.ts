@@ -8,7 +8,7 @@ import {inferReleaseTransitions} from '../../../state/state-machine.ts';
 import {getSelectedRevision, type ReleaseState} from '../state.ts';
 import {findSuggestedAction} from '../triage/model.ts';
 
-/** The part of the state machine that concerns one revision: its path, and the ways out of the current state. */
+/** The part of the state machine that concerns one revision: its path, and the actions from the current state. */
 
 type Exit = {readonly verb: KeyCommand; readonly label: string; readonly result: string};
 
