@@ -42,6 +42,7 @@ export const createEffectRunner = (
 ): EffectRunner => {
 	const running = new Set<ActiveEffect>();
 	const completions = new Set<Promise<void>>();
+	let isClosed = false;
 
 	const emit = (effect: Effect, effectReport: EffectReport<never>): void => {
 		report(effect.owner, {use: effect.use, key: effect.key, report: effectReport} as EffectEvent);
@@ -99,6 +100,11 @@ export const createEffectRunner = (
 	};
 
 	const run = (effect: Effect): void => {
+		// A screen can answer the end of an aborted effect by asking for the next one.
+		if (isClosed) {
+			return;
+		}
+
 		if (effect.mode === 'exclusive') {
 			const activeWrite = [...running].find(entry => entry.effect.mode === 'exclusive');
 			if (activeWrite !== undefined) {
@@ -144,6 +150,7 @@ export const createEffectRunner = (
 			}
 		},
 		close() {
+			isClosed = true;
 			for (const {effect, controller} of running) {
 				if (effect.mode !== 'exclusive') {
 					controller.abort();

@@ -231,3 +231,23 @@ describe('write effects', () => {
 		});
 	});
 });
+
+it('starts nothing after it is closed, even when an aborted effect is requested again', async () => {
+	const effect: Effect = {use: 'find-helm', owner: 'root', key: 'helm', mode: 'latest', input: null};
+	let started = 0;
+	const handlers = createHandlers({
+		'find-helm'() {
+			started++;
+			return createTask(async () => ok(helm));
+		},
+	});
+	const runner = createEffectRunner(handlers, (_owner, {report}) => {
+		if (report.kind === 'stopped') {
+			runner.run(effect);
+		}
+	});
+	runner.run(effect);
+	runner.close();
+	await runner.idle();
+	expect(started).toBe(1);
+});
