@@ -233,7 +233,7 @@ describe('write effects', () => {
 });
 
 it('starts nothing after it is closed, even when an aborted effect is requested again', async () => {
-	const effect: Effect = {use: 'find-helm', owner: 'root', key: 'helm', mode: 'latest', input: null};
+	const effect = findHelm();
 	let started = 0;
 	const handlers = createHandlers({
 		'find-helm'() {
