@@ -29,7 +29,7 @@ const canPlan = ({backend}: Session, {request, command, needs, id}: Option): boo
 			(needs === null || id !== 'upgrade') &&
 			!request.arguments.includes('--dependency-update')));
 
-/** Plans the recommended option, and the next one for as long as a plan changes the recommendation. */
+/** Plans the recommended option. If the result changes the recommendation, plans the new one too. */
 async function checkOptions(
 	session: DiagnosedSession,
 	planned: Preflight,

@@ -14,7 +14,7 @@ import {parseYamlTree} from './yaml-tree.ts';
 /** A value with its key in the Secret or file. The key is empty for a line that has none. */
 export type SecretPart = {readonly key: string; readonly text: string};
 
-/** A file with more parts is a configuration file, whose ordinary words also occur in logs for other reasons. */
+/** A larger file counts as configuration. Its ordinary words also occur in logs, so they are not treated as secrets. */
 const maxPartsOfCredentialFile = 16;
 
 /** Certificates are public, and the lines of private keys are collected elsewhere. */

@@ -119,7 +119,7 @@ export function parseStructuredLine(text: string): StructuredLine | null {
 	const summary = isErrorEnough
 		? error
 		: [message, error].filter(part => !(part === error && message.includes(part))).join(': ');
-	// Without an error, the other fields often hold the subject of the message.
+	// If the entry has no error field, its other fields often say what the message is about.
 	const subject = error === '' && [summary, ...context].join(' ').length <= maxMessageLength ? context : [];
 	return {
 		level: parseLevel(find(levelKeyPattern)) ?? (error === '' ? null : 'error'),

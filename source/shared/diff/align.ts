@@ -18,7 +18,7 @@ const pairByIndex = (before: readonly number[], after: readonly number[]): reado
 		after: after[index] ?? null,
 	}));
 
-/** As many removals as additions read as replacements. Otherwise nothing says which item replaced which. */
+/** Pairs removed and added items in order if their counts are equal. Otherwise they stay unpaired. */
 const pairUnrelated = (before: readonly number[], after: readonly number[]): readonly AlignedPair[] =>
 	before.length === after.length
 		? pairByIndex(before, after)
