@@ -1,13 +1,10 @@
 /** Breaks real applications, checks the diagnosis, runs the recommended command and sends a real request. */
-import {mkdir, symlink} from 'node:fs/promises';
-import path from 'node:path';
-import process from 'node:process';
-import {execa} from 'execa';
 import {describe, expect, inject, it} from 'vitest';
 import {inTrial} from '../cluster/harness/start-trial.ts';
 import {majors, type Major, type Trial} from '../cluster/harness/trial.ts';
 import {eventually, request, waitForRestarts, writeChart} from './harness/applications.ts';
 import {record} from './harness/record.ts';
+import {openShell} from './harness/shell.ts';
 import {expectAnswer} from './incidents/expect-answer.ts';
 import {incidents, type Steps} from './incidents/incidents.ts';
 import {routineChanges, routineValues} from './incidents/programs.ts';
@@ -53,53 +50,26 @@ function createSteps(trial: Trial, major: Major): Steps {
 	};
 }
 
-/** Returns a function that runs a command line as printed, checks its exit code and returns its output. */
-async function openShell(trial: Trial, major: Major): Promise<(line: string, exitCode?: number) => Promise<string>> {
-	const bin = path.join(trial.home, 'bin');
-	await mkdir(bin);
-	await symlink(trial.program(major), path.join(bin, 'helm'));
-	await symlink(inject('cluster').programs.kubectl, path.join(bin, 'kubectl'));
-	const env = {
-		PATH: `${bin}:${process.env['PATH']}`,
-		HOME: trial.home,
-		KUBECONFIG: trial.kubeconfig,
-		NODE: process.execPath,
-		CLI: inject('cli'),
-	};
-	return async (line, expectedExitCode = 0) => {
-		const script = `helm-triage() { "$NODE" "$CLI" "$@"; }; ${line}`;
-		const {exitCode, stdout, stderr} = await execa('bash', ['-c', script], {
-			env,
-			extendEnv: false,
-			reject: false,
-			stdin: 'ignore',
-		});
-		expect(exitCode, `${line}\n${stdout}\n${stderr}`).toBe(expectedExitCode);
-		return stdout;
-	};
-}
-
 describe.each(majors)('with Helm %i', major => {
 	it.concurrent.each(Object.entries(incidents))('%s', async (name, incident) =>
 		inTrial(async trial => {
 			const steps = createSteps(trial, major);
-			const run = await openShell(trial, major);
+			const shell = await openShell(trial, major, {
+				cli: inject('cli'),
+				kubectl: inject('cluster').programs.kubectl,
+			});
 			await incident.reproduce(steps);
 			await record(trial, name, [trial.namespace, `${trial.namespace}-copy`]);
 
-			const command = expectAnswer(await run(`helm-triage triage ${trial.namespace}/shop -o json`, 3), incident);
+			const command = expectAnswer(
+				await shell.run(`helm-triage triage ${trial.namespace}/shop -o json`, 3),
+				incident,
+			);
 			if (incident.needsManualFix) {
 				return;
 			}
 
-			const release = /^helm-triage \S+ (\S+)/v.exec(command)?.[1];
-			if (release === undefined) {
-				await run(command);
-			} else {
-				const {plan} = JSON.parse(await run(`${command} --dry-run -o json`)) as {plan: {digest: string}};
-				await run(`${command} --confirm=${release} --digest=${plan.digest}`);
-			}
-
+			await shell.runConfirmed(command);
 			await steps.waitUntilServing();
 			await trial.kubectl(['rollout', 'status', 'deployments,statefulsets', '--timeout=3m']);
 		})(),

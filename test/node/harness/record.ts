@@ -6,6 +6,7 @@ import type {ScenarioLog} from '../../../source/offline/scenario.ts';
 import {listRecordedKinds, liveKinds, sharedKinds, stabilizeItem, type Item} from '../../cluster/harness/recording.ts';
 import {createStabilizer, recordingEndTime} from '../../cluster/harness/stable.ts';
 import type {Trial} from '../../cluster/harness/trial.ts';
+import {getCollectionUrl, openApi, type Api} from './api.ts';
 
 type ContainerStatus = {readonly name: string; readonly restartCount: number};
 type Pod = Item & {status: {containerStatuses?: ContainerStatus[]; initContainerStatuses?: ContainerStatus[]}};
@@ -21,19 +22,22 @@ const plurals = [
 	'events',
 ];
 
-const readLogs = async (trial: Trial, namespace: string, {metadata, status}: Pod): Promise<ScenarioLog[]> => {
+const readLogs = async (api: Api, namespace: string, {metadata, status}: Pod): Promise<ScenarioLog[]> => {
 	const logs: ScenarioLog[] = [];
 	for (const {name, restartCount} of [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]) {
 		for (const previous of restartCount > 0 ? [false, true] : [false]) {
-			const flags = [`--namespace=${namespace}`, `--previous=${previous}`, '--timestamps', '--tail=300'];
-			const {stdout, exitCode} = await trial.kubectl(['logs', metadata.name, name, ...flags], {mayFail: true});
-			if (exitCode === 0) {
+			const query = `container=${name}&previous=${previous}&timestamps=true&tailLines=300`;
+			const {ok, body} = await api.send(
+				'GET',
+				`${getCollectionUrl('pods', namespace)}/${metadata.name}/log?${query}`,
+			);
+			if (ok) {
 				logs.push({
 					namespace,
 					pod: metadata.name,
 					container: name,
 					previous,
-					lines: stdout.split('\n').filter(Boolean),
+					lines: body.split('\n').filter(Boolean),
 				});
 			}
 		}
@@ -42,33 +46,33 @@ const readLogs = async (trial: Trial, namespace: string, {metadata, status}: Pod
 	return logs;
 };
 
-/** With `RECORD=1`, replaces `fixtures/real/NAME`. The test's namespace is saved as `payments`. */
-export const record = async (trial: Trial, name: string, namespaces = [trial.namespace]): Promise<void> => {
-	if (process.env['RECORD'] !== '1') {
-		return;
-	}
+type ScenarioOptions = {
+	/** The first is saved as `payments`. */
+	readonly namespaces: readonly string[];
+	readonly clusterScoped?: readonly Item[];
+};
 
-	const items: Item[] = [];
+/** Replaces `folder`. The kinds of the cluster are expected in `discovery.json`, two folders up. */
+export const writeScenario = async (
+	api: Api,
+	folder: string,
+	{namespaces, clusterScoped = []}: ScenarioOptions,
+): Promise<void> => {
+	const items = [...clusterScoped];
 	const logs: ScenarioLog[] = [];
 	for (const namespace of namespaces) {
-		const {stdout} = await trial.kubectl([
-			'get',
-			plurals.join(','),
-			`--namespace=${namespace}`,
-			'-o=json',
-			'--show-managed-fields',
-		]);
-		const found = (JSON.parse(stdout) as {items: Item[]}).items;
+		const lists = await Promise.all(plurals.map(async plural => api.list<Item>(plural, namespace)));
+		const found = lists.flat();
 		items.push(...found.filter(({metadata}) => metadata.name !== 'kube-root-ca.crt'));
 		const podLogs = await Promise.all(
-			found.filter(({kind}) => kind === 'Pod').map(async pod => readLogs(trial, namespace, pod as Pod)),
+			found.filter(({kind}) => kind === 'Pod').map(async pod => readLogs(api, namespace, pod as Pod)),
 		);
 		logs.push(...podLogs.flat());
 	}
 
-	const stable = createStabilizer(Date.now(), {[trial.namespace]: 'payments'});
+	const stable = createStabilizer(Date.now(), {[namespaces[0]!]: 'payments'});
 	const scenario = {
-		name,
+		name: path.basename(folder),
 		serverTime: new Date(recordingEndTime).toISOString(),
 		context: 'node',
 		namespace: 'payments',
@@ -78,7 +82,6 @@ export const record = async (trial: Trial, name: string, namespaces = [trial.nam
 			stable.text(JSON.stringify({listed: listRecordedKinds(sharedKinds, namespaces, plurals), logs})),
 		) as object),
 	};
-	const folder = path.join('fixtures/real', name);
 	await rm(folder, {recursive: true, force: true});
 	await mkdir(folder, {recursive: true});
 	await writeFile(path.join(folder, 'scenario.json'), `${JSON.stringify(scenario)}\n`);
@@ -86,4 +89,11 @@ export const record = async (trial: Trial, name: string, namespaces = [trial.nam
 		path.join(folder, 'objects.json'),
 		`{"apiVersion":"v1","kind":"List","items":[\n${items.map(item => stabilizeItem(item, stable)).join(',\n')}\n]}\n`,
 	);
+};
+
+/** With `RECORD=1`, replaces `fixtures/real/NAME`. */
+export const record = async (trial: Trial, name: string, namespaces = [trial.namespace]): Promise<void> => {
+	if (process.env['RECORD'] === '1') {
+		await writeScenario(await openApi(trial.kubeconfig), path.join('fixtures/real', name), {namespaces});
+	}
 };
