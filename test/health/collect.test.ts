@@ -290,6 +290,21 @@ describe('inspectHealth', () => {
 		expect(health.get('Deployment/web')).toMatchObject({log: ['again'], logOf: {previous: false}});
 	});
 
+	it.each([
+		[1, true],
+		[2, false],
+	])('beside a last run without an error, uses a run that exited with code %i: %s', async (exitCode, previous) => {
+		const exited = pod({
+			containers: [{state: terminated(1), lastState: terminated(exitCode), restarts: 5}],
+			metadata: ownedBy('ReplicaSet', 'web-new', 'uid-set'),
+		});
+		const {health} = await inspectOrThrow([target(rollingDeployment)], {
+			objects: [replicaSet, exited],
+			log: query => ok(query.previous ? ['starting', 'cannot connect'] : ['starting']),
+		});
+		expect(health.get('Deployment/web')).toMatchObject({logOf: {previous}});
+	});
+
 	it('does not report an empty log as an error', async () => {
 		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], {
 			...clusterState,

@@ -1,12 +1,16 @@
 /** Chooses which container logs to read, and reads them and their Secrets in one round trip. */
-import {getLabels} from '../../kubernetes/fields.ts';
+import {getLabels, textAt} from '../../kubernetes/fields.ts';
+import {parseLogLine} from '../../kubernetes/log-lines.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {Session} from '../../session/types.ts';
+import {stripControlCharacters} from '../../shared/safe-text.ts';
 import {getPodSeverity} from '../containers.ts';
 import {isObsoletePod} from '../owned-pods.ts';
 import type {EvaluatedPod} from '../pods.ts';
 import type {ContainerLog, LogSource} from '../types.ts';
+import {parseLogEntries} from './entries.ts';
+import {explainExit} from './errors.ts';
 import {logLimits, LogReader} from './reader.ts';
 
 const maxFailureLogs = 16;
@@ -108,6 +112,17 @@ async function readLog(
 			};
 }
 
+const endsWithError = ({log}: LogResponse): boolean =>
+	explainExit(parseLogEntries((log?.lines ?? []).map(line => parseLogLine(stripControlCharacters(line)))))
+		?.isError === true;
+
+/** The end of a log can be lost or not yet written, in which case an earlier run that ended alike says why. */
+function hasEndedAlike({pod, source}: LogChoice): boolean {
+	const status = pod.containers.find(({name}) => name === source.container)?.status;
+	const [latest, earlier] = ['state', 'lastState'].map(state => textAt(status, `${state}.terminated.exitCode`));
+	return latest !== null && latest === earlier;
+}
+
 /** A crashing container can restart at any moment, and the node may have removed a run. Both runs are requested. */
 async function readEitherRun(reader: LogReader, choice: LogChoice, signal: AbortSignal): Promise<LogResponse> {
 	const {source, purpose, pod} = choice;
@@ -119,6 +134,7 @@ async function readEitherRun(reader: LogReader, choice: LogChoice, signal: Abort
 		runs.map(async previous => readLog(reader, {...choice, source: {...source, previous}}, signal)),
 	);
 	return (
+		(hasEndedAlike(choice) ? responses.find(response => endsWithError(response)) : undefined) ??
 		responses.find(({log}) => log !== null && log.lines.length > 0) ??
 		responses.find(({failure}) => failure !== null && pod.restarts > 0) ??
 		responses[0]!
