@@ -56,6 +56,12 @@ const withWorker = (targetPort: number | string): Situation => ({
 		service({selector: {tier: 'a'}, ports: [{port: 80, targetPort}]}),
 	],
 });
+const withDeclaredPort = (name: string): Situation => ({
+	live: [
+		...run(workload({container: {ports: [{name, containerPort: 9100}]}})),
+		service({ports: [{name: 'api', port: 80, targetPort: 3000}]}),
+	],
+});
 const policy = (port: number) =>
 	resource('networking.k8s.io/v1', 'NetworkPolicy', 'web', {
 		spec: {podSelector: {}, policyTypes: ['Ingress'], ingress: [{ports: [{port}]}]},
@@ -107,6 +113,12 @@ describe('resource causes', () => {
 			'a cleared condition',
 			{live: [widget(condition('Stalled', 'True', 'Invalid'))]},
 			{live: [widget(condition('Stalled', 'False'))]},
+		],
+		[
+			'service-target-port',
+			'a declared port with another name',
+			withDeclaredPort('api'),
+			withDeclaredPort('stats'),
 		],
 		['service-selects-other-pods', 'a named port', withWorker(8080), withWorker('http')],
 		['network-policy-blocks-service', "a policy for the pod's port", served(policy(80)), served(policy(8080))],

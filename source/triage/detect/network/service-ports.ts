@@ -12,7 +12,15 @@ import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause} from '../../causes/types.ts';
-import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {
+	getAnnotations,
+	getContainers,
+	getLabels,
+	getPodTemplate,
+	listAt,
+	objectAt,
+	textAt,
+} from '../../../kubernetes/fields.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
@@ -50,6 +58,17 @@ function isProbed(pod: ApiObject, port: ApiObject): boolean {
 		.some(probed => [textAt(declared, 'name'), textAt(declared, 'containerPort')].includes(probed));
 }
 
+/** A scraper or mesh refers to its port in an annotation. A different name counts unless the port is evidently served. */
+function hasOtherPurpose(pod: ApiObject, declared: ApiObject, port: ApiObject): boolean {
+	const number = textAt(declared, 'containerPort');
+	const names = [declared, port].flatMap(item => textAt(item, 'name') ?? []);
+	return (
+		number !== textAt(port, 'port') &&
+		!isProbed(pod, {port: number}) &&
+		(new Set(names).size === 2 || Object.values(getAnnotations(pod)).includes(number ?? ''))
+	);
+}
+
 export function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
 	const {pods, workloads, live, desired, routes} = service;
 	const ports = listAt(live, 'spec.ports');
@@ -84,17 +103,18 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	const usedPorts = listReleaseResources(facts, 'Service')
 		.filter(other => !isHeadless(other.live) && selects(other.live, pods[0]!))
 		.flatMap(other => listAt(other.live, 'spec.ports'));
-	const unused = listContainerPorts(pods[0]!).filter(
-		candidate =>
-			!usedPorts.some(port => findContainerPort(pods[0]!, port) === candidate) &&
-			!/metric|health|probe|prom|admin/u.test(textAt(candidate, 'name') ?? ''),
-	);
+	const listUnused = (port: ApiObject): readonly ApiObject[] =>
+		listContainerPorts(pods[0]!).filter(
+			candidate =>
+				!usedPorts.some(used => findContainerPort(pods[0]!, used) === candidate) &&
+				!hasOtherPurpose(pods[0]!, candidate, port),
+		);
 	const port = broken.find(
 		item =>
 			workedBefore(item) ||
 			isWrongProtocol(item) ||
 			((isRouted(item) || broken.length === ports.length) &&
-				(unused.length > 0 || !isNumeric(getTargetPort(item)))),
+				(listUnused(item).length > 0 || !isNumeric(getTargetPort(item)))),
 	);
 	if (port === undefined) {
 		return null;
@@ -103,6 +123,7 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	const target = getTargetPort(port);
 	const isProtocol = edges.some(({source, problem}) => source === port && problem === 'protocol');
 	const isProven = !isNumeric(target) || isProtocol || workedBefore(port);
+	const unused = listUnused(port);
 	const replacement = unused.length === 1 && getProtocol(unused[0]!) === getProtocol(port) ? unused[0] : undefined;
 	const stored = listAt(desired, 'spec.ports').find(
 		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other) !== undefined,
