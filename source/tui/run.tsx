@@ -130,12 +130,16 @@ export const runTui = async (
 		},
 	};
 
-	const runner = createEffectRunner(useCases, (owner, event) => {
-		// Newly learned secrets may occur in text that is already cached.
-		show.forget();
-		lastUpdateMs = clock.now();
-		store.dispatch({kind: 'effect', owner, event, now: clock.now()});
-	});
+	const runner = createEffectRunner(
+		useCases,
+		(owner, event) => {
+			// Newly learned secrets may occur in text that is already cached.
+			show.forget();
+			lastUpdateMs = clock.now();
+			store.dispatch({kind: 'effect', owner, event, now: clock.now()});
+		},
+		clock,
+	);
 
 	const store: Store<RootState, UiMessage> = createStore({
 		initial: {

@@ -1,3 +1,4 @@
+import {systemClock, type Clock} from '../../shared/clock.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import type {Effect, EffectEvent, EffectName, EffectReport, EffectSignatures} from '../state/effect.ts';
@@ -39,6 +40,7 @@ const toInternalError = (use: EffectName, error: unknown): Result<never> =>
 export const createEffectRunner = (
 	handlers: EffectHandlers,
 	report: (owner: string, event: EffectEvent) => void,
+	clock: Clock = systemClock,
 ): EffectRunner => {
 	const running = new Set<ActiveEffect>();
 	const completions = new Set<Promise<void>>();
@@ -59,6 +61,11 @@ export const createEffectRunner = (
 		}
 
 		try {
+			if (effect.delayMs !== undefined) {
+				await clock.sleep(effect.delayMs, signal);
+				signal.throwIfAborted();
+			}
+
 			// TypeScript cannot correlate the handler with its input type when the effect name is a union.
 			const runEffect = handlers[effect.use] as (input: unknown, signal: AbortSignal) => AsyncTask<never>;
 			const steps = runEffect(effect.input, signal);

@@ -1,6 +1,6 @@
 import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import {fail, ok} from '../../shared/result.ts';
+import {ok} from '../../shared/result.ts';
 import {triageRelease} from '../../triage/pipeline.ts';
 import {previewedRevisions, summarizeRelease, type Diagnosis} from '../state/diagnosis.ts';
 import type {EffectSignatures} from '../state/effect.ts';
@@ -23,14 +23,9 @@ const countRequests = <Service extends object>(service: Service, add: (count: nu
 /** Triages a release for the list. It only reads: dry runs and renders wait until the user opens the release. */
 export async function* summarizeListedRelease(
 	session: Session,
-	{namespace, name, delayMs}: EffectSignatures['summarize-release']['input'],
+	{namespace, name}: EffectSignatures['summarize-release']['input'],
 	signal: AbortSignal,
 ): AsyncTask<Diagnosis> {
-	await session.clock.sleep(delayMs, signal);
-	if (signal.aborted) {
-		return fail('interrupted', `Triage of ${name} was interrupted.`);
-	}
-
 	let requests = 0;
 	const add = (count: number): void => {
 		requests += count;

@@ -54,8 +54,7 @@ export type EffectSignatures = {
 	'watch-health': {readonly input: WatchHealthInput; readonly value: HealthUpdate};
 	/** Decodes the latest record of each row and rebuilds the rows. */
 	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]}; readonly value: readonly ReleaseRow[]};
-	/** Waits for `delayMs` before it makes a request. */
-	'summarize-release': {readonly input: ReleaseName & {readonly delayMs: number}; readonly value: Diagnosis};
+	'summarize-release': {readonly input: ReleaseName; readonly value: Diagnosis};
 	'triage-release': {
 		readonly input: ReleaseName & {
 			readonly clientDead: string | null;
@@ -153,6 +152,8 @@ export type EffectRequest = {
 		readonly use: U;
 		readonly key: string;
 		readonly mode: EffectMode;
+		/** How long to wait before starting. An effect that is replaced in the meantime costs nothing. */
+		readonly delayMs?: number;
 		readonly input: EffectSignatures[U]['input'];
 	};
 }[EffectName];

@@ -7,6 +7,7 @@ import {fail, ok, type Result} from '../../../source/shared/result.ts';
 import {createEffectRunner, type EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import type {Effect, EffectEvent} from '../../../source/tui/state/effect.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
+import {manualClock} from '../../support/ui/manual-clock.ts';
 
 type Gate = {readonly open: () => void; readonly opened: Promise<void>};
 
@@ -250,4 +251,32 @@ it('starts nothing after it is closed, even when an aborted effect is requested 
 	runner.close();
 	await runner.idle();
 	expect(started).toBe(1);
+});
+
+it('never starts a delayed effect that is replaced before its time', async () => {
+	const clock = manualClock();
+	const reports: string[] = [];
+	let started = 0;
+	const handlers = createHandlers({
+		'find-helm'() {
+			started++;
+			return createTask(async () => ok(helm));
+		},
+	});
+	const runner = createEffectRunner(
+		handlers,
+		(_owner, {report}) => {
+			reports.push(report.kind);
+		},
+		clock,
+	);
+	runner.run({...findHelm(), delayMs: 150});
+	await clock.pass(100);
+	runner.run({...findHelm(), delayMs: 150});
+	await clock.pass(100);
+	expect(started).toBe(0);
+	await clock.pass(50);
+	await runner.idle();
+	expect(started).toBe(1);
+	expect(reports).toEqual(['started', 'started', 'step', 'ended']);
 });

@@ -8,6 +8,7 @@ import {isWideLayout, type ScreenContext} from '../../state/environment.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
 import {getSelectedRow, sortAndSetRows} from './rows.ts';
 import {
+	debounceMs,
 	findDiagnosis,
 	getReleaseListHeight,
 	getRowVersion,
@@ -21,9 +22,6 @@ import {
 
 /** The average rate of the API requests that nobody is waiting for. */
 const requestsPerSecond = 10;
-
-/** Scrolling past a release makes no requests. */
-const debounceMs = 150;
 
 /** Drift and logs can change without any sign in the list's watches. Only a list in use looks again. */
 const maxAgeMs = 300_000;
@@ -45,7 +43,8 @@ const startTriage = (
 				use: 'summarize-release',
 				key: 'summary',
 				mode: 'watch',
-				input: {namespace: row.namespace, name: row.name, delayMs},
+				delayMs,
+				input: {namespace: row.namespace, name: row.name},
 			},
 		],
 	);

@@ -19,33 +19,22 @@ const fields = new Map<string, Matcher>([
 	['health', ({health}, value) => health.status.startsWith(value)],
 ]);
 
-/** Every key press searches all rows. */
-const searchTexts = new WeakMap<RowWithHealth, string>();
-
-const buildSearchText = (row: RowWithHealth): string =>
-	[
-		`${row.namespace ?? ''}/${row.name}`,
-		row.status,
-		row.health.problem,
-		...row.health.workloads,
-		row.chart,
-		row.chartVersion,
-		row.description,
-		row.helmRelease?.name,
-		describeFluxStatus(row),
-		...row.faults.map(({message}) => message),
-	]
-		.join('\n')
-		.toLowerCase();
-
+/** Every key press searches all rows, so this builds no text that it can avoid. */
 const matchText: Matcher = (row, value) => {
-	let text = searchTexts.get(row);
-	if (text === undefined) {
-		text = buildSearchText(row);
-		searchTexts.set(row, text);
-	}
-
-	return text.includes(value);
+	const contains = (text: string | null | undefined): boolean => text?.toLowerCase().includes(value) === true;
+	return (
+		contains(row.name) ||
+		contains(value.includes('/') ? `${row.namespace ?? ''}/${row.name}` : row.namespace) ||
+		contains(row.status) ||
+		contains(row.health.problem) ||
+		row.health.workloads.some(workload => contains(workload)) ||
+		contains(row.chart) ||
+		contains(row.chartVersion) ||
+		contains(row.description) ||
+		contains(row.helmRelease?.name) ||
+		contains(describeFluxStatus(row)) ||
+		row.faults.some(({message}) => contains(message))
+	);
 };
 
 /** Recognizes the name of a release Secret, as kubectl prints it. */
@@ -68,15 +57,30 @@ const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {
 	return values.length === 0 ? null : row => values.some(value => matches(row, value)) !== isNegated;
 };
 
+/** A key press changes only the last term, and Backspace returns to an earlier one. */
+const matchesByRows = new WeakMap<readonly RowWithHealth[], Map<string, readonly RowWithHealth[]>>();
+
+function applyTerm(rows: readonly RowWithHealth[], term: string): readonly RowWithHealth[] {
+	const matches = parseTerm(term);
+	if (matches === null) {
+		return rows;
+	}
+
+	const known = matchesByRows.get(rows) ?? new Map<string, readonly RowWithHealth[]>();
+	const matching = known.get(term) ?? rows.filter(row => matches(row));
+	matchesByRows.set(rows, known.set(term, matching));
+	return matching;
+}
+
 /** Keeps the rows that match every term, as in `status:failed,pending ns:prod !canary`. */
-export const filterReleaseRows = (rows: readonly RowWithHealth[], filter: string): readonly RowWithHealth[] => {
-	const terms = filter
-		.toLowerCase()
-		.split(/\s+/u)
-		.map(term => parseTerm(term))
-		.filter(term => term !== null);
-	return terms.length === 0 ? rows : rows.filter(row => terms.every(matches => matches(row)));
-};
+export function filterReleaseRows(rows: readonly RowWithHealth[], filter: string): readonly RowWithHealth[] {
+	let matching = rows;
+	for (const term of filter.toLowerCase().split(/\s+/u)) {
+		matching = applyTerm(matching, term);
+	}
+
+	return matching;
+}
 
 /**
  * Returns the index of the first row whose name equals a term, or else starts with one, or else contains one. Returns null

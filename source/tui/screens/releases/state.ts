@@ -16,6 +16,9 @@ import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 /** The first sort order is the default. */
 export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;
 
+/** Scrolling past a release makes no requests. */
+export const debounceMs = 150;
+
 type ReleaseSortOrder = (typeof releaseSortOrders)[number];
 
 /** `version` is that of the row when it was triaged. */

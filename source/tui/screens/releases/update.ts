@@ -1,6 +1,6 @@
 import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
-import {hasRecords} from '../../../health/releases/rows.ts';
+import {hasRecords, maxReleasesToCheck} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
@@ -25,7 +25,7 @@ import {
 	setSortedRows,
 	sortAndSetRows,
 } from './rows.ts';
-import {getLatestRecordKey, getReleaseListHeight, releaseSortOrders, type ReleasesState} from './state.ts';
+import {debounceMs, getLatestRecordKey, getReleaseListHeight, releaseSortOrders, type ReleasesState} from './state.ts';
 
 /** Requests the release records of visible rows that are not decoded yet. */
 const requestVisibleRecords = (
@@ -34,11 +34,12 @@ const requestVisibleRecords = (
 ): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
 	const visible = getRowsToCheck(state, height).filter(row => hasRecords(row));
 	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
+	const delay = state.hasSelection && state.sorted.length > maxReleasesToCheck ? {delayMs: debounceMs} : {};
 	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
 		? {state, effects: []}
 		: {
 				state: {...state, asked: new Set(undecoded.map(row => getLatestRecordKey(row)))},
-				effects: [{use: 'check-releases', key: 'check', mode: 'latest', input: {rows: undecoded}}],
+				effects: [{use: 'check-releases', key: 'check', mode: 'latest', ...delay, input: {rows: undecoded}}],
 			};
 };
 
