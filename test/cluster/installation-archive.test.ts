@@ -66,7 +66,8 @@ describe('the archive', () => {
 			]);
 			expect(await waitFor('64Mi memory limit')).toContain('OOMKilled');
 			await press('C-c');
-			await waitFor('exit code');
+			// The diagnosis also contains "exit code", so match only the shell's line.
+			await waitFor(/^exit code \d+$/mv);
 		}),
 	);
 
