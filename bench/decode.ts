@@ -124,7 +124,7 @@ const baselineMs = measureMedianMs(({payload}) => {
 	JSON.parse(gunzipSync(Buffer.from(Buffer.from(payload, 'base64').toString(), 'base64')).toString());
 });
 const decodeRecordMs = measureMedianMs(record => {
-	const {fault: decodeError} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
+	const {decodeError} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
 	if (decodeError !== null) {
 		throw new Error(decodeError.message);
 	}

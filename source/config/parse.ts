@@ -13,7 +13,7 @@ import {defaultConfig, type Config, type ConfigError, type Dependencies} from '.
 /** The parsed config, or the validation errors in file order. */
 type ParsedConfig =
 	| {readonly ok: true; readonly value: Config}
-	| {readonly ok: false; readonly faults: readonly ConfigError[]};
+	| {readonly ok: false; readonly errors: readonly ConfigError[]};
 
 function validateRuleIds({value, locate, report}: ConfigSource, ruleIds: readonly string[]): void {
 	const runbook = isMapping(value) ? value['runbook'] : null;
@@ -117,6 +117,6 @@ export function parseConfig(
 	const source = createConfigSource(text);
 	const config = source.value === undefined ? {...defaultConfig, file} : readConfig(file, source, ruleIds);
 	return config === null || source.errors.length > 0
-		? {ok: false, faults: source.errors.toSorted((a, b) => chainComparisons(a.line - b.line, a.column - b.column))}
+		? {ok: false, errors: source.errors.toSorted((a, b) => chainComparisons(a.line - b.line, a.column - b.column))}
 		: {ok: true, value: config};
 }

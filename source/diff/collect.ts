@@ -173,13 +173,13 @@ export async function* compareLoadedRevisions(
 				objects,
 				images,
 				replicas,
-				faults: listComparedRevisionErrors(sides.value),
+				errors: listComparedRevisionErrors(sides.value),
 				summary: summarizeDiff(objects, values, isComplete),
 			});
 }
 
-const listComparedRevisionErrors = ({before, after}: DiffRevisions): RevisionDiff['faults'] =>
-	[...new Set([before.revision, after.revision])].flatMap(({revision, fault: decodeError}) =>
+const listComparedRevisionErrors = ({before, after}: DiffRevisions): RevisionDiff['errors'] =>
+	[...new Set([before.revision, after.revision])].flatMap(({revision, decodeError}) =>
 		decodeError === null
 			? []
 			: [{revision, code: decodeError.code, message: decodeError.message, hint: decodeError.hint}],

@@ -102,7 +102,7 @@ export const getDocumentGroupKind = ({
 });
 
 const getParseErrors = (document: ManifestDocument | null, side: DiffParseError['side']): readonly DiffParseError[] =>
-	(document?.faults ?? []).map(error => ({...error, side}));
+	(document?.errors ?? []).map(error => ({...error, side}));
 
 const createObjectDiff = (
 	{before, after}: DocumentPair,
@@ -116,7 +116,7 @@ const createObjectDiff = (
 		state,
 		why,
 		changes,
-		faults: [
+		errors: [
 			...getParseErrors(before?.document ?? null, 'before'),
 			...getParseErrors(after?.document ?? null, 'after'),
 		],
@@ -188,7 +188,7 @@ export function compareDocuments(pair: DocumentPair): ObjectDiff {
 	}
 
 	const changes = [...compareValues(before.value, after.value, getDocumentGroupKind(after))];
-	return changes.length === 0 && before.faults.length + after.faults.length > 0
+	return changes.length === 0 && before.errors.length + after.errors.length > 0
 		? compareDocumentsAsText(
 				pair,
 				'The text differs but the parsed fields match, so the change may be in the invalid part.',

@@ -131,7 +131,7 @@ function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): reado
 			object.changes.length === 0,
 		),
 		...(object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')]),
-		...object.faults.map(({side, line, column, message}) =>
+		...object.errors.map(({side, line, column, message}) =>
 			createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad'),
 		),
 		...changedLines,
@@ -242,7 +242,7 @@ const formatCondensedResources = (
 	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
 	const resources = diff.objects.map(object => {
 		const own = object.changes.filter(change => !collapsed.has(change));
-		if (own.length === 0 && object.faults.length === 0 && object.why === null) {
+		if (own.length === 0 && object.errors.length === 0 && object.why === null) {
 			return [];
 		}
 
@@ -269,6 +269,6 @@ export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOption
 		...(options.condensed === true
 			? formatCondensedResources(diff, options)
 			: diff.objects
-					.filter(({state, faults}) => state !== 'equal' || faults.length > 0)
+					.filter(({state, errors}) => state !== 'equal' || errors.length > 0)
 					.map(object => formatObjectDiff(object, options))),
 	]);

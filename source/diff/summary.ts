@@ -17,7 +17,7 @@ export const summarizeDiff = (objects: readonly ObjectDiff[], values: ValuesDiff
 		removed: countByState('removed'),
 		changes: objects.reduce((sum, {changes}) => sum + changes.length, 0),
 		values: values.changes.length,
-		faulty: objects.filter(({faults}) => faults.length > 0).length,
+		faulty: objects.filter(({errors}) => errors.length > 0).length,
 		complete,
 	};
 };

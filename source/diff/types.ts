@@ -37,7 +37,7 @@ export type ObjectDiff = {
 	/** Explains why the fields could not be fully compared. Null if they were. */
 	readonly why: string | null;
 	readonly changes: readonly DiffChange[];
-	readonly faults: readonly DiffParseError[];
+	readonly errors: readonly DiffParseError[];
 	readonly before: ManifestDocument | null;
 	readonly after: ManifestDocument | null;
 };
@@ -86,7 +86,7 @@ export type RevisionDiff = {
 	readonly images: readonly DiffHighlight[];
 	readonly replicas: readonly DiffHighlight[];
 	/** Non-fatal decode errors in the two release records. */
-	readonly faults: ReadonlyArray<{
+	readonly errors: ReadonlyArray<{
 		readonly revision: number | null;
 		readonly code: string;
 		readonly message: string;

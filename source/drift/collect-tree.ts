@@ -46,7 +46,7 @@ export async function* readResourceTree(
 		inspectDriftFromHistory(
 			{...session, clock: {...session.clock, now: () => now}},
 			{history},
-			{revision: revision ?? history.believed.last, server: false, logs: false},
+			{revision: revision ?? history.helmView.last, server: false, logs: false},
 			signal,
 		),
 	);

@@ -125,7 +125,7 @@ async function* compareRelease(
 	yield createProgressStep('reading the manifest');
 	const {
 		objects,
-		faulty: invalidDocuments,
+		invalid: invalidDocuments,
 		hooks,
 	} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
 	const kinds = await listKindsInHistory(history);
@@ -222,8 +222,8 @@ async function* compareRelease(
 		rulesFile: ignoreRules.file,
 		rules: summarizeRuleUsage(ignoreRules, withHealth),
 		unknown: [
-			...invalidDocuments.map(({line, faults}) => ({
-				what: `The document at line ${line} of the stored manifest: ${faults[0]?.message ?? 'it cannot be parsed.'}`,
+			...invalidDocuments.map(({line, errors}) => ({
+				what: `The document at line ${line} of the stored manifest: ${errors[0]?.message ?? 'it cannot be parsed.'}`,
 				verb: null,
 			})),
 			...objects.flatMap((object, index) => toResourceReadErrors(object, liveResults[index]!)),

@@ -9,13 +9,13 @@ import type {ExplainFinding, ExtractedNames, LogSegment, RuleId} from './types.t
 import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
 
 /** One possible reconstruction of a wrapped message, and the errors recognized in it. */
-type MessageInterpretation = {readonly message: LogMessage; readonly faults: readonly LogError[]};
+type MessageInterpretation = {readonly message: LogMessage; readonly errors: readonly LogError[]};
 
 const listExtractedNames = ({release, namespace, object, path, manager}: LogError): readonly string[] =>
 	[release, namespace, object, path, manager].filter(name => name !== null);
 
 /** Ranks by how close the error is to the root cause, then by the number of extracted names, then by their length. */
-const scoreInterpretation = ({faults: errors, message: {isLikely}}: MessageInterpretation): number =>
+const scoreInterpretation = ({errors, message: {isLikely}}: MessageInterpretation): number =>
 	Math.max(
 		0,
 		...errors.map(error => {
@@ -155,7 +155,7 @@ const trimFindingText = (text: string): string => {
 };
 
 const buildDraftFindings = (
-	{message, faults: errors}: MessageInterpretation,
+	{message, errors}: MessageInterpretation,
 	segments: SegmentBuffer,
 	tracker: LogContextTracker,
 ): readonly DraftFinding[] => {
@@ -291,7 +291,7 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 			spansWrappedLines: unwrappedCharacters < maxUnwrappedCharacters,
 		});
 		unwrappedCharacters += messages.slice(1).reduce((sum, {text}) => sum + text.length, 0);
-		const interpretations = messages.map(message => ({message, faults: classify(message.text)}));
+		const interpretations = messages.map(message => ({message, errors: classify(message.text)}));
 		const found = pickBestInterpretation(interpretations);
 		analyzedUpTo = (found ?? interpretations[0]!).message.end;
 		if (found === null) {

@@ -155,8 +155,8 @@ const classifyBreakBefore = (segments: SegmentBuffer, index: number): SegmentBre
 	}
 };
 
-/** The possible wrap columns, from `least` (inclusive) to `below` (exclusive). */
-type ColumnRange = {readonly least: number; readonly below: number};
+/** The possible wrap columns, from `minimum` (inclusive) to `below` (exclusive). */
+type ColumnRange = {readonly minimum: number; readonly below: number};
 
 /**
  * The possible wrap columns for three wrapping styles: counting the log prefix, ignoring the prefix, and breaking after
@@ -164,12 +164,12 @@ type ColumnRange = {readonly least: number; readonly below: number};
  */
 type WrapWidths = readonly [ColumnRange, ColumnRange, ColumnRange];
 
-const initialColumnRange: ColumnRange = {least: 72, below: 260};
+const initialColumnRange: ColumnRange = {minimum: 72, below: 260};
 
 const initialWrapWidths: WrapWidths = [initialColumnRange, initialColumnRange, initialColumnRange];
 
 const intersectColumnRange = (range: ColumnRange, minimum: number, below: number): ColumnRange => ({
-	least: Math.max(range.least, minimum),
+	minimum: Math.max(range.minimum, minimum),
 	below: Math.min(range.below, below),
 });
 
@@ -187,7 +187,7 @@ const getFirstWordLength = (text: string): number => {
  * information.
  */
 const narrowWrapWidths = (widths: WrapWidths, segment: LogSegment, next: LogSegment): WrapWidths | null => {
-	if (!segment.text.includes(' ') && segment.text.length > widths[0].least) {
+	if (!segment.text.includes(' ') && segment.text.length > widths[0].minimum) {
 		return widths;
 	}
 
@@ -202,7 +202,7 @@ const narrowWrapWidths = (widths: WrapWidths, segment: LogSegment, next: LogSegm
 		intersectColumnRange(widths[1], segment.text.length, segment.text.length + nextWordLength),
 		intersectColumnRange(widths[2], segment.width - last - 1, segment.width),
 	];
-	return narrowed.some(({least: minimum, below}) => minimum < below) ? narrowed : null;
+	return narrowed.some(({minimum, below}) => minimum < below) ? narrowed : null;
 };
 
 /** The log text around a match, joined into one string. */

@@ -124,7 +124,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			const object = parseLiveObjectMetadata(current);
 			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
 		},
-		moved: current =>
+		changed: current =>
 			createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
 		unknown: 'Check the resource before you continue.',
 	});

@@ -166,7 +166,7 @@ const findSeparatorErrors = (rawDocument: RawDocument): readonly ManifestError[]
 
 const maxErrorsPerCode = 10;
 
-type ValueWarning = {readonly offset: number; readonly fault: ManifestError};
+type ValueWarning = {readonly offset: number; readonly error: ManifestError};
 
 /** Reports integers and keys for which Helm may see a different value than this parser. */
 const listValueWarnings = (
@@ -175,7 +175,7 @@ const listValueWarnings = (
 ): readonly ValueWarning[] => {
 	const createWarning =
 		(code: ManifestErrorCode, message: string) =>
-		(offset: number): ValueWarning => ({offset, fault: {code, message, ...resolvePosition(offset)}});
+		(offset: number): ValueWarning => ({offset, error: {code, message, ...resolvePosition(offset)}});
 	return [
 		...rounded
 			.slice(0, maxErrorsPerCode)
@@ -263,7 +263,7 @@ const locateHeaderErrors = (
 		...resolvePosition(locate([...path, ...relativePath]).start),
 	}));
 
-type DocumentContent = Pick<ManifestDocument, 'content' | 'value' | 'faults'>;
+type DocumentContent = Pick<ManifestDocument, 'content' | 'value' | 'errors'>;
 
 const buildManifestDocument = (
 	{chunk: rawDocument, source, at: resolvePosition, glued: separatorErrors}: DocumentContext,
@@ -276,7 +276,7 @@ const buildManifestDocument = (
 	text: rawDocument.text,
 	listed: null,
 	...rest,
-	faults: [...rest.faults, ...separatorErrors],
+	errors: [...rest.errors, ...separatorErrors],
 });
 
 function buildListItemDocuments(
@@ -297,12 +297,12 @@ function buildListItemDocuments(
 		const span = locate(path);
 		const itemWarnings = valueWarnings
 			.filter(({offset}) => offset >= span.start && offset < span.end)
-			.map(({fault: error}) => error);
+			.map(({error}) => error);
 		documents.push({
 			...buildManifestDocument(context, span.start, {
-				content: errors.some(({code}) => code !== 'nested-list') ? 'faulty' : 'object',
+				content: errors.some(({code}) => code !== 'nested-list') ? 'invalid' : 'object',
 				value,
-				faults: [...locateHeaderErrors(locate, context, errors, path), ...itemWarnings],
+				errors: [...locateHeaderErrors(locate, context, errors, path), ...itemWarnings],
 			}),
 			text: dedentListItem(context.chunk.text, span),
 			listed: {...listed, annotations},
@@ -337,16 +337,16 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 		const message = `This document is not valid YAML: ${parsed.message}.`;
 		return [
 			buildManifestDocument(context, rawDocument.text.search(/\S/u), {
-				content: 'faulty',
+				content: 'invalid',
 				value: null,
-				faults: [{code: 'not-yaml', message, ...context.at(parsed.offset)}],
+				errors: [{code: 'not-yaml', message, ...context.at(parsed.offset)}],
 			}),
 		];
 	}
 
 	if (parsed.value === null) {
 		return [
-			{...buildManifestDocument(context, 0, {content: 'empty', value: null, faults: []}), line: rawDocument.line},
+			{...buildManifestDocument(context, 0, {content: 'empty', value: null, errors: []}), line: rawDocument.line},
 		];
 	}
 
@@ -355,16 +355,16 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 	if (errors.length > 0) {
 		return [
 			buildManifestDocument(context, parsed.start, {
-				content: 'faulty',
+				content: 'invalid',
 				value: parsed.value,
-				faults: [
+				errors: [
 					...locateHeaderErrors(
 						createFieldLocator(ensureTrailingNewline(rawDocument.text)),
 						context,
 						errors,
 						[],
 					),
-					...valueWarnings.map(({fault: error}) => error),
+					...valueWarnings.map(({error}) => error),
 				],
 			}),
 		];
@@ -373,7 +373,7 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 	if (isMapping(parsed.value) && isResourceList(parsed.value)) {
 		const items = buildListItemDocuments(parsed.value, context, valueWarnings);
 		return items.length === 0
-			? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, faults: []})]
+			? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, errors: []})]
 			: items;
 	}
 
@@ -381,7 +381,7 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 		buildManifestDocument(context, parsed.start, {
 			content: 'object',
 			value: parsed.value,
-			faults: valueWarnings.map(({fault: error}) => error),
+			errors: valueWarnings.map(({error}) => error),
 		}),
 	];
 }

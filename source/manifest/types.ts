@@ -55,7 +55,7 @@ export type ManifestDocument = {
 	 * `empty` is a blank or comment-only document, or a list without items. Helm stores it but builds no resource from
 	 * it.
 	 */
-	readonly content: 'object' | 'empty' | 'faulty';
+	readonly content: 'object' | 'empty' | 'invalid';
 	readonly apiVersion: string | null;
 	readonly kind: string | null;
 	/** As written in the manifest. If null, Helm uses the release namespace for namespaced kinds. */
@@ -85,5 +85,5 @@ export type ManifestDocument = {
 		readonly index: number;
 		readonly annotations: Readonly<Record<string, string>>;
 	} | null;
-	readonly faults: readonly ManifestError[];
+	readonly errors: readonly ManifestError[];
 };

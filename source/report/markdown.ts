@@ -81,10 +81,10 @@ function writeHistory(page: MarkdownWriter, title: string, revisions: readonly R
 		page.heading(2, title);
 		page.table(
 			['Revision', 'Status', 'Description'],
-			revisions.map(({revision, status, description, fault}) => [
+			revisions.map(({revision, status, description, decodeError}) => [
 				revision,
 				status,
-				fault === null ? description : `unreadable: ${fault}`,
+				decodeError === null ? description : `unreadable: ${decodeError}`,
 			]),
 		);
 	}

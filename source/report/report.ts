@@ -4,12 +4,12 @@ import type {Verdict} from '../health/verdict.ts';
 import type {History, ReleaseReference} from '../release/history/types.ts';
 import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/ownership/owner.ts';
 
-/** A revision in the report's before-and-after table. `fault` is the decode error, if any. */
+/** A revision in the report's before-and-after table. */
 export type ReportedRevision = {
 	readonly revision: number | null;
 	readonly status: string | null;
 	readonly description: string | null;
-	readonly fault: string | null;
+	readonly decodeError: string | null;
 };
 
 /**
@@ -68,11 +68,11 @@ export type IncidentReport = {
 
 /** Summarizes the release history, newest revision first. */
 export const toReportedRevisions = ({revisions}: History): readonly ReportedRevision[] =>
-	revisions.map(({revision, status, description, fault: decodeError}) => ({
+	revisions.map(({revision, status, description, decodeError}) => ({
 		revision,
 		status,
 		description,
-		fault: decodeError === null ? null : decodeError.message,
+		decodeError: decodeError === null ? null : decodeError.message,
 	}));
 
 export const listExecutedCommands = ({steps}: AuditEntry): readonly string[] =>

@@ -35,12 +35,12 @@ const listProblems = (diagnosis: SavedDiagnosis | null): readonly SavedFinding[]
 	diagnosis?.findings.filter(({severity}) => severity !== 'info') ?? [];
 
 /** Unlike the status, the outcome does not change when a later revision supersedes this one. */
-export function describeOutcome({status, completed, scar, fault, record}: Revision): string {
-	if (fault !== null && record.decoded?.ok !== true) {
+export function describeOutcome({status, completed, abandoned, decodeError, record}: Revision): string {
+	if (decodeError !== null && record.decoded?.ok !== true) {
 		return 'unreadable';
 	}
 
-	if (isPending(status) && scar !== null) {
+	if (isPending(status) && abandoned !== null) {
 		return 'interrupted';
 	}
 
@@ -55,7 +55,7 @@ export function describeOutcome({status, completed, scar, fault, record}: Revisi
 export function listChanges(revision: Revision, previous: Revision | undefined, redactor: Redactor): readonly string[] {
 	const [before, after] = [previous?.record.decoded?.release, revision.record.decoded?.release];
 	if (!after) {
-		return [`changes unknown: ${revision.fault?.message ?? 'the record cannot be read'}`];
+		return [`changes unknown: ${revision.decodeError?.message ?? 'the record cannot be read'}`];
 	}
 
 	if (before) {

@@ -83,7 +83,7 @@ export function findApiRemovals({history, apis}: Pick<Facts, 'history' | 'apis'>
 	const gone = new Set(apis.known ? apis.value.gone.map(api => formatApi(api)) : []);
 	const uses = getRevisionsVisibleToHelm(history).flatMap(({revision, status, record}) => {
 		const {manifest = '', hooks = []} = record.decoded?.release ?? {};
-		const isCurrent = status !== 'uninstalled' && Object.values(history.believed).includes(revision);
+		const isCurrent = status !== 'uninstalled' && Object.values(history.helmView).includes(revision);
 		return [manifest, ...hooks.map(hook => hook.manifest)]
 			.flatMap(text => scanManifestKinds(text))
 			.map(api => ({

@@ -43,10 +43,10 @@ const listResources = (
 	return [...documents, ...(hooks?.keys() ?? [])].flatMap(document => {
 		const hook = hooks === undefined ? parseHook(document) : hooks.get(document);
 		const source = document.source ?? hook?.path ?? `${file}:${document.line}`;
-		if (document.content === 'faulty') {
+		if (document.content === 'invalid') {
 			problems.push({
 				code: 'invalid-document',
-				message: document.faults.map(({message}) => message).join(' '),
+				message: document.errors.map(({message}) => message).join(' '),
 				source,
 			});
 		}

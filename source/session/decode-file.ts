@@ -11,7 +11,7 @@ import {fail, ok} from '../shared/result.ts';
 import {findRelease, type ReleaseQuery} from './find-release.ts';
 import type {Session} from './types.ts';
 
-export type DecodedInput = Pick<ParsedInput, 'kind' | 'faults' | 'problems' | 'notes'> & {
+export type DecodedInput = Pick<ParsedInput, 'kind' | 'syntaxErrors' | 'problems' | 'notes'> & {
 	/** All records, including undecodable ones and those named in a document with a syntax error. */
 	readonly records: readonly DecodedRecord[];
 	/** The storage objects, in the order of `records`. A bare payload is wrapped in a synthetic Secret. */
@@ -29,7 +29,7 @@ const createUnparsableRecord = ({message, line, record}: DumpParseError): Decode
 	layers: [{layer: 'object', ok: false, bytes: null}],
 	sizes: {payload: null, json: null, parts: {}},
 	mismatches: [],
-	fault: createDecodeError('bad-object', {detail: `${message}, line ${line}`}),
+	decodeError: createDecodeError('bad-object', {detail: `${message}, line ${line}`}),
 	helm2: null,
 });
 
@@ -41,7 +41,7 @@ export const decodeInput = (bytes: Uint8Array, limits: InputLimits, name = 'inpu
 		records: [
 			...records.map(record => decodeRecord(record, limits)),
 			...bare.map(({decoded}) => decoded),
-			...input.faults.filter(({record}) => record !== null).map(error => createUnparsableRecord(error)),
+			...input.syntaxErrors.filter(({record}) => record !== null).map(error => createUnparsableRecord(error)),
 		],
 		stored: [...records, ...bare.map(({stored}) => stored)],
 		others: others.length,
@@ -121,7 +121,15 @@ export async function* decodeRecordByName(
 	const copies = objects.filter(({name}) => name === object.name).length;
 	const notes =
 		copies > 1 ? [`Found ${copies} copies of ${object.name}; using ${object.origin ?? 'the first'}.`] : [];
-	return ok({kind: 'objects', records: [record], stored: [stored.value], others: 0, faults: [], problems: [], notes});
+	return ok({
+		kind: 'objects',
+		records: [record],
+		stored: [stored.value],
+		others: 0,
+		syntaxErrors: [],
+		problems: [],
+		notes,
+	});
 }
 
 /** Helm's standard descriptions, which never contain user data. */

@@ -13,7 +13,7 @@ import type {Session} from './types.ts';
 
 /** Selects the requested revision, or Helm's latest if null. The `not-found` error lists the available revisions. */
 export const selectRevisionOrLatest = (
-	{revisions, believed: helmView, release}: History,
+	{revisions, helmView, release}: History,
 	requested: number | null,
 ): Result<Revision> => {
 	const number = requested ?? helmView.last;
@@ -38,7 +38,7 @@ export const selectRevisionOrLatest = (
  */
 export const failUnreadableRevision = (
 	{release}: History,
-	{revision, fault: decodeError, record}: Revision,
+	{revision, decodeError, record}: Revision,
 ): ReturnType<typeof fail> => {
 	const recordLabel = `${release.name}${revision === null ? '' : ` revision ${revision}`} (${record.object.kind} ${record.object.name})`;
 

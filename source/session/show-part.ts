@@ -24,7 +24,7 @@ type ManifestContentsEntry = {
 	readonly source: string | null;
 	/** One-based line in the manifest. */
 	readonly line: number;
-	readonly faults: readonly ManifestError[];
+	readonly errors: readonly ManifestError[];
 };
 
 export type ManifestContents = {
@@ -52,7 +52,7 @@ async function* listManifestContents(
 			address: getDocumentAddress(document, release.namespace ?? location.namespace, served),
 			source: document.source,
 			line: document.line,
-			faults: document.faults,
+			errors: document.errors,
 		})),
 		emptyDocuments: documents.length - nonEmpty.length,
 	};
@@ -99,7 +99,7 @@ export type ReleasePartContent = {
 	/** The manifest's resource list, if requested. */
 	readonly contents: ManifestContents | null;
 	/** A decode error that did not prevent reading this part. */
-	readonly fault: DecodeError | null;
+	readonly decodeError: DecodeError | null;
 };
 
 export type ShowInput = {
@@ -166,7 +166,7 @@ export const readRevisionPart = async (
 				part: input.part,
 				value,
 				contents: null,
-				fault: revision.fault,
+				decodeError: revision.decodeError,
 			});
 };
 
@@ -302,7 +302,7 @@ type RecoveredValues = {
 	/** The number of top-level keys. */
 	readonly keys: number;
 	/** A decode error that did not prevent reading the values. */
-	readonly fault: DecodeError | null;
+	readonly decodeError: DecodeError | null;
 };
 
 type RecoveryAuditFields = Pick<ReadOnlyAuditEvent, 'result' | 'reason'>;
@@ -328,7 +328,7 @@ export async function* recoverValues(
 		return valuesPart;
 	}
 
-	const {release, value, fault: decodeError} = valuesPart.value;
+	const {release, value, decodeError} = valuesPart.value;
 	await loadUsername(session);
 	const audit = async (fields: RecoveryAuditFields): Promise<Result<null>> =>
 		writeAuditEvent(session, release, {
@@ -353,6 +353,6 @@ export async function* recoverValues(
 	}
 
 	return endEntry.ok
-		? ok({release, file: saved.value, keys: isMapping(value) ? Object.keys(value).length : 0, fault: decodeError})
+		? ok({release, file: saved.value, keys: isMapping(value) ? Object.keys(value).length : 0, decodeError})
 		: endEntry;
 }

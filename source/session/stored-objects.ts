@@ -11,10 +11,10 @@ import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
 import type {CachedSession} from './types.ts';
 
-/** A revision's resources and hooks. `faulty` lists the documents that could not be parsed. */
+/** A revision's resources and hooks. `invalid` lists the documents that could not be parsed. */
 type StoredManifest = {
 	readonly objects: readonly ManifestObject[];
-	readonly faulty: readonly ManifestDocument[];
+	readonly invalid: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestObject[];
 };
 
@@ -33,7 +33,7 @@ export const readStoredManifest = async (
 	const hooks = await readHookDocuments(release.hooks, signal, read);
 	return {
 		objects: resolveManifestObjects(documents, namespace, served),
-		faulty: documents.filter(({content}) => content === 'faulty'),
+		invalid: documents.filter(({content}) => content === 'invalid'),
 		hooks: resolveManifestObjects(hooks, namespace, listKnownKinds(documents, served)),
 	};
 };

@@ -24,5 +24,5 @@ export const parseConfigBytes = (bytes: Uint8Array, file: string): Result<Config
 	}
 
 	const parsed = parseConfig(text, {file, rows: runbookRules.map(({id}) => id)});
-	return parsed.ok ? ok(parsed.value) : failWithConfigErrors(file, parsed.faults);
+	return parsed.ok ? ok(parsed.value) : failWithConfigErrors(file, parsed.errors);
 };

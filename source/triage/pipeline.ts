@@ -110,7 +110,7 @@ export async function gatherFacts(
 			...time,
 			policyTimeout: getLockPolicyTimeout(policies, history),
 			live: checkFullyApplied(history, read),
-			signs: getLockActivity(read),
+			signals: getLockActivity(read),
 		}),
 		owners,
 		helm: await detectLocalHelm(session, signal),

@@ -165,7 +165,7 @@ export type LiveHealth = {
 /**
  * A log's source (`upgrade.log`, `standard input`) and its parsed errors, which may include those of other releases.
  */
-export type LogFacts = {readonly name: string; readonly faults: readonly ExplainFinding[]};
+export type LogFacts = {readonly name: string; readonly findings: readonly ExplainFinding[]};
 
 /** The immutable input to every detector. `MaybeKnown` keeps "not read" apart from "absent". */
 export type Facts = GitOpsSubjectFacts &

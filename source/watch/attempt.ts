@@ -33,7 +33,7 @@ export function findFailure(facts: Facts, {findings}: Triage): CapturedFailure |
 	const finding = triage({...facts, lock: null}).findings.find(({cause}) => cause?.code === code) ?? found;
 	return finding?.cause === undefined
 		? null
-		: {revision: facts.history.believed.last, finding: {...finding, cause: finding.cause}};
+		: {revision: facts.history.helmView.last, finding: {...finding, cause: finding.cause}};
 }
 
 /** A diagnosis loses its log when the pod is deleted. */
@@ -51,7 +51,7 @@ export function selectFailure(
 	found: CapturedFailure | null,
 	facts: Facts,
 ): CapturedFailure | null {
-	if (kept?.revision !== facts.history.believed.last || rateEvidence(found) >= rateEvidence(kept)) {
+	if (kept?.revision !== facts.history.helmView.last || rateEvidence(found) >= rateEvidence(kept)) {
 		return found;
 	}
 

@@ -1,14 +1,14 @@
 import {describe, expect, it} from 'vitest';
 import {describeHelmRun} from '../../source/actions/registry.ts';
 import {buildRollbackPlan} from '../../source/actions/rollback/plan.ts';
-import {buildRollbackFacts, buildTestHistory} from './plan/release.ts';
+import {buildApplyFacts, buildTestHistory} from './plan/release.ts';
 import {buildTestUninstallPlan} from './uninstall/facts.ts';
 
 const history = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
 
 describe('describeHelmRun', () => {
 	it('describes the progress and the interrupted state of a rollback and an uninstall', () => {
-		const rollback = buildRollbackPlan(buildRollbackFacts(history, 1));
+		const rollback = buildRollbackPlan(buildApplyFacts(history, 1));
 		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual([
 			'Helm is rolling back web to revision 1',
 			'locked (pending-rollback)',

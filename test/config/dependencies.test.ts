@@ -5,7 +5,7 @@ const read = (text: string) => parseConfig(text, {file: 'config.yaml', rows: []}
 
 const getErrors = (text: string): readonly string[] => {
 	const result = read(text);
-	return result.ok ? [] : result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
+	return result.ok ? [] : result.errors.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
 describe('dependencies', () => {

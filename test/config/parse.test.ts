@@ -13,7 +13,7 @@ const parse = (text: string) => parseConfig(text, {file: 'config.yaml', rows: ru
 const parseOrThrow = (text: string) => {
 	const result = parse(text);
 	if (!result.ok) {
-		throw new Error(result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`).join('\n'));
+		throw new Error(result.errors.map(({line, column, message}) => `${line}:${column}: ${message}`).join('\n'));
 	}
 
 	return result.value;
@@ -21,7 +21,7 @@ const parseOrThrow = (text: string) => {
 
 const getErrors = (text: string): readonly string[] => {
 	const result = parse(text);
-	return result.ok ? [] : result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
+	return result.ok ? [] : result.errors.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
 const fullConfig = `# A team's file
@@ -273,9 +273,9 @@ const expectValidResult = (text: string): void => {
 		return;
 	}
 
-	expect(result.faults.length).toBeGreaterThan(0);
+	expect(result.errors.length).toBeGreaterThan(0);
 	const lines = text.split('\n');
-	for (const {line, column, message} of result.faults) {
+	for (const {line, column, message} of result.errors) {
 		expect(message).not.toBe('');
 		expect(line).toBeGreaterThanOrEqual(1);
 		expect(line).toBeLessThanOrEqual(lines.length);

@@ -4,7 +4,7 @@ import {parseConfig} from '../../source/config/parse.ts';
 
 const getErrors = (text: string): readonly string[] => {
 	const parsed = parseConfig(text, {file: 'config.yaml', rows: []});
-	return parsed.ok ? [] : parsed.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
+	return parsed.ok ? [] : parsed.errors.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
 const durationHint = 'expected a duration with units, such as 90s, 5m or 1h30m';

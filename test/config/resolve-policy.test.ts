@@ -21,7 +21,7 @@ import {
 const parsePolicies = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
 	if (!parsed.ok) {
-		throw new Error(JSON.stringify(parsed.faults));
+		throw new Error(JSON.stringify(parsed.errors));
 	}
 
 	return parsed.value.policies;

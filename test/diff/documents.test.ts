@@ -110,7 +110,7 @@ describe('invalid documents', () => {
 				state: 'equal',
 				why: null,
 				changes: [],
-				faults: [
+				errors: [
 					{side: 'before', code: 'not-yaml'},
 					{side: 'after', code: 'not-yaml'},
 				],
@@ -136,7 +136,7 @@ describe('invalid documents', () => {
 				address: 'ConfigMap/shop/a',
 				state: 'differs',
 				changes: [{before: 'one', after: 1}],
-				faults: [{side: 'after', code: 'bad-metadata'}],
+				errors: [{side: 'after', code: 'bad-metadata'}],
 			},
 		]);
 	});

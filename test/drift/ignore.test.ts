@@ -11,7 +11,7 @@ import type {JsonValue} from '../../source/shared/json.ts';
 const parseIgnoreRules = (rules: string) => {
 	const config = parseConfig(`drift: {ignore: [${rules}]}`, {file: 'config.yaml', rows: []});
 	if (!config.ok) {
-		throw new Error(config.faults[0]!.message);
+		throw new Error(config.errors[0]!.message);
 	}
 
 	return createIgnoreNormalizer(config.value.ignore);

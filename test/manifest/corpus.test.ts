@@ -40,7 +40,7 @@ describe('public manifests', () => {
 
 	it('treats progress output before the first separator as an invalid document', () => {
 		const [first] = splitManifest(read('helmfile-chart_need-output-helm4.yaml'));
-		expect(first).toMatchObject({content: 'faulty', line: 1});
+		expect(first).toMatchObject({content: 'invalid', line: 1});
 	});
 
 	it('strips carriage returns from names', () => {

@@ -16,7 +16,7 @@ describe('separators', () => {
 
 	it('starts the next document with text that follows --- on the same line', () => {
 		const documents = splitManifest(`---\n${configMap('a')}---${configMap('b')}--- \t${configMap('c')}---\n`);
-		expect(documents.map(({name, line, faults}) => [name, line, faults.map(({code}) => code)])).toEqual([
+		expect(documents.map(({name, line, errors}) => [name, line, errors.map(({code}) => code)])).toEqual([
 			['a', 2, []],
 			['b', 6, ['glued-separator']],
 			['c', 10, ['glued-separator']],
@@ -27,7 +27,7 @@ describe('separators', () => {
 
 	it('allows a comment after ---', () => {
 		expect(splitManifest(`--- # Source: a/templates/a.yaml\n${configMap('a')}`)).toMatchObject([
-			{name: 'a', source: 'a/templates/a.yaml', line: 2, faults: []},
+			{name: 'a', source: 'a/templates/a.yaml', line: 2, errors: []},
 		]);
 	});
 
@@ -82,17 +82,17 @@ describe('documents without a resource', () => {
 
 	it('marks scalars, sequences and malformed YAML as invalid and continues', () => {
 		const documents = splitManifest(`Downloading chart\n---\n- a\n---\nkind: [\n  a\n---\n${configMap('z')}`);
-		expect(documents.map(({content, name, faults}) => [content, name, faults.map(({code}) => code)])).toEqual([
-			['faulty', null, ['not-an-object']],
-			['faulty', null, ['not-an-object']],
-			['faulty', null, ['not-yaml']],
+		expect(documents.map(({content, name, errors}) => [content, name, errors.map(({code}) => code)])).toEqual([
+			['invalid', null, ['not-an-object']],
+			['invalid', null, ['not-an-object']],
+			['invalid', null, ['not-yaml']],
 			['object', 'z', []],
 		]);
 	});
 
 	it('keeps document content out of error messages', () => {
 		const [document] = splitManifest('---\nkind: Secret\nstringData:\n  password: *hunter2secret\n');
-		expect(document!.faults[0]!.message).not.toContain('hunter2');
+		expect(document!.errors[0]!.message).not.toContain('hunter2');
 	});
 
 	it('rejects deep nesting and alias bombs without crashing', () => {
@@ -109,8 +109,8 @@ describe('documents without a resource', () => {
 				name,
 			]),
 		).toEqual([
-			['faulty', null],
-			['faulty', null],
+			['invalid', null],
+			['invalid', null],
 			['object', 'a'],
 		]);
 	});
@@ -118,7 +118,7 @@ describe('documents without a resource', () => {
 
 describe('resource identity', () => {
 	it('parses names by YAML 1.1 rules', () => {
-		const codes = (name: string): string[] => splitManifest(configMap(name))[0]!.faults.map(({code}) => code);
+		const codes = (name: string): string[] => splitManifest(configMap(name))[0]!.errors.map(({code}) => code);
 		expect(['y', 'n', 'on', 'off', 'yes', '12', '1e3', '0x10', '{a: b}'].map(name => codes(name))).toEqual(
 			Array.from({length: 9}, () => ['bad-name']),
 		);
@@ -132,7 +132,7 @@ describe('resource identity', () => {
 	});
 
 	it('reports a missing kind, apiVersion and name separately', () => {
-		expect(splitManifest('metadata: {labels: {a: b}}\n')[0]!.faults.map(({code}) => code)).toEqual([
+		expect(splitManifest('metadata: {labels: {a: b}}\n')[0]!.errors.map(({code}) => code)).toEqual([
 			'no-kind',
 			'no-api-version',
 			'no-name',
@@ -196,7 +196,7 @@ items:
 			['object', 'v1', 'ConfigMap', 'b', 10, 'a/templates/list.yaml'],
 			['object', 'apps/v1', 'Deployment', 'c', 11, 'a/templates/list.yaml'],
 			['object', 'v1', 'ConfigMap', 'd', 19, null],
-			['faulty', null, null, null, 21, null],
+			['invalid', null, null, null, 21, null],
 		]);
 	});
 
@@ -215,10 +215,10 @@ items:
 		const manifest =
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: List\n  items:\n  - {apiVersion: v1, kind: Pod, metadata: {name: a}}\n- {apiVersion: v1, kind: Pod, metadata: {name: b}}\n';
 		expect(
-			splitManifest(manifest).map(({content, name, faults}) => [
+			splitManifest(manifest).map(({content, name, errors}) => [
 				content,
 				name,
-				faults.map(({code, line, column}) => `${code} ${line}:${column}`),
+				errors.map(({code, line, column}) => `${code} ${line}:${column}`),
 			]),
 		).toEqual([
 			['object', 'a', ['nested-list 7:5']],
@@ -228,7 +228,7 @@ items:
 
 	it.each(['items: []', 'items:', 'items: null'])('treats a List with "%s" as empty', items => {
 		expect(splitManifest(`apiVersion: v1\nkind: List\n${items}\n`)).toMatchObject([
-			{content: 'empty', value: null, faults: []},
+			{content: 'empty', value: null, errors: []},
 		]);
 	});
 
@@ -237,10 +237,10 @@ items:
 			splitManifest('apiVersion: v1\nkind: Basket\nitems: [{apiVersion: v1, kind: Pod, metadata: {name: a}}]\n'),
 		).toMatchObject([{kind: 'Pod', name: 'a', listed: {kind: 'Basket', index: 0}}]);
 		expect(splitManifest('apiVersion: v1\nkind: Basket\nmetadata: {name: b}\nitems: {a: 1}\n')).toMatchObject([
-			{content: 'faulty', name: 'b', faults: [{code: 'bad-items', line: 4, column: 1}]},
+			{content: 'invalid', name: 'b', errors: [{code: 'bad-items', line: 4, column: 1}]},
 		]);
 		expect(splitManifest('items: [{apiVersion: v1, kind: Pod, metadata: {name: a}}]\n')).toMatchObject([
-			{content: 'faulty', faults: [{code: 'no-kind'}]},
+			{content: 'invalid', errors: [{code: 'no-kind'}]},
 		]);
 	});
 
@@ -254,7 +254,7 @@ items:
 		];
 		expect(
 			splitManifest(`apiVersion: v1\nkind: PodList\nitems: [${items.join(', ')}]\n`).map(
-				({kind, apiVersion, faults}) => [kind, apiVersion, faults.map(({code}) => code)],
+				({kind, apiVersion, errors}) => [kind, apiVersion, errors.map(({code}) => code)],
 			),
 		).toEqual([
 			['Pod', 'v1', []],
@@ -269,15 +269,15 @@ items:
 		const manifest =
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: a\n    labels:\n      ok: "1"\n      bad: 1\n- {apiVersion: v1, kind: Pod, metadata: {name: b}, big: 9007199254740993}\n- 3\n';
 		expect(
-			splitManifest(manifest).map(({content, line, faults}) => [
+			splitManifest(manifest).map(({content, line, errors}) => [
 				content,
 				line,
-				faults.map(({code, line: at, column}) => `${code} ${at}:${column}`),
+				errors.map(({code, line: at, column}) => `${code} ${at}:${column}`),
 			]),
 		).toEqual([
-			['faulty', 4, ['bad-metadata 10:7']],
+			['invalid', 4, ['bad-metadata 10:7']],
 			['object', 11, ['rounded-number 11:57']],
-			['faulty', 12, ['not-an-object 12:3']],
+			['invalid', 12, ['not-an-object 12:3']],
 		]);
 	});
 
@@ -313,7 +313,7 @@ describe('parsed values', () => {
 	it('returns null for empty and invalid documents', () => {
 		expect(splitManifest('---\n# nothing\n---\n[\n---\n~\n').map(({content, value}) => [content, value])).toEqual([
 			['empty', null],
-			['faulty', null],
+			['invalid', null],
 			['empty', null],
 		]);
 	});
@@ -339,21 +339,21 @@ describe('parsed values', () => {
 		expect(
 			splitManifest(String.raw`---
 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "\/"}}`)[0],
-		).toMatchObject({content: 'faulty', faults: [{code: 'not-yaml', line: 2, column: 59}]});
+		).toMatchObject({content: 'invalid', errors: [{code: 'not-yaml', line: 2, column: 59}]});
 		expect(splitManifest('{apiVersion: v1, kind: Pod, metadata: {name: y}}')[0]).toMatchObject({
-			content: 'faulty',
-			faults: [{code: 'bad-name'}],
+			content: 'invalid',
+			errors: [{code: 'bad-name'}],
 		});
 	});
 
 	it('reports rounded integers and ambiguous keys', () => {
 		expect(splitManifest(`${configMap('a')}size: 9007199254740993\nsame: 9007199254740992\n`)[0]).toMatchObject({
 			content: 'object',
-			faults: [{code: 'rounded-number', line: 5, column: 7}],
+			errors: [{code: 'rounded-number', line: 5, column: 7}],
 		});
 		expect(splitManifest(`${configMap('a')}data: {1: a, "1": b}\n`)[0]).toMatchObject({
 			content: 'object',
-			faults: [{code: 'ambiguous-key', line: 5, column: 14}],
+			errors: [{code: 'ambiguous-key', line: 5, column: 14}],
 		});
 	});
 });
@@ -361,7 +361,7 @@ describe('parsed values', () => {
 describe('parse errors', () => {
 	const formatErrors = (manifest: string): string =>
 		splitManifest(manifest)
-			.flatMap(({faults}) => faults.map(({code, line, column}) => `${code} ${line}:${column}`))
+			.flatMap(({errors}) => errors.map(({code, line, column}) => `${code} ${line}:${column}`))
 			.join(', ');
 
 	it('reports the line and column', () => {
@@ -409,7 +409,7 @@ describe('parse errors', () => {
 		['metadata: {labels: {}}', 'no-name', 'The resource has no name.'],
 	])('rejects metadata that Helm rejects: %s', (metadata, code, message) => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
-			{content: 'faulty', faults: [{code, message}]},
+			{content: 'invalid', errors: [{code, message}]},
 		]);
 	});
 
@@ -419,7 +419,7 @@ describe('parse errors', () => {
 		'metadata: {name: a, Labels: 1}',
 	])('accepts metadata that Helm accepts: %s', metadata => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
-			{content: 'object', faults: []},
+			{content: 'object', errors: []},
 		]);
 	});
 
@@ -430,13 +430,13 @@ describe('parse errors', () => {
 		['~', 'no-api-version'],
 	])('rejects apiVersion %s', (apiVersion, code) => {
 		expect(splitManifest(`apiVersion: ${apiVersion}\nkind: Pod\nmetadata: {name: a}\n`)).toMatchObject([
-			{content: 'faulty', faults: [{code}]},
+			{content: 'invalid', errors: [{code}]},
 		]);
 	});
 
 	it('reports at most ten errors of the same type', () => {
 		const labels = Array.from({length: 30}, (_, index) => `    l${index}: 1\n`).join('');
-		expect(splitManifest(`${configMap('a')}  labels:\n${labels}`)[0]!.faults).toHaveLength(10);
+		expect(splitManifest(`${configMap('a')}  labels:\n${labels}`)[0]!.errors).toHaveLength(10);
 	});
 });
 
@@ -472,20 +472,20 @@ describe('arbitrary input', () => {
 			fc.property(fc.array(piece, {maxLength: 40}), pieces => {
 				const text = pieces.join('');
 				const lines = text.split('\n');
-				for (const {line, faults, content, value} of splitManifest(text)) {
+				for (const {line, errors, content, value} of splitManifest(text)) {
 					expect(line).toBeGreaterThan(0);
 					expect(line).toBeLessThanOrEqual(lines.length);
-					expect(content === 'faulty').toBe(
-						faults.some(
+					expect(content === 'invalid').toBe(
+						errors.some(
 							({code}) =>
 								!['glued-separator', 'nested-list', 'rounded-number', 'ambiguous-key'].includes(code),
 						),
 					);
 					expect(() => JSON.stringify(value)).not.toThrow();
-					for (const fault of faults) {
-						expect(fault.line).toBeLessThanOrEqual(lines.length);
-						expect(fault.column).toBeGreaterThan(0);
-						expect(fault.column).toBeLessThanOrEqual(lines[fault.line - 1]!.length + 1);
+					for (const error of errors) {
+						expect(error.line).toBeLessThanOrEqual(lines.length);
+						expect(error.column).toBeGreaterThan(0);
+						expect(error.column).toBeLessThanOrEqual(lines[error.line - 1]!.length + 1);
 					}
 				}
 			}),
@@ -510,8 +510,8 @@ describe('arbitrary input', () => {
 		fc.assert(
 			fc.property(fc.array(piece, {maxLength: 12}), pieces => {
 				const secret = 'zq7secret';
-				for (const {faults} of splitManifest(pieces.map(text => `${secret}${text}`).join(secret))) {
-					expect(faults.every(({message}) => !message.includes(secret))).toBe(true);
+				for (const {errors} of splitManifest(pieces.map(text => `${secret}${text}`).join(secret))) {
+					expect(errors.every(({message}) => !message.includes(secret))).toBe(true);
 				}
 			}),
 			{numRuns: 300},

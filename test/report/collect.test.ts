@@ -53,7 +53,7 @@ describe('createReleaseReport', () => {
 			revision: 3,
 			status: 'pending-upgrade',
 			description: 'Preparing upgrade',
-			fault: null,
+			decodeError: null,
 		});
 		expect(report.now).toMatchObject({verdict: 'stale'});
 		expect(report.left[0]?.command).not.toBeNull();

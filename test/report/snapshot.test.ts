@@ -81,7 +81,7 @@ describe('replay', () => {
 		) as {release?: string; refused?: Array<{stderr: string}>};
 		const namespace = name.startsWith('record-moved') ? 'payments-copy' : 'payments';
 		const only = releaseName === undefined ? null : {namespace, name: releaseName};
-		const log = refused.length === 0 ? null : {name: 'deploy.log', faults: explainLog(refused.at(-1)!.stderr)};
+		const log = refused.length === 0 ? null : {name: 'deploy.log', findings: explainLog(refused.at(-1)!.stderr)};
 		const snapshot = await valueOf(takeSnapshot(session, only && {...only, log}, signal));
 		const replay = await reopen(snapshot);
 		expect(snapshot.warnings).toEqual([]);

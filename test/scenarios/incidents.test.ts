@@ -59,7 +59,7 @@ describe('recorded incidents', () => {
 
 		const {history} = await reading;
 		const actual = history.revisions
-			.filter(({fault}) => fault === null)
+			.filter(({decodeError}) => decodeError === null)
 			.map(({revision, status, description, chart, chartVersion, appVersion}) => ({
 				revision,
 				status,
@@ -86,7 +86,7 @@ describe('recorded incidents', () => {
 		expect(actual.length).toBeGreaterThanOrEqual(helm.list.length);
 		for (const {name: helmName, revision, status} of helm.list) {
 			const row = actual.find(candidate => candidate.name === helmName);
-			if (row?.faults.length === 0) {
+			if (row?.errors.length === 0) {
 				expect({revision: String(row.revision), status: row.status}).toEqual({revision, status});
 			} else {
 				// Helm skips the broken record and shows an older one as the last.
@@ -193,7 +193,7 @@ describe('recorded incidents', () => {
 			);
 			expect(triage).toMatchObject({findings: [], lock: null});
 			const interrupted = history.revisions.find(({revision}) => revision === 2);
-			expect(interrupted).toMatchObject({status: 'pending-upgrade', scar: {releasedBy: 3}});
+			expect(interrupted).toMatchObject({status: 'pending-upgrade', abandoned: {releasedBy: 3}});
 		},
 	);
 });

@@ -33,7 +33,7 @@ const triageWithLog = async (name: string, log: string): Promise<Triage> => {
 				namespace: 'payments',
 				name: readExpected(name).release,
 				live: true,
-				log: {name: 'helm.log', faults: explainLog(log)},
+				log: {name: 'helm.log', findings: explainLog(log)},
 			},
 			signal,
 		),
@@ -81,7 +81,7 @@ describe('the description of each failed revision', () => {
 		const session = await createRealSession({from: path.join(folder, name)});
 		const query = {namespace: 'payments', name: readExpected(name).release};
 		const loaded = await valueOf(loadHistory(session, query, signal)).catch(() => null);
-		const last = loaded?.history.revisions.find(({revision}) => revision === loaded.history.believed.last);
+		const last = loaded?.history.revisions.find(({revision}) => revision === loaded.history.helmView.last);
 		const [explained] = last?.status === 'failed' ? explainLog(last.description ?? '') : [];
 		if (explained === undefined) {
 			return;

@@ -84,10 +84,10 @@ describe('release list', () => {
 
 	it('flags unreadable and inconsistent records', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, signal));
-		const faults = rows
-			.filter(entry => entry.faults.length > 0)
-			.map(({namespace, name, faults: found}) => [`${namespace}/${name}`, found[0]!.code]);
-		expect(Object.fromEntries(faults)).toEqual({
+		const errors = rows
+			.filter(entry => entry.errors.length > 0)
+			.map(({namespace, name, errors: found}) => [`${namespace}/${name}`, found[0]!.code]);
+		expect(Object.fromEntries(errors)).toEqual({
 			'kube-system/old-metrics': 'helm2',
 			'legacy/billing': 'label-mismatch',
 			'legacy/crm': 'truncated-base64',
@@ -158,7 +158,7 @@ describe('incidents', () => {
 		const {revisions} = await readHistory('search/gateway');
 		expect(revisions.find(({revision}) => revision === 2)).toMatchObject({
 			status: 'pending-upgrade',
-			scar: {releasedBy: 3},
+			abandoned: {releasedBy: 3},
 		});
 	});
 
@@ -262,7 +262,7 @@ describe('a rollback', () => {
 			writer: 'Helm',
 			completed: true,
 		});
-		expect(history.revisions[1]).toMatchObject({scar: {releasedBy: 3}});
+		expect(history.revisions[1]).toMatchObject({abandoned: {releasedBy: 3}});
 		expect(history.anomalies).toEqual([]);
 		const {triage} = await valueOf(
 			triageRelease(freshSession, {namespace: 'payments', name: 'api', live: true}, signal),

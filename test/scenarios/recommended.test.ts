@@ -30,7 +30,7 @@ const needsLog = ({row, refused}: Expected, name: string): boolean =>
 const triageScenario = async (name: string): Promise<Triage> => {
 	const expected = readExpected(name);
 	const log = needsLog(expected, name)
-		? {name: 'helm.log', faults: explainLog(expected.refused.at(-1)!.stderr)}
+		? {name: 'helm.log', findings: explainLog(expected.refused.at(-1)!.stderr)}
 		: null;
 	const {triage} = await valueOf(
 		triageRelease(

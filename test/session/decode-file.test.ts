@@ -55,14 +55,14 @@ describe('a bare payload', () => {
 		expect(decoded).toMatchObject({
 			kind: 'payload',
 			others: 0,
-			faults: [],
+			syntaxErrors: [],
 			records: [
 				{
 					object: {kind: null, namespace: null, name: null},
 					driver: null,
 					ok: true,
 					release: {name: 'web', version: 3},
-					fault: null,
+					decodeError: null,
 				},
 			],
 		});
@@ -82,14 +82,14 @@ describe('a bare payload', () => {
 			});
 			expect(decodeRecord(stored[0]!, limits)).toMatchObject({
 				ok: true,
-				fault: null,
+				decodeError: null,
 				release: {json: releaseJson},
 			});
 		}
 	});
 
 	it('suggests comparing a damaged payload with the record in the cluster', () => {
-		expect(decode(payload.slice(0, 101)).records[0]!.fault!.hint).toMatch(
+		expect(decode(payload.slice(0, 101)).records[0]!.decodeError!.hint).toMatch(
 			/^This copy may be incomplete, so first compare it with the record in the cluster/v,
 		);
 	});
@@ -116,8 +116,8 @@ describe('a bare payload', () => {
 	])('reports the failing layer for %s', (_how, input, expected) => {
 		const {kind, records} = decode(input);
 		expect(kind).toBe('payload');
-		const [{fault} = {fault: null}] = records;
-		expect(`${fault?.code} ${fault?.layer}`).toBe(expected);
+		const [{decodeError} = {decodeError: null}] = records;
+		expect(`${decodeError?.code} ${decodeError?.layer}`).toBe(expected);
 	});
 });
 
@@ -131,7 +131,7 @@ describe('Kubernetes resource dumps', () => {
 		);
 		expect(decoded).toMatchObject({kind: 'objects', others: 3});
 		expect(decoded.records.map(record => record.ok)).toEqual([true, true]);
-		expect(decoded.faults).toMatchObject([{line: 14, record: null}]);
+		expect(decoded.syntaxErrors).toMatchObject([{line: 14, record: null}]);
 	});
 
 	it('finds release records in a gzipped dump', () => {
@@ -154,10 +154,14 @@ describe('Kubernetes resource dumps', () => {
 		expect(decoded).toMatchObject({
 			kind: 'objects',
 			others: 2,
-			faults: [{line: 10, record: 'sh.helm.release.v1.web.v3'}],
+			syntaxErrors: [{line: 10, record: 'sh.helm.release.v1.web.v3'}],
 		});
 		expect(decoded.records).toMatchObject([
-			{ok: false, object: {name: 'sh.helm.release.v1.web.v3'}, fault: {code: 'bad-object', layer: 'object'}},
+			{
+				ok: false,
+				object: {name: 'sh.helm.release.v1.web.v3'},
+				decodeError: {code: 'bad-object', layer: 'object'},
+			},
 		]);
 	});
 
@@ -167,7 +171,7 @@ describe('Kubernetes resource dumps', () => {
 			{
 				object: {kind: 'Secret', name: null},
 				ok: false,
-				fault: {layer: 'base64', hint: expect.stringContaining('the file was truncated') as string},
+				decodeError: {layer: 'base64', hint: expect.stringContaining('the file was truncated') as string},
 			},
 		]);
 	});
@@ -284,7 +288,7 @@ it('never throws on arbitrary input', () => {
 		fc.property(start, fc.nat(2000), tail, (head, cut, rest) => {
 			for (const encoding of ['utf8', 'latin1'] as const) {
 				for (const record of decode(Buffer.from(head.slice(0, cut) + rest, encoding)).records) {
-					expect(record.ok || record.fault !== null || record.helm2 !== null).toBe(true);
+					expect(record.ok || record.decodeError !== null || record.helm2 !== null).toBe(true);
 				}
 			}
 		}),

@@ -47,11 +47,11 @@ describe('listReleases', () => {
 		const {result, seen} = await list(fleet, true);
 		expect(
 			result.ok &&
-				result.value.rows.map(({name, status, source, faults}) => [
+				result.value.rows.map(({name, status, source, errors}) => [
 					name,
 					status,
 					source,
-					faults.map(({code}) => code),
+					errors.map(({code}) => code),
 				]),
 		).toEqual([
 			['broken', 'failed', 'record', []],
@@ -101,7 +101,7 @@ describe('listReleases', () => {
 			{refuse: ({name}) => (name.includes('gone') ? {code: 'not-found', message: 'gone', hint: null} : null)},
 		);
 		expect(
-			result.ok && result.value.rows.map(({name, status, faults}) => [name, status, faults.length > 0]),
+			result.ok && result.value.rows.map(({name, status, errors}) => [name, status, errors.length > 0]),
 		).toEqual([['cut', 'deployed', true]]);
 	});
 });

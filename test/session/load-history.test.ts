@@ -30,7 +30,7 @@ describe('loadHistory', () => {
 	it('yields a history from labels first, then reads each payload once', async () => {
 		const {steps, result, seen} = await load(twoRevisions, api);
 		const partial = steps.find(step => step.kind === 'partial');
-		expect(partial?.value.history).toMatchObject({complete: false, believed: {last: 2, deployed: 2}});
+		expect(partial?.value.history).toMatchObject({complete: false, helmView: {last: 2, deployed: 2}});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -88,7 +88,7 @@ describe('loadHistory', () => {
 
 	it('falls back to labels when reading payloads is forbidden', async () => {
 		const {result} = await load(twoRevisions, api, {refuse: () => forbidden});
-		expect(result).toMatchObject({ok: true, value: {history: {complete: false, believed: {last: 2, deployed: 2}}}});
+		expect(result).toMatchObject({ok: true, value: {history: {complete: false, helmView: {last: 2, deployed: 2}}}});
 	});
 
 	it('fails and starts no further reads when the cluster is unreachable', async () => {

@@ -39,7 +39,7 @@ describe('recovering the values of a revision', () => {
 				release: {namespace: 'payments', name: 'api', revision: 1},
 				file: 'demo memory, values-1.yaml',
 				keys: 3,
-				fault: null,
+				decodeError: null,
 			},
 		});
 		expect(parse(memory.files.saved.get('values-1.yaml')!)).toEqual({
@@ -130,7 +130,7 @@ describe('revision selection', () => {
 			ok: true,
 			value: {
 				part: 'metadata',
-				fault: null,
+				decodeError: null,
 				release: {namespace: 'payments', name: 'api', revision: 2},
 				value: {revision: 2, status: 'deployed'},
 			},
@@ -189,8 +189,8 @@ describe('the contents of a manifest', () => {
 
 	const expectedContents = (address: string) => ({
 		objects: [
-			{address, source: 'web/templates/a.yaml', line: 3, faults: []},
-			{address: null, source: null, line: 9, faults: [{code: 'not-an-object'}]},
+			{address, source: 'web/templates/a.yaml', line: 3, errors: []},
+			{address: null, source: null, line: 9, errors: [{code: 'not-an-object'}]},
 		],
 		emptyDocuments: 1,
 	});

@@ -151,7 +151,7 @@ describe('a session opened with --from', () => {
 		});
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, neverAborted));
 		expect(rows).toMatchObject([
-			{namespace: 'legacy', name: 'crm', revision: 2, faults: [{code: 'truncated-base64'}]},
+			{namespace: 'legacy', name: 'crm', revision: 2, errors: [{code: 'truncated-base64'}]},
 		]);
 	});
 

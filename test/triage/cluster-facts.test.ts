@@ -101,7 +101,7 @@ describe('ownership', () => {
 		const {triage} = await valueOf(
 			triageRelease(
 				session,
-				{namespace: 'payments', name: 'api', live: true, log: {name: 'ci.log', faults: logErrors}},
+				{namespace: 'payments', name: 'api', live: true, log: {name: 'ci.log', findings: logErrors}},
 				signal,
 			),
 		);

@@ -74,7 +74,7 @@ describe('Helm client detection', () => {
 		const samples = toKnown({
 			seconds: 20,
 			objects: 3,
-			moved: [
+			changes: [
 				{what: 'ConfigMap/shop/web', change: 'written', manager: 'helm', at: start + 3_595_000, byHelm: true},
 			],
 		} as const);
@@ -91,7 +91,7 @@ describe('Helm client detection', () => {
 	});
 
 	it('does not treat inactivity as proof of a stale lock', () => {
-		const finding = getFirstFinding(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
+		const finding = getFirstFinding(upgrade, {samples: toKnown({seconds: 20, objects: 3, changes: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
 		expect(formatEvidence(finding)).toContain('but Helm may still be waiting');
 	});

@@ -79,7 +79,7 @@ const getFirstCaseFacts = (
 ): Facts => table[rule]!.fires[0]![1];
 
 const withOlderBodiesUnread = (facts: Facts): Facts => {
-	const newest = facts.history.believed.last;
+	const newest = facts.history.helmView.last;
 	const records = facts.history.revisions.map(({revision, record}) =>
 		revision === newest ? record : {...record, decoded: null},
 	);

@@ -54,9 +54,9 @@ async function* readResourcesFromManifest(
 	}
 
 	const documents = await readManifestDocuments(text, signal);
-	const invalidDocument = documents.find(({content}) => content === 'faulty');
+	const invalidDocument = documents.find(({content}) => content === 'invalid');
 	if (invalidDocument !== undefined) {
-		const [parseError] = invalidDocument.faults;
+		const [parseError] = invalidDocument.errors;
 		return fail(
 			'input-unreadable',
 			`${path === '-' ? 'Standard input' : path} is not a valid manifest: ` +

@@ -31,7 +31,7 @@ export type BaseOutcome<P extends Plan = Plan> = {
 	/** Null until the changes are made. */
 	readonly after: History | null;
 	/** Concurrent writes by other clients since the preview, in the order observed. */
-	readonly strangers: readonly ConcurrentWrite[];
+	readonly concurrentWrites: readonly ConcurrentWrite[];
 	/** Progress, in seconds, of watching a previously locked release for late writes. Null if no watch is needed. */
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/** The resulting state, one sentence per item. */
@@ -82,9 +82,9 @@ export const describeHelmFailure = (outcome: HelmOutcome, subject: string, uncon
 };
 
 /** Describes the release after an action, including the writes of other clients. */
-export const describeFinalState = ({after, strangers}: BaseOutcome): readonly string[] => [
+export const describeFinalState = ({after, concurrentWrites}: BaseOutcome): readonly string[] => [
 	...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
-	...strangers.map(({what}) => what),
+	...concurrentWrites.map(({what}) => what),
 ];
 
 export const describeUnconfirmedRun = (outcome: HelmOutcome): readonly string[] => [

@@ -76,7 +76,10 @@ async function* readStateAfterHelm<P extends Plan>(
 		...outcome,
 		after,
 		revision,
-		strangers: [...outcome.strangers.filter(write => !attributed.has(write.revision)), ...concurrentWrites],
+		concurrentWrites: [
+			...outcome.concurrentWrites.filter(write => !attributed.has(write.revision)),
+			...concurrentWrites,
+		],
 	};
 	return postCheck === undefined ? checked : yield* postCheck(session, checked, waitSignal);
 }
@@ -114,7 +117,7 @@ async function* runAndMonitorHelm<P extends Plan>(
 
 		const records = await readCurrentRecordStates(session, start.plan, helmEnded.signal);
 		firstWriteSeen = records.ok && diffPinnedRecords(start.plan.records, records.value).length > 0;
-		return records.ok && firstWriteSeen ? {strangers: findWritesBeforeHelm(start.plan, records.value)} : {};
+		return records.ok && firstWriteSeen ? {concurrentWrites: findWritesBeforeHelm(start.plan, records.value)} : {};
 	};
 
 	const run = helm.run(arguments_, signal, inputs);
@@ -186,7 +189,7 @@ async function* concludeRun<P extends Plan>(
 		reason:
 			checked.after === null
 				? 'the release records could not be read'
-				: `latest revision: ${checked.after.believed.last ?? 'none'}`,
+				: `latest revision: ${checked.after.helmView.last ?? 'none'}`,
 	});
 	if (!hasSucceeded) {
 		const failure = hasHelmSucceeded
@@ -218,7 +221,7 @@ async function* concludeRun<P extends Plan>(
 
 	const activeClientWrites = [
 		...findConcurrentStatusChanges(checked.before, checked.after!, plan.action),
-		...checked.strangers.filter(({isOverwritten}) => isOverwritten && evaluator.failsOnOverwrite),
+		...checked.concurrentWrites.filter(({isOverwritten}) => isOverwritten && evaluator.failsOnOverwrite),
 	];
 	const {outcome: watched, late: lateWrites} =
 		activeClientWrites.length > 0

@@ -102,7 +102,7 @@ export const createInitialOutcome = <P extends Plan>(plan: P, {history, diagnosi
 	backupId: null,
 	before: history,
 	after: null,
-	strangers: [],
+	concurrentWrites: [],
 	watch: null,
 	facts: [],
 });

@@ -123,7 +123,7 @@ async function* observeRecovery<T extends BaseOutcome>(
 		symptoms,
 		action: plan.action,
 		from: plan.from,
-		revision: plan.action === 'flux' ? null : (after?.believed.last ?? null),
+		revision: plan.action === 'flux' ? null : (after?.helmView.last ?? null),
 		settleSeconds: backend === 'cluster' ? Math.min(settleSeconds, Math.floor(limit / 2)) : null,
 	};
 	// Edits of records and metadata cannot heal a workload, so they only wait to confirm one that looks healthy.

@@ -42,7 +42,7 @@ export async function* watchForLateWrites<T extends BaseOutcome>(
 	signal: AbortSignal,
 	deploying: string | null = null,
 ): AsyncGenerator<TaskUpdate<T>, {readonly outcome: T; readonly late: readonly ConcurrentWrite[]}, void> {
-	const {plan, after, strangers: concurrentWrites} = checked;
+	const {plan, after, concurrentWrites} = checked;
 	if (!needsLateWriteWatch(plan)) {
 		return {outcome: checked, late: []};
 	}
@@ -56,7 +56,7 @@ export async function* watchForLateWrites<T extends BaseOutcome>(
 		...checked,
 		phase: 'watch',
 		watch: {passed: elapsedSeconds, total, skipped},
-		strangers: [...concurrentWrites, ...changes.deploys, ...changes.late],
+		concurrentWrites: [...concurrentWrites, ...changes.deploys, ...changes.late],
 	});
 	while (elapsedSeconds < total && changes.late.length === 0) {
 		yield {kind: 'partial', value: buildOutcome(false)};
@@ -77,7 +77,7 @@ export async function* watchForLateWrites<T extends BaseOutcome>(
 	const outcome = buildOutcome(total === 0 || signal.aborted);
 	// The final summary describes the release as it is now, even if the watch was interrupted.
 	const latest =
-		outcome.strangers.length > concurrentWrites.length
+		outcome.concurrentWrites.length > concurrentWrites.length
 			? await drainSteps(loadHistoryOrEmpty(session, plan.release, new AbortController().signal))
 			: null;
 	return {outcome: latest?.ok ? {...outcome, after: latest.value} : outcome, late: changes.late};
@@ -100,10 +100,7 @@ export const createLateWriteError = (
 });
 
 /** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */
-export const summarizeWatch = (
-	{strangers: concurrentWrites, watch: watched}: BaseOutcome,
-	{redactor}: Session,
-): string | null => {
+export const summarizeWatch = ({concurrentWrites, watch: watched}: BaseOutcome, {redactor}: Session): string | null => {
 	const notes = [
 		...concurrentWrites.map(({what}) => what),
 		...(watched?.skipped ? [`the watch was skipped after ${watched.passed} s`] : []),

@@ -124,7 +124,7 @@ async function* planFluxOperation(
 		{history, acknowledge},
 		context => ({
 			...buildWritePlan('flux', context, {
-				from: history.believed.last,
+				from: history.helmView.last,
 				steps,
 				blockers: [],
 				notes,

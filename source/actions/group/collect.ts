@@ -166,7 +166,7 @@ async function* planGroupMember(
 		: null;
 	const rollbackSkipReason = to === null ? null : getRollbackSkipReason(history, to);
 	if (rollbackSkipReason !== null) {
-		return ok(createSkippedMember(history.believed.last, to, rollbackSkipReason));
+		return ok(createSkippedMember(history.helmView.last, to, rollbackSkipReason));
 	}
 
 	const memberRequest = group.forMember(request, {to, groupMembers: groupReleases});
@@ -179,7 +179,7 @@ async function* planGroupMember(
 
 	const reasons = [createMissingTargetBlocker(formatErrorDetails(planned.problem).join(' '))];
 	return planned.problem.code === 'plan-stopped'
-		? ok({from: history.believed.last, to, skip: null, plan: null, reasons})
+		? ok({from: history.helmView.last, to, skip: null, plan: null, reasons})
 		: planned;
 }
 

@@ -370,7 +370,7 @@ export const buildHelmSteps = (
 			...run,
 			command: validateHelmArguments(facts) === null ? buildCommand(target) : null,
 			patch: null,
-			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
+			precondition: `the cluster and release records are unchanged since planning, and revision ${history.helmView.last ?? '?'} is the latest`,
 		},
 		...podSteps,
 		createCheckStep(check, 'Helm has exited'),

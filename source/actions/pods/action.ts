@@ -34,7 +34,7 @@ const readWorkloads = async (
 	}
 
 	const manifests = await Promise.all(
-		[history.believed.last, history.believed.deployed].map(async revision =>
+		[history.helmView.last, history.helmView.deployed].map(async revision =>
 			documents(findStoredRevision(history, revision)?.record.decoded?.release?.manifest ?? '', signal),
 		),
 	);
@@ -106,7 +106,7 @@ async function* planPodAction(
 	};
 	const build = (context: WritePlanContext): Plan => ({
 		...buildWritePlan(kind, context, {
-			from: history.believed.last,
+			from: history.helmView.last,
 			steps: [createHistoryBackupStep(history), ...steps, check],
 			blockers,
 			notes: [],

@@ -1,6 +1,6 @@
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
-import type {RollbackFacts} from '../rollback/facts.ts';
+import type {ApplyFacts} from '../rollback/facts.ts';
 
 /** Every reason that can block a plan. Scripts depend on these codes, so never rename or remove one. */
 export const blockerCodes = [
@@ -153,8 +153,8 @@ export type Blocker = {
 	readonly isFatal?: boolean;
 };
 
-export type RollbackCheck = (
-	facts: RollbackFacts,
+export type ApplyCheck = (
+	facts: ApplyFacts,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ) => readonly Blocker[];

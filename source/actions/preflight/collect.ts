@@ -13,7 +13,7 @@ import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {getRollbackApplyMethod, type RollbackFacts} from '../rollback/facts.ts';
+import {getApplyMethod, type ApplyFacts} from '../rollback/facts.ts';
 import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
 import type {HelmContext} from './facts.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
@@ -22,7 +22,7 @@ import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
 const findHelmForPlan = async (
 	{helm}: Pick<Session, 'helm'>,
 	signal: AbortSignal,
-): Promise<Pick<RollbackFacts, 'helm' | 'helmProblem'>> => {
+): Promise<Pick<ApplyFacts, 'helm' | 'helmProblem'>> => {
 	const found = (await helm?.find(signal)) ?? null;
 	if (found === null) {
 		return {helm: null, helmProblem: null};
@@ -210,7 +210,7 @@ export const readResourcesByAddress = async (
 };
 
 /** The facts that determine which hooks run and how Helm applies them. */
-type RollbackHookFacts = Parameters<typeof listRetainedRollbackHooks>[0] & Parameters<typeof getRollbackApplyMethod>[0];
+type RollbackHookFacts = Parameters<typeof listRetainedRollbackHooks>[0] & Parameters<typeof getApplyMethod>[0];
 
 /** Runs a server-side dry run for each hook resource that already exists. */
 export const dryRunExistingHooks = async (
@@ -241,7 +241,7 @@ export const readExistingHookResources = async (
 	facts: RollbackHookFacts,
 	redactor: Redactor,
 	signal: AbortSignal,
-): Promise<RollbackFacts['hookObjects']> => {
+): Promise<ApplyFacts['hookObjects']> => {
 	const objects = new Map(listRetainedRollbackHooks(facts).map(({object}) => [object.address, object]))
 		.values()
 		.toArray();
@@ -251,7 +251,7 @@ export const readExistingHookResources = async (
 
 	const live = await readResourcesByAddress(objects, cluster, redactor, signal);
 	const dryRunResults =
-		getRollbackApplyMethod(facts) === 'ssa'
+		getApplyMethod(facts) === 'ssa'
 			? await dryRunExistingHooks(cluster, objects, live, signal)
 			: new Map<string, DryRunResult>();
 	return new Map(

@@ -6,10 +6,10 @@ import {
 	findNewestRecord,
 	findStoredRevision,
 	getOperation,
-	getRollbackApplyMethod,
-	type RollbackFacts,
+	getApplyMethod,
+	type ApplyFacts,
 } from '../rollback/facts.ts';
-import type {Blocker, RollbackCheck} from './blocker.ts';
+import type {Blocker, ApplyCheck} from './blocker.ts';
 import type {HelmContext} from './facts.ts';
 
 const lockVerdictMessages = {
@@ -22,7 +22,7 @@ const lockVerdictMessages = {
  * Rolling back while another client is running leaves two deployed revisions, and both commands report success
  * (verified on Helm 3 and 4). A lock stays held despite `--client-dead` if its client was seen running.
  */
-export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'clientDead'>): readonly Blocker[] => {
+export const checkActiveLock = ({lock, clientDead}: Pick<ApplyFacts, 'lock' | 'clientDead'>): readonly Blocker[] => {
 	if (
 		lock === null ||
 		lock.verdict === 'none' ||
@@ -49,10 +49,7 @@ export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' |
 /**
  * A controller or Terraform can revert manual changes within minutes. The user can acknowledge this after pausing it.
  */
-export const checkManagedByOtherTool = ({
-	owners,
-	gitops,
-}: Pick<RollbackFacts, 'owners' | 'gitops'>): readonly Blocker[] =>
+export const checkManagedByOtherTool = ({owners, gitops}: Pick<ApplyFacts, 'owners' | 'gitops'>): readonly Blocker[] =>
 	owners
 		.filter(({tool}) => tool !== 'flux' || gitops?.flux?.helmRelease.state !== 'suspended')
 		.map(({tool, mark, where}) => ({
@@ -71,7 +68,7 @@ export const checkUninstallInProgress = ({
 	staleAfter,
 	clientDead,
 	localRun = notRequested,
-}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead' | 'localRun'>): readonly Blocker[] => {
+}: Pick<ApplyFacts, 'history' | 'now' | 'staleAfter' | 'clientDead' | 'localRun'>): readonly Blocker[] => {
 	const newest = findNewestRecord(history);
 	if (newest?.status !== 'uninstalling' || clientDead !== null || wasAbandonedByLocalHelm(localRun, newest)) {
 		return [];
@@ -104,7 +101,7 @@ export const checkApplyMethodPreserved = ({
 	history,
 	to,
 }: HelmContext & {readonly to?: number}): readonly Blocker[] => {
-	const {last, deployed} = history.believed;
+	const {last, deployed} = history.helmView;
 	const touched = [last, deployed, to ?? null].map(revision => findStoredRevision(history, revision));
 	const affected = touched.find(revision => revision !== null && revision.applyMethod !== null);
 	return helm?.major === 3 && affected
@@ -125,21 +122,21 @@ export const checkApplyMethodPreserved = ({
  * Helm detects the conflict only after writing its record, leaving the last revision superseded and the new one failed
  * (verified on 4.3.1). Helm 3 has no such flag.
  */
-export const checkForceConflictsSupported: RollbackCheck = facts =>
-	facts.policy.forceConflicts.value && getRollbackApplyMethod(facts) !== 'ssa'
+export const checkForceConflictsSupported: ApplyCheck = facts =>
+	facts.policy.forceConflicts.value && getApplyMethod(facts) !== 'ssa'
 		? [
 				{
 					code: 'force-not-server-side',
 					message:
 						`--force-conflicts requires server-side apply, but this ${getOperation(facts)} uses client-side ` +
-						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.rendered ? facts.history.believed.last : facts.to} did`}. ` +
+						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.rendered ? facts.history.helmView.last : facts.to} did`}. ` +
 						'Helm would create a revision and then fail.',
 					object: null,
 				},
 			]
 		: [];
 
-export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<RollbackFacts, 'policy'>): readonly Blocker[] =>
+export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<ApplyFacts, 'policy'>): readonly Blocker[] =>
 	waitForJobs.value && waitForJobs.source.kind === 'flag' && wait.value === 'hookOnly'
 		? [
 				{
@@ -156,7 +153,7 @@ export const checkHelmSupported = ({
 	helm,
 	helmProblem: helmError,
 	backend,
-}: Pick<RollbackFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
+}: Pick<ApplyFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
 	if (backend === 'folder') {
 		return [];
 	}
@@ -187,7 +184,7 @@ export const checkHelmSupported = ({
 /**
  * Helm 4.0 and 4.1 treat a resource under another apiVersion as a different resource: they update it, then delete it.
  */
-export const checkApiVersionDeletionBug: RollbackCheck = ({helm}, {changed, before}) =>
+export const checkApiVersionDeletionBug: ApplyCheck = ({helm}, {changed, before}) =>
 	helm?.major === 4 && helm.minor < 2
 		? changed
 				.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion)

@@ -4,8 +4,8 @@ import type {ManifestObject} from '../../manifest/objects.ts';
 import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/facts/hook-runs.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
-import {getRollbackApplyMethod, isSequencedRollback, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
-import type {Blocker, RollbackCheck} from './blocker.ts';
+import {getApplyMethod, isSequencedRollback, listTargetHooks, type ApplyFacts} from '../rollback/facts.ts';
+import type {Blocker, ApplyCheck} from './blocker.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
 import {resolveResources} from './facts.ts';
 
@@ -16,7 +16,7 @@ export type RetainedHook = {readonly event: string; readonly hook: Hook; readonl
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
  */
 export const listRetainedRollbackHooks = (
-	facts: Pick<RollbackFacts, 'rendered' | 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>,
+	facts: Pick<ApplyFacts, 'rendered' | 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>,
 ): readonly RetainedHook[] => {
 	const objects = facts.policy.noHooks.value ? [] : resolveResources(facts, facts.hooks);
 	return listTargetHooks(facts)
@@ -46,8 +46,8 @@ export type HookExecution = {readonly method: HelmApplyMethod; readonly leaves: 
  * A pre-rollback hook runs before any resource is applied, and a post-rollback hook after all of them (verified on Helm
  * 3.22.0 and 4.3.1).
  */
-const getRollbackHookExecution = (facts: RollbackFacts): HookExecution => ({
-	method: getRollbackApplyMethod(facts),
+const getRollbackHookExecution = (facts: ApplyFacts): HookExecution => ({
+	method: getApplyMethod(facts),
 	leaves: event =>
 		`${event.startsWith('pre-') ? 'nothing is applied' : 'all resources are already applied'}, and the ` +
 		(facts.rendered || isSequencedRollback(facts)
@@ -216,7 +216,7 @@ export const checkExistingHookResource = (
  * completed Job counts as success, a failed one fails immediately, and a running one is awaited. Only a changed
  * template or another field manager causes a rejection (verified on Helm 3.22.0 and 4.3.1).
  */
-export const checkLeftoverRollbackHooks: RollbackCheck = facts => {
+export const checkLeftoverRollbackHooks: ApplyCheck = facts => {
 	const retained = listRetainedRollbackHooks(facts);
 	const execution = getRollbackHookExecution(facts);
 	const firstRunByAddress = new Map(retained.toReversed().map(entry => [entry.object.address, entry]));

@@ -1,7 +1,7 @@
 import {blocksHelmBuild} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {capitalize} from '../../shared/format.ts';
-import type {RollbackFacts} from '../rollback/facts.ts';
+import type {ApplyFacts} from '../rollback/facts.ts';
 import type {Blocker} from './blocker.ts';
 
 /**
@@ -28,7 +28,7 @@ const formatMigrationHint = ({revision}: ManifestGroup, release: string): string
 		: ` If a replacement API exists, migrate to it with \`helm-triage repair ${release} --fix=apis ` +
 			`--in-place --record=${revision}\`.`;
 
-type ApiCheckFacts = Pick<RollbackFacts, 'served' | 'backend' | 'cluster' | 'history'>;
+type ApiCheckFacts = Pick<ApplyFacts, 'served' | 'backend' | 'cluster' | 'history'>;
 
 /**
  * Reports the first use of each kind that is not served or whose API group did not respond. `discoveryFailureImpact`
@@ -85,7 +85,7 @@ export const checkKindsServed = (
  */
 export const checkManifestSyntax = (groups: readonly ManifestGroup[]): readonly Blocker[] =>
 	groups.flatMap(({where, documents, effect}) =>
-		documents.flatMap(({faults: parseErrors, source}): Blocker[] => {
+		documents.flatMap(({errors: parseErrors, source}): Blocker[] => {
 			const parseError = parseErrors.find(candidate => blocksHelmBuild(candidate));
 			return parseError === undefined
 				? []

@@ -2,13 +2,13 @@ import {filterLocationMismatches, isMisplacedRecord} from '../../release/history
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {findNewestRecord, findStoredRevision, type RollbackFacts} from '../rollback/facts.ts';
-import type {Blocker, RollbackCheck} from './blocker.ts';
+import {findNewestRecord, findStoredRevision, type ApplyFacts} from '../rollback/facts.ts';
+import type {Blocker, ApplyCheck} from './blocker.ts';
 import {validateHelmArguments} from './facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
 export const checkRollbackArguments = (
-	facts: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>,
+	facts: Pick<ApplyFacts, 'release' | 'cluster' | 'helmFlags'>,
 ): readonly Blocker[] => {
 	const validationError = validateHelmArguments(facts);
 	return validationError === null
@@ -26,7 +26,7 @@ export const checkRollbackArguments = (
  * Reports a target revision that is missing, undecodable or unread. Helm 3.22.0 and 4.3.1 report the first two as
  * `release has no N version`.
  */
-export const checkRollbackTarget: RollbackCheck = ({history, to, release}) => {
+export const checkRollbackTarget: ApplyCheck = ({history, to, release}) => {
 	const target = findStoredRevision(history, to);
 	if (target === null) {
 		return [
@@ -38,7 +38,7 @@ export const checkRollbackTarget: RollbackCheck = ({history, to, release}) => {
 		];
 	}
 
-	const {record, fault: decodeError} = target;
+	const {record, decodeError} = target;
 	if (record.decoded === null) {
 		return [
 			{
@@ -77,7 +77,7 @@ export const checkLatestRecord = (history: History, effect: string): readonly Bl
 		: [{code: 'newest-undecodable', message, object}];
 };
 
-export const checkLatestRecordDecodable = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] =>
+export const checkLatestRecordDecodable = ({history}: Pick<ApplyFacts, 'history'>): readonly Blocker[] =>
 	checkLatestRecord(history, 'It would reuse that number and fail with "release: already exists".');
 
 /** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. An uninstall has no `to`. */
@@ -88,7 +88,7 @@ export const checkRollbackRecordInfo = ({
 	readonly history: History;
 	readonly to?: number;
 }): readonly Blocker[] => {
-	const touched = new Set([history.believed.last, ...(to === undefined ? [] : [history.believed.deployed, to])]);
+	const touched = new Set([history.helmView.last, ...(to === undefined ? [] : [history.helmView.deployed, to])]);
 	return history.revisions
 		.filter(
 			({revision, record}) =>
@@ -105,7 +105,7 @@ const formatNamespacedName = (namespace: string | null, name: string): string =>
 	namespace === null ? name : `${namespace}/${name}`;
 
 /** If a record was moved or copied, Helm trusts its payload and changes the wrong namespace without an error. */
-export const checkMisplacedRecords = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] => {
+export const checkMisplacedRecords = ({history}: Pick<ApplyFacts, 'history'>): readonly Blocker[] => {
 	const misplaced = history.revisions.filter(revision => isMisplacedRecord(revision));
 	const blockers = misplaced.map(({record: {object}, mismatches, revision}): Blocker => {
 		const {field, body, object: metadataValue} = filterLocationMismatches(mismatches)[0]!;
@@ -128,7 +128,7 @@ const wasRunningUntilUninstall = (history: History, {revision, status}: Revision
 	(status === 'uninstalled' || status === 'uninstalling') && recommendRevision(history).revision === revision;
 
 /** Helm rolls back to any revision, even one that never succeeded. */
-export const checkTargetCompleted: RollbackCheck = ({history, to}) => {
+export const checkTargetCompleted: ApplyCheck = ({history, to}) => {
 	const target = findStoredRevision(history, to);
 	if (
 		target === null ||
@@ -157,9 +157,9 @@ const isUntouched = ({change}: PlannedObject): boolean => change === 'same' || c
  * Reports a rollback that would only run hooks and add a revision. It is not reported if the live resources have
  * drifted.
  */
-export const checkNoOpRollback: RollbackCheck = ({history, to, current, target}, changes, objects) => {
-	const last = findStoredRevision(history, history.believed.last);
-	const isReadable = [...current, ...target].every(({content}) => content !== 'faulty');
+export const checkNoOpRollback: ApplyCheck = ({history, to, current, target}, changes, objects) => {
+	const last = findStoredRevision(history, history.helmView.last);
+	const isReadable = [...current, ...target].every(({content}) => content !== 'invalid');
 	const isSame =
 		isReadable &&
 		changes.created.length + changes.changed.length + changes.dropped.length === 0 &&

@@ -3,17 +3,16 @@ import {sequencingKeys} from '../../sequence/annotations.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import type {Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {findStoredRelease, getOperation, type RollbackFacts} from '../rollback/facts.ts';
-import type {Blocker, RollbackCheck} from './blocker.ts';
+import {findStoredRelease, getOperation, type ApplyFacts} from '../rollback/facts.ts';
+import type {Blocker, ApplyCheck} from './blocker.ts';
 
-type SequencingFacts = Pick<RollbackFacts, 'helm' | 'policy' | 'history'> &
-	Partial<Pick<RollbackFacts, 'to' | 'target'>>;
+type SequencingFacts = Pick<ApplyFacts, 'helm' | 'policy' | 'history'> & Partial<Pick<ApplyFacts, 'to' | 'target'>>;
 
 const hasGroupDependencies = ({annotations}: ManifestDocument): boolean =>
 	Object.hasOwn(annotations, sequencingKeys.groupDependencies);
 
 const findSequencedRevision = ({history, to}: SequencingFacts): number | null =>
-	[to ?? null, history.believed.last].find(revision => findStoredRelease(history, revision)?.sequenced) ?? null;
+	[to ?? null, history.helmView.last].find(revision => findStoredRelease(history, revision)?.sequenced) ?? null;
 
 const usesSequencing = (facts: SequencingFacts): boolean =>
 	findSequencedRevision(facts) !== null ||
@@ -67,7 +66,7 @@ export const checkOrderPreserved = (facts: SequencingFacts, operation: PolicyOpe
 };
 
 /** A released Helm sends the two-slash annotation and fails after it has created a revision. */
-export const checkSequencingPreserved: RollbackCheck = facts => {
+export const checkSequencingPreserved: ApplyCheck = facts => {
 	const documents = [...facts.target, ...(facts.policy.noHooks.value ? [] : facts.hooks)];
 	const [first, ...others] = documents.filter(document => hasGroupDependencies(document));
 	const warnings = checkOrderPreserved(facts, getOperation(facts));

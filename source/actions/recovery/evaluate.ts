@@ -314,7 +314,7 @@ function findMissingEvidence(sample: Sample, expectation: Expectation): Assessme
 }
 
 export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {
-	const {last} = sample.facts.history.believed;
+	const {last} = sample.facts.history.helmView;
 	if (expectation.revision !== null && last !== expectation.revision) {
 		return notConfirmed('unknown', 'final', `another client has since deployed revision ${last}.`);
 	}

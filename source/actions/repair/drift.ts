@@ -24,7 +24,7 @@ import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 function listEditedResources(facts: Facts): readonly ObjectDrift[] {
 	const {drift, history} = facts;
 	const foreign = new Set(getForeignOwnedResources(facts).map(({address}) => address));
-	return drift.known && history.believed.last === history.believed.deployed
+	return drift.known && history.helmView.last === history.helmView.deployed
 		? drift.value.report.objects.filter(({state, address}) => state === 'differs' && !foreign.has(address))
 		: [];
 }

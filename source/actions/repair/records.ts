@@ -211,7 +211,7 @@ export const pruneHistoryFix: Fix = {
 					),
 				)
 			: {
-					from: facts.history.believed.last,
+					from: facts.history.helmView.last,
 					writes: prunable.map(revision =>
 						createWriteStep(buildRecordDeletion(revision), {
 							title: `delete ${formatRepairRecordLabel(revision)}`,

@@ -18,13 +18,13 @@ const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean =>
 	revisions.filter(other => other.revision === revision).length === 1;
 
 const describeUnusableRecord = ({
-	revision: {record, mismatches, fault: decodeError, ...revision},
+	revision: {record, mismatches, decodeError, ...revision},
 	why: reason,
 }: UnusableRecord): string => {
 	const {name} = record.object;
 	switch (reason) {
 		case 'unreadable': {
-			return `Helm cannot read ${name}: ${decodeError?.message ?? record.decoded?.fault?.message ?? 'its payload is not a release.'}`;
+			return `Helm cannot read ${name}: ${decodeError?.message ?? record.decoded?.decodeError?.message ?? 'its payload is not a release.'}`;
 		}
 
 		case 'copy': {

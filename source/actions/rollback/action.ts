@@ -23,18 +23,18 @@ import {recreateFlag} from './recreate.ts';
 /** A rollback succeeded if the revision it created is the latest and is deployed. */
 export const didRollbackSucceed = ({plan, after}: RollbackOutcome): boolean => {
 	const rollbackRevision = after === null ? null : findRollbackRevision(plan, after);
-	return rollbackRevision?.status === 'deployed' && after?.believed.last === rollbackRevision.revision;
+	return rollbackRevision?.status === 'deployed' && after?.helmView.last === rollbackRevision.revision;
 };
 
 export const describeRollbackSuccess = ({
 	plan,
 	after,
 	revision,
-	strangers: concurrentWrites,
+	concurrentWrites,
 	backup,
 }: RollbackOutcome): readonly string[] => [
 	...(after === null ? [] : describeCurrentReleaseState(after)),
-	`${revision === null || revision === after?.believed.last ? 'It' : `Revision ${revision}`} is a rollback ` +
+	`${revision === null || revision === after?.helmView.last ? 'It' : `Revision ${revision}`} is a rollback ` +
 		`to revision ${plan.to} and can only be reversed by another upgrade or rollback.`,
 	...concurrentWrites.map(({what: message}) => message),
 	...(backup === null ? [] : [`The previous release records are backed up in ${backup}.`]),

@@ -37,12 +37,12 @@ import {
 	findStoredRelease,
 	getBaseRevision,
 	getOperation,
-	getRollbackApplyMethod,
+	getApplyMethod,
 	getTargetRelease,
 	listTargetHooks,
 	listWorkloadImages,
-	type BaseRollbackFacts,
-	type RollbackFacts,
+	type BaseApplyFacts,
+	type ApplyFacts,
 	type RunningImages,
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
@@ -87,11 +87,11 @@ export type RollbackInput = {
 	readonly suspend?: boolean;
 };
 
-type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
+type RollbackManifests = Pick<ApplyFacts, 'current' | 'target' | 'hooks'>;
 
 const readRollbackManifests = async (
 	{documents}: CachedSession,
-	facts: BaseRollbackFacts,
+	facts: BaseApplyFacts,
 	signal: AbortSignal,
 ): Promise<RollbackManifests> => {
 	const target = getTargetRelease(facts);
@@ -105,7 +105,7 @@ const readRollbackManifests = async (
 };
 
 const emptyRollbackClusterFacts: Pick<
-	RollbackFacts,
+	ApplyFacts,
 	'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running' | 'related'
 > = {
 	live: new Map(),
@@ -121,11 +121,11 @@ const emptyRollbackClusterFacts: Pick<
  * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
  * namespace.
  */
-export async function* collectRollbackFacts(
+export async function* collectApplyFacts(
 	cachedSession: CachedSession,
-	facts: BaseRollbackFacts,
+	facts: BaseApplyFacts,
 	signal: AbortSignal,
-): AsyncGenerator<ProgressStep, RollbackFacts, void> {
+): AsyncGenerator<ProgressStep, ApplyFacts, void> {
 	const {cluster, redactor, backend} = cachedSession;
 	yield createProgressStep('reading the manifests');
 	const manifests = await readRollbackManifests(cachedSession, facts, signal);
@@ -135,7 +135,7 @@ export async function* collectRollbackFacts(
 
 	yield createProgressStep('discovering API resources');
 	const discovery = await cluster.discover(signal);
-	const served: RollbackFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
+	const served: ApplyFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
 	const {created, changed, same, dropped} = compareRollbackManifests({...facts, ...manifests, served});
 	const objects = [...created, ...changed, ...same, ...dropped];
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
@@ -165,9 +165,9 @@ export async function* collectRollbackFacts(
 }
 
 /** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
-const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] =>
+const selectDryRunResources = (objects: readonly PlannedObject[], facts: ApplyFacts): readonly PlannedObject[] =>
 	objects
-		.filter(({change}) => getRollbackApplyMethod(facts) === 'ssa' || change !== 'same')
+		.filter(({change}) => getApplyMethod(facts) === 'ssa' || change !== 'same')
 		.map(object => {
 			const found = facts.live.get(object.address);
 			const isRecreated = object.change === 'create' && found?.known === true && found.value !== null;
@@ -181,8 +181,8 @@ const selectDryRunResources = (objects: readonly PlannedObject[], facts: Rollbac
  */
 export async function* runPreflight<P extends Plan>(
 	session: Session,
-	facts: RollbackFacts,
-	assemble: (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => P,
+	facts: ApplyFacts,
+	assemble: (facts: ApplyFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => P,
 	signal: AbortSignal,
 ): AsyncGenerator<ProgressStep, P | null, void> {
 	const {cluster, backend} = createCachedSession(session);
@@ -240,9 +240,9 @@ export async function* runPreflight<P extends Plan>(
 export const collectBaseFacts = async (
 	session: CachedSession,
 	state: ReleaseState,
-	{flags, ...options}: Omit<BaseRollbackFacts, keyof HelmContext> & Pick<RollbackInput, 'acknowledge' | 'flags'>,
+	{flags, ...options}: Omit<BaseApplyFacts, keyof HelmContext> & Pick<RollbackInput, 'acknowledge' | 'flags'>,
 	signal: AbortSignal,
-): Promise<Result<BaseRollbackFacts>> => {
+): Promise<Result<BaseApplyFacts>> => {
 	const context = await collectHelmContext(
 		session,
 		state,
@@ -278,7 +278,7 @@ export async function* planRollback(
 	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;
 }
 
-const withForcedConflicts = (facts: RollbackFacts): RollbackFacts => ({
+const withForcedConflicts = (facts: ApplyFacts): ApplyFacts => ({
 	...facts,
 	policy: {
 		...facts.policy,
@@ -321,7 +321,7 @@ async function* planRollbackFromFacts(
 		return base;
 	}
 
-	const facts = yield* collectRollbackFacts(session, base.value, signal);
+	const facts = yield* collectApplyFacts(session, base.value, signal);
 	const unforced = yield* runPreflight(session, facts, assembleRollbackPlan, signal);
 	const forced =
 		unforced !== null && mayTakeFieldsFromFlux(unforced, triageFacts, suspend)

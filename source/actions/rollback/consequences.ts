@@ -6,7 +6,7 @@ import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {resolveResources} from '../preflight/facts.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
-import type {RollbackFacts} from './facts.ts';
+import type {ApplyFacts} from './facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
 import {listRecreationChanges} from './recreate.ts';
 
@@ -22,7 +22,7 @@ const toResourceChanges = (object: PlannedObject): readonly ResourceChange[] => 
 
 /** Covers the manifest, the hooks, and the pods that the plan itself deletes or restarts. */
 export const predictApplyConsequences = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	{changed, same, dropped, before}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Consequence[] => {

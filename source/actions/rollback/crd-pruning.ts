@@ -14,7 +14,7 @@ import {
 	type JsonValue,
 } from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker, RollbackCheck} from '../preflight/blocker.ts';
+import type {Blocker, ApplyCheck} from '../preflight/blocker.ts';
 
 const preserveUnknownFields = 'x-kubernetes-preserve-unknown-fields';
 const embeddedResource = 'x-kubernetes-embedded-resource';
@@ -111,7 +111,7 @@ const listNarrowedSchemas = ({kind, change, live, wanted}: PlannedObject): reado
 };
 
 /** The API server hides fields that the schema lacks, and drops them for good on the object's next write. */
-export const checkCrdPruning: RollbackCheck = ({related, to}, _changes, objects) =>
+export const checkCrdPruning: ApplyCheck = ({related, to}, _changes, objects) =>
 	objects.flatMap(object =>
 		listNarrowedSchemas(object).flatMap(({apiVersion, kind, current, target}): Blocker[] => {
 			const block = (detail: string): Blocker[] => [

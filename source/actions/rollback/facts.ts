@@ -51,7 +51,7 @@ export const findImageUsage = (
 };
 
 /** The inputs to a rollback plan. Data that could not be read is treated as unknown, never as absent. */
-export type RollbackFacts = HelmFacts & {
+export type ApplyFacts = HelmFacts & {
 	readonly to: number;
 	/** Set if `to` is a new revision rendered from a chart instead of a stored one. */
 	readonly rendered?: {readonly operation: 'upgrade' | 'install'; readonly release: Release | null};
@@ -93,18 +93,18 @@ export const findNewestRecord = (history: History): Revision | null =>
  * Derives the apply method from the target revision and the installed Helm version. Without a Helm binary, assumes the
  * major version that wrote the target.
  */
-export const getRollbackApplyMethod = ({
+export const getApplyMethod = ({
 	helm,
 	history,
 	to,
 	rendered,
-}: Pick<RollbackFacts, 'helm' | 'history' | 'to' | 'rendered'>): HelmApplyMethod => {
+}: Pick<ApplyFacts, 'helm' | 'history' | 'to' | 'rendered'>): HelmApplyMethod => {
 	if (rendered?.operation === 'install') {
 		return isHelmAtLeast(helm, 4, 0) ? 'ssa' : 'csa';
 	}
 
 	// An upgrade keeps the method of the latest revision.
-	const target = findStoredRevision(history, rendered ? history.believed.last : to)?.applyMethod ?? null;
+	const target = findStoredRevision(history, rendered ? history.helmView.last : to)?.applyMethod ?? null;
 	const {rollback} = predictApplyMethods({
 		major: helm?.major ?? (target === 'ssa' ? 4 : null),
 		last: null,
@@ -114,9 +114,9 @@ export const getRollbackApplyMethod = ({
 	return rollback.method ?? 'csa';
 };
 
-type OperationFacts = Pick<RollbackFacts, 'history' | 'to' | 'rendered'>;
+type OperationFacts = Pick<ApplyFacts, 'history' | 'to' | 'rendered'>;
 
-export const getOperation = ({rendered}: Pick<RollbackFacts, 'rendered'>): 'rollback' | 'upgrade' | 'install' =>
+export const getOperation = ({rendered}: Pick<ApplyFacts, 'rendered'>): 'rollback' | 'upgrade' | 'install' =>
 	rendered?.operation ?? 'rollback';
 
 export const findStoredRelease = (history: History, number: number | null): Release | null =>
@@ -126,12 +126,12 @@ export const getTargetRelease = ({history, to, rendered}: OperationFacts): Relea
 	rendered ? rendered.release : findStoredRelease(history, to);
 
 /** A plain rollback stays pending if a hook or manifest fails. A sequenced one (HIP-0025) records the failure. */
-export const isSequencedRollback = (facts: OperationFacts & Pick<RollbackFacts, 'helm'>): boolean =>
+export const isSequencedRollback = (facts: OperationFacts & Pick<ApplyFacts, 'helm'>): boolean =>
 	!facts.rendered && facts.helm?.orderedWait === true && getTargetRelease(facts)?.sequenced === true;
 
 /** Returns the revision from which Helm computes patches and deletions. */
 export const getBaseRevision = (facts: OperationFacts): number | null => {
-	const {last, deployed} = facts.history.believed;
+	const {last, deployed} = facts.history.helmView;
 	return {rollback: last, upgrade: deployed ?? last, install: null}[getOperation(facts)];
 };
 
@@ -139,5 +139,5 @@ export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHo
 	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);
 
 /** The facts that are known before any manifest is read. */
-export type BaseRollbackFacts = HelmContext &
-	Pick<RollbackFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'recreate'>;
+export type BaseApplyFacts = HelmContext &
+	Pick<ApplyFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'recreate'>;

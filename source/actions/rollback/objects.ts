@@ -24,7 +24,7 @@ import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
-import {findStoredRevision, getBaseRevision, getRollbackApplyMethod, type RollbackFacts} from './facts.ts';
+import {findStoredRevision, getBaseRevision, getApplyMethod, type ApplyFacts} from './facts.ts';
 import {isRecreated} from './recreate.ts';
 
 /** A live resource and the write that Helm will make to it. */
@@ -211,7 +211,7 @@ function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
 			};
 }
 
-const planRemovedResource = (facts: RollbackFacts, object: ManifestObject): PlannedObject => {
+const planRemovedResource = (facts: ApplyFacts, object: ManifestObject): PlannedObject => {
 	const live = facts.live.get(object.address);
 	if (live?.known !== true) {
 		return createPlannedResource(object, {
@@ -241,7 +241,7 @@ const planRemovedResource = (facts: RollbackFacts, object: ManifestObject): Plan
  * the resource exists.
  */
 const planUnreadResource = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	object: ManifestObject,
 	isNew: boolean,
 	isSameText: boolean,
@@ -254,7 +254,7 @@ const planUnreadResource = (
 		});
 	}
 
-	const status = findStoredRevision(history, history.believed.last)?.status;
+	const status = findStoredRevision(history, history.helmView.last)?.status;
 	if (status === 'uninstalled') {
 		return createPlannedResource(object, {change: 'create', why: 'the release was uninstalled'});
 	}
@@ -287,7 +287,7 @@ const summarizeFieldOutcomes = ({fields, refusal}: FieldPredictions, isNew: bool
 };
 
 function planTargetResource(
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	object: ManifestObject,
 	previous: JsonValue,
 	isSameText: boolean,
@@ -298,7 +298,7 @@ function planTargetResource(
 		return planUnreadResource(facts, object, previous === null, isSameText);
 	}
 
-	const method = getRollbackApplyMethod(facts);
+	const method = getApplyMethod(facts);
 	const desired = buildDesiredObject(object.document.value, {
 		release: release.name,
 		namespace: release.targetNamespace ?? cluster.namespace,
@@ -358,7 +358,7 @@ const rankByImpact = ({change, refusal}: PlannedObject): number =>
  * Resources are compared with their live state field by field. If that could not be read, only the stored manifests are
  * compared.
  */
-export function planRollbackResources(facts: RollbackFacts, changes: ManifestChanges): readonly PlannedObject[] {
+export function planRollbackResources(facts: ApplyFacts, changes: ManifestChanges): readonly PlannedObject[] {
 	const objects: PlannedObject[] = Array.from(changes.dropped, object => planRemovedResource(facts, object));
 
 	const same = new Set(changes.same);

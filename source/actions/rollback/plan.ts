@@ -24,9 +24,9 @@ import {
 	findImageUsage,
 	findStoredRevision,
 	getOperation,
-	getRollbackApplyMethod,
+	getApplyMethod,
 	listTargetHooks,
-	type RollbackFacts,
+	type ApplyFacts,
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {planRollbackPods} from './pods.ts';
@@ -35,7 +35,7 @@ import {planRecreationSteps} from './recreate.ts';
 import {describeWaitStrategy} from './wait.ts';
 
 /** Rollback revisions are skipped, because they copy the hook results of their target. */
-const listHooksSinceTarget = ({history, to}: RollbackFacts): readonly string[] =>
+const listHooksSinceTarget = ({history, to}: ApplyFacts): readonly string[] =>
 	sortJobsFirst(
 		history.revisions
 			.filter(entry => (entry.revision ?? 0) > to && getRollbackTarget(entry) === null)
@@ -48,7 +48,7 @@ const listHooksSinceTarget = ({history, to}: RollbackFacts): readonly string[] =
 			}),
 	);
 
-const formatChart = ({history}: RollbackFacts, revision: number | null): string => {
+const formatChart = ({history}: ApplyFacts, revision: number | null): string => {
 	const chart = findStoredRevision(history, revision)?.record.decoded?.release?.chart;
 	return `${chart?.name ?? 'unknown'} ${chart?.version ?? ''}`.trim();
 };
@@ -57,10 +57,10 @@ const formatChart = ({history}: RollbackFacts, revision: number | null): string 
  * Describes the apply method and whether it differs from the latest revision's. See `getUpgradeServerSideValue` and
  * `performRollback` in Helm 4.3.1; verified on Helm 3 and 4.
  */
-const describeApplyMethod = (facts: RollbackFacts): string => {
+const describeApplyMethod = (facts: ApplyFacts): string => {
 	const {history, to} = facts;
-	const method = getRollbackApplyMethod(facts);
-	const last = findStoredRevision(history, history.believed.last)?.applyMethod ?? null;
+	const method = getApplyMethod(facts);
+	const last = findStoredRevision(history, history.helmView.last)?.applyMethod ?? null;
 	const effect =
 		method === 'ssa'
 			? 'Helm uses server-side apply and fails with a conflict if another field manager has changed a manifest field'
@@ -138,7 +138,7 @@ const describeUnusedImages = (images: readonly PlannedImage[]): readonly string[
 			];
 };
 
-const describePrunedRevisions = ({history, policy, to}: RollbackFacts): readonly string[] => {
+const describePrunedRevisions = ({history, policy, to}: ApplyFacts): readonly string[] => {
 	const pruned = predictPrunedRecords(history, policy.historyMax.value);
 	return pruned.length === 0
 		? []
@@ -151,7 +151,7 @@ const describePrunedRevisions = ({history, policy, to}: RollbackFacts): readonly
 			];
 };
 
-const describeSkippedDryRuns = ({dryRunResult: dryRunResults}: RollbackFacts): readonly string[] => {
+const describeSkippedDryRuns = ({dryRunResult: dryRunResults}: ApplyFacts): readonly string[] => {
 	const why = dryRunResults
 		.entries()
 		.flatMap(([address, answer]) => (answer.kind === 'not-tried' ? [`${address} (${answer.why})`] : []))
@@ -161,7 +161,7 @@ const describeSkippedDryRuns = ({dryRunResult: dryRunResults}: RollbackFacts): r
 		: [`Checked against built-in rules only, without a server-side dry run: ${formatTruncatedList(why)}.`];
 };
 
-const describeOfflineLimits = (live: RollbackFacts['live']): string =>
+const describeOfflineLimits = (live: ApplyFacts['live']): string =>
 	live.values().some(({known}) => known)
 		? 'Not checked without a cluster connection: removed APIs.'
 		: 'Not checked without a cluster connection or live resources: ' +
@@ -175,7 +175,7 @@ type RollbackPreview = {
 
 /** The notes that rollbacks and upgrades share. */
 export const buildApplyNotes = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	objects: readonly PlannedObject[],
 	images: readonly PlannedImage[],
 ): readonly string[] => [
@@ -192,11 +192,11 @@ export const buildApplyNotes = (
 ];
 
 /** Returns informational notes, which never block the plan. */
-const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
+const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
 	const {history, lock, served, live, to} = facts;
 	const skipped = history.revisions.filter(({record}) => record.decoded !== null && !record.decoded.ok);
 	const deployed = history.anomalies.find(({code}) => code === 'several-deployed');
-	const last = findStoredRevision(history, history.believed.last);
+	const last = findStoredRevision(history, history.helmView.last);
 	const startedHooks = listHooksSinceTarget(facts);
 	const generated = facts.target.filter(({name, generateName}) => name === null && generateName !== null);
 	const {recommendation} = facts;
@@ -214,7 +214,7 @@ const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: Ro
 					}`,
 				]),
 		...buildClientDeadNotes(facts),
-		...(lock !== null && lock.revision === history.believed.last
+		...(lock !== null && lock.revision === history.helmView.last
 			? [`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`]
 			: []),
 		...(startedHooks.length === 0
@@ -274,13 +274,13 @@ export const describeRollbackEffect = (
 
 /** The Helm command is part of the plan digest, so it must depend only on the facts. */
 const buildRollbackSteps = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	objects: readonly PlannedObject[],
 	sideEffects: SideEffectCounts,
 	podSteps: readonly PlanStep[],
 ): readonly PlanStep[] => {
 	const {history, to} = facts;
-	const next = (history.believed.last ?? 0) + 1;
+	const next = (history.helmView.last ?? 0) + 1;
 	return buildHelmSteps(
 		facts,
 		{
@@ -301,7 +301,7 @@ export const compareRollbackManifests = ({
 	cluster,
 	release,
 	served,
-}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'release' | 'served'>): ManifestChanges => {
+}: Pick<ApplyFacts, 'current' | 'target' | 'cluster' | 'release' | 'served'>): ManifestChanges => {
 	const kinds = listKnownKinds([...current, ...target], served.known ? served.value.kinds : null);
 	return compareManifests(
 		resolveManifestObjects(current, release.targetNamespace ?? cluster.namespace, kinds),
@@ -309,12 +309,12 @@ export const compareRollbackManifests = ({
 	);
 };
 
-export const listPlannedHookLabels = (facts: RollbackFacts): readonly string[] =>
+export const listPlannedHookLabels = (facts: ApplyFacts): readonly string[] =>
 	facts.policy.noHooks.value ? [] : listTargetHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
 
 /** Combines the facts with the per-resource predictions from `planRollbackResources`. */
 export function assembleRollbackPlan(
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): RollbackPlan {
@@ -350,19 +350,19 @@ export function assembleRollbackPlan(
 		rollouts: pods.rollouts,
 		keepPods: facts.keepPods ?? false,
 		recreate: facts.recreate ?? [],
-		chart: {from: formatChart(facts, history.believed.last), to: formatChart(facts, to)},
-		from: history.believed.last,
+		chart: {from: formatChart(facts, history.helmView.last), to: formatChart(facts, to)},
+		from: history.helmView.last,
 		to,
 		hooks,
 		prunes,
-		method: getRollbackApplyMethod(facts),
+		method: getApplyMethod(facts),
 		images,
 		policy,
 		notes: [...buildRollbackNotes(facts, {changes, objects, images}), ...toConsequenceNotes(consequences)],
 	};
 }
 
-export const buildRollbackPlan = (facts: RollbackFacts): RollbackPlan => {
+export const buildRollbackPlan = (facts: ApplyFacts): RollbackPlan => {
 	const changes = compareRollbackManifests(facts);
 	return assembleRollbackPlan(facts, changes, planRollbackResources(facts, changes));
 };

@@ -24,7 +24,7 @@ import {isMapping, type ApiObject, type JsonValue, type Mapping} from '../../sha
 import type {PlannedObject} from '../plan/types.ts';
 import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
 import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
-import type {RollbackFacts} from './facts.ts';
+import type {ApplyFacts} from './facts.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
 	fields.some(
@@ -75,7 +75,7 @@ const findChangedConfig = (workload: ApiObject, objects: readonly PlannedObject[
 		});
 
 /** Such a pod never read the configuration that is being rolled back. */
-const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boolean => {
+const predatesNextRevision = (pod: ApiObject, {history, to}: ApplyFacts): boolean => {
 	const next = history.revisions.find(({revision}) => revision === to + 1);
 	const deployedAt = Date.parse(next?.record.decoded?.release?.lastDeployed ?? '');
 	// Container start times are rounded down to seconds.
@@ -88,7 +88,7 @@ const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boo
 };
 
 /** A pod that is ready between two crashes counts too, so that the plan is the same throughout the cycle. */
-export const isPodStuck = (pod: ApiObject, {now}: Pick<RollbackFacts, 'now'>): boolean =>
+export const isPodStuck = (pod: ApiObject, {now}: Pick<ApplyFacts, 'now'>): boolean =>
 	!isPodReady(pod) || evaluatePod(pod, [], now).isFailing;
 
 const formatPods = (pods: readonly ApiObject[]): string =>
@@ -97,10 +97,10 @@ const formatPods = (pods: readonly ApiObject[]): string =>
 		3,
 	).join(', ');
 
-const canWrite = ({keepPods, deniedPodWrites = []}: RollbackFacts, {steps = []}: Partial<PodChanges>): boolean =>
+const canWrite = ({keepPods, deniedPodWrites = []}: ApplyFacts, {steps = []}: Partial<PodChanges>): boolean =>
 	keepPods !== true && steps.every(({patch}) => !deniedPodWrites.includes(patch!.object));
 
-const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
+const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
 	const problem = `${formatWorkload(workload)} does not replace unready pods (${formatPods(pods)})`;
 	const steps = pods.map(pod =>
 		createPodDeletionStep(pod, workload, ' once the template is updated, if it is still stuck'),
@@ -138,7 +138,7 @@ const planTemplateRollout = (workload: Mapping, pods: readonly Mapping[]): Parti
 };
 
 const planConfigRestart = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	workload: Mapping,
 	config: readonly ConfigReference[],
 ): Partial<PodChanges> => {
@@ -162,7 +162,7 @@ const planConfigRestart = (
 };
 
 const planWorkloadPods = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	object: PlannedObject,
 	objects: readonly PlannedObject[],
 ): ReadonlyArray<Partial<PodChanges>> => {
@@ -218,7 +218,7 @@ const planWorkloadPods = (
 };
 
 /** Predicts which pods a rollback replaces, and adds the deletions and restarts that Kubernetes will not do itself. */
-export const planRollbackPods = (facts: RollbackFacts, objects: readonly PlannedObject[]): PodChanges =>
+export const planRollbackPods = (facts: ApplyFacts, objects: readonly PlannedObject[]): PodChanges =>
 	mergePodChanges(
 		objects
 			.filter(object => isRolloutKind(object) && object.wanted !== null && object.refusal === null)

@@ -10,7 +10,7 @@ import {checkRollbackNamespace} from '../flux/preflight.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
+import {toPlanBlocker, type Blocker, type ApplyCheck} from '../preflight/blocker.ts';
 import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
 import {
 	checkActiveLock,
@@ -38,18 +38,18 @@ import {checkFailedHooks, checkRecordPermission, checkUnownedDeletions} from '..
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
-import {findStoredRevision, getOperation, isSequencedRollback, type RollbackFacts} from './facts.ts';
+import {findStoredRevision, getOperation, isSequencedRollback, type ApplyFacts} from './facts.ts';
 import {checkRecreations, planRecreationSteps} from './recreate.ts';
 import {checkWaitStrategy} from './wait.ts';
 
-const describeFailureEffect = (facts: RollbackFacts): string =>
+const describeFailureEffect = (facts: ApplyFacts): string =>
 	isSequencedRollback(facts)
 		? 'leave the latest revision superseded and the new one failed'
 		: 'leave the release stuck in pending-rollback';
 
-const listRollbackManifests = (facts: RollbackFacts): readonly ManifestGroup[] => {
+const listRollbackManifests = (facts: ApplyFacts): readonly ManifestGroup[] => {
 	const {current, target, hooks, history, to} = facts;
-	const {last} = history.believed;
+	const {last} = history.helmView;
 	const effect = `Helm cannot load that manifest and would ${describeFailureEffect(facts)}`;
 	return [
 		{where: `the latest revision (${last ?? 'unknown'})`, revision: last, documents: current, effect},
@@ -62,18 +62,18 @@ const listRollbackManifests = (facts: RollbackFacts): readonly ManifestGroup[] =
  * Helm 3 and 4 write `pending-rollback` first and leave that status if the latest manifest, the target manifest or a
  * hook uses a kind that is not served (verified with a cold discovery cache).
  */
-const checkRollbackKinds: RollbackCheck = facts =>
+const checkRollbackKinds: ApplyCheck = facts =>
 	checkKindsServed(facts, listRollbackManifests(facts), `A removed API would ${describeFailureEffect(facts)}`);
 
 /** An invalid document in either manifest or in a hook also leaves the release locked. */
-const checkRollbackManifests: RollbackCheck = facts => checkManifestSyntax(listRollbackManifests(facts));
+const checkRollbackManifests: ApplyCheck = facts => checkManifestSyntax(listRollbackManifests(facts));
 
 const liveKeepPolicyHint =
 	'To keep it, set helm.sh/resource-policy: keep on the live resource (helm-triage adopt NAME OBJECT --keep, ' +
 	'where NAME is the owning release) and plan again.';
 
 /** Deleting a namespace or a CRD reaches beyond the release, so only a keep policy lifts that blocker. */
-const checkConsequences: RollbackCheck = (facts, changes, objects) =>
+const checkConsequences: ApplyCheck = (facts, changes, objects) =>
 	toConsequenceBlockers(predictApplyConsequences(facts, changes, objects), ({code, message, object}) => ({
 		code: 'deletes-data',
 		message: `${message} ${liveKeepPolicyHint}`,
@@ -81,7 +81,7 @@ const checkConsequences: RollbackCheck = (facts, changes, objects) =>
 		isFatal: code !== 'loses-claim',
 	}));
 
-const checkAbsentData: RollbackCheck = (facts, {dropped}) => {
+const checkAbsentData: ApplyCheck = (facts, {dropped}) => {
 	const absent = dropped.filter(({address}) => {
 		const live = facts.live.get(address);
 		return live?.known === true && live.value === null;
@@ -99,7 +99,7 @@ const checkAbsentData: RollbackCheck = (facts, {dropped}) => {
  * A rollback overwrites and takes over existing resources without checking ownership (verified on Helm 3.22.0 and
  * 4.3.1). Resources in the latest revision are checked too, because another release may have adopted them.
  */
-export const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
+export const checkOwnershipTakeover: ApplyCheck = (facts, {created}, objects) => {
 	const createdAddresses = new Set(created.map(({address}) => address));
 	return objects
 		.filter(object => object.change === 'patch' && object.live !== null && object.owner !== getOwnerName(facts))
@@ -133,7 +133,7 @@ export const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects)
  * 4.3.1).
  */
 const describePartialRollback = (
-	{history, rendered}: RollbackFacts,
+	{history, rendered}: ApplyFacts,
 	objects: readonly PlannedObject[],
 	{change: rejectedChange}: PlannedObject,
 ): string => {
@@ -141,8 +141,8 @@ const describePartialRollback = (
 		({change, refusal}) => refusal === null && (change === 'patch' || change === 'create'),
 	).length;
 	const dropped = objects.filter(({change}) => change === 'delete').length;
-	const {last} = history.believed;
-	const noDeployed = last !== null && last === history.believed.deployed;
+	const {last} = history.helmView;
+	const noDeployed = last !== null && last === history.helmView.deployed;
 	const impact =
 		rejectedChange === 'create'
 			? 'Helm stops at a resource that it cannot create and skips the rest'
@@ -159,7 +159,7 @@ const describePartialRollback = (
 	);
 };
 
-const getForceConflictsHint = (facts: RollbackFacts): string =>
+const getForceConflictsHint = (facts: ApplyFacts): string =>
 	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
 
 const getRecreateHint = ({refusal, change, kind, live}: PlannedObject): string =>
@@ -168,7 +168,7 @@ const getRecreateHint = ({refusal, change, kind, live}: PlannedObject): string =
 		: '';
 
 /** One rejected resource fails the rollback and leaves it partially applied. */
-const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
+const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
 	objects.flatMap((object): Blocker[] =>
 		object.refusal === null
 			? []
@@ -187,7 +187,7 @@ const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
 	);
 
 /** Helm reads each resource with the user's credentials before writing it. */
-const checkRollbackResourcesReadable: RollbackCheck = ({live, backend}) =>
+const checkRollbackResourcesReadable: ApplyCheck = ({live, backend}) =>
 	backend === 'folder'
 		? []
 		: live
@@ -214,7 +214,7 @@ const checkRollbackResourcesReadable: RollbackCheck = ({live, backend}) =>
  * Helm overwrites a replica count set by an autoscaler, which terminates pods until the autoscaler reacts. A manifest
  * without `replicas` resets it to 1 (verified on Helm 3 and 4).
  */
-export const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _changes, objects) =>
+export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, objects) =>
 	objects.flatMap(({address, kind, fields, live}): Blocker[] => {
 		const field = fields.find(
 			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
@@ -244,7 +244,7 @@ export const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _change
  * Helm creates its record first and updates it last. A user who can create but not update records applies everything
  * and leaves the release locked (verified on Helm 3.22.0 and 4.3.1).
  */
-const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => [
+const checkRecordPermissions = (facts: ApplyFacts): readonly Blocker[] => [
 	...checkRecordPermission(facts, 'create', 'Helm cannot write its release record and would change nothing.'),
 	...checkRecordPermission(
 		facts,
@@ -253,7 +253,7 @@ const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => [
 	),
 ];
 
-const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
+const checkResourcePermission = (facts: ApplyFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
 	if (change === 'create' && refusal === null && isDenied(facts, 'create', address)) {
 		return {
 			code: 'may-not-write',
@@ -282,13 +282,13 @@ const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal
 };
 
 /** Reports permissions that are known to be missing. Helm itself would find out only partway through the rollback. */
-const checkRollbackPermissions: RollbackCheck = (facts, _changes, objects) => [
+const checkRollbackPermissions: ApplyCheck = (facts, _changes, objects) => [
 	...checkRecordPermissions(facts),
 	...objects.map(object => checkResourcePermission(facts, object)).filter(blocker => blocker !== null),
 ];
 
-const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
-	const last = findStoredRevision(history, history.believed.last);
+const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
+	const last = findStoredRevision(history, history.helmView.last);
 	return last?.status === 'pending-rollback' && getRollbackTarget(last) === to && !policy.noHooks.value
 		? checkFailedHooks(
 				listHooksForEvents(last.record.decoded?.release ?? null, ['pre-rollback', 'post-rollback']),
@@ -298,7 +298,7 @@ const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 		: [];
 };
 
-const checkDeniedRecreations: RollbackCheck = (facts, _changes, objects) =>
+const checkDeniedRecreations: ApplyCheck = (facts, _changes, objects) =>
 	planRecreationSteps(facts, objects)
 		.filter(({patch}) => facts.deniedPodWrites?.includes(patch!.object))
 		.map(({patch}) => ({
@@ -308,7 +308,7 @@ const checkDeniedRecreations: RollbackCheck = (facts, _changes, objects) =>
 		}));
 
 /** These apply to upgrades too. */
-export const resourceChecks: readonly RollbackCheck[] = [
+export const resourceChecks: readonly ApplyCheck[] = [
 	checkRecreations,
 	checkDeniedRecreations,
 	checkConsequences,
@@ -324,7 +324,7 @@ export const resourceChecks: readonly RollbackCheck[] = [
 ];
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
-const rollbackChecks: readonly RollbackCheck[] = [
+const rollbackChecks: readonly ApplyCheck[] = [
 	checkRollbackArguments,
 	checkRollbackTarget,
 	checkLatestRecordDecodable,
@@ -351,7 +351,7 @@ const rollbackChecks: readonly RollbackCheck[] = [
 
 /** Runs all rollback preflight checks and marks the blockers that were acknowledged. */
 export const findRollbackBlockers = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly PlanBlocker[] =>

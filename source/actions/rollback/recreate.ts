@@ -15,7 +15,7 @@ import type {Blocker} from '../preflight/blocker.ts';
 import {getOwnerName} from '../preflight/facts.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
 import {buildResourceDeletion, createWriteStep, pinResource} from '../writes/plan.ts';
-import type {RollbackFacts} from './facts.ts';
+import type {ApplyFacts} from './facts.ts';
 
 export const recreateFlag = defineValueFlag(
 	'recreate KIND/NAME',
@@ -26,7 +26,7 @@ export const recreateFlag = defineValueFlag(
 const matches = ({address, kind, name}: ManifestObject, argument: string): boolean =>
 	[address, `${kind}/${name}`].some(spelling => spelling.toLowerCase() === argument.toLowerCase());
 
-export const isRecreated = ({recreate = []}: RollbackFacts, object: ManifestObject): boolean =>
+export const isRecreated = ({recreate = []}: ApplyFacts, object: ManifestObject): boolean =>
 	recreate.some(argument => matches(object, argument));
 
 /** A dry run under another name shows whether the creation will succeed. A Service would collide with its own ports. */
@@ -38,7 +38,7 @@ export const toDryRunCopy = (wanted: JsonValue): JsonValue =>
 type Recreation = {readonly live: Mapping; readonly wanted: Mapping; readonly orphans: boolean};
 
 /** Pods that the new workload does not select would run forever, or keep the names that it needs. */
-function canAdoptPods(facts: RollbackFacts, live: Mapping, wanted: Mapping): boolean {
+function canAdoptPods(facts: ApplyFacts, live: Mapping, wanted: Mapping): boolean {
 	const holders = [objectAt(live, 'spec.template'), ...(listOwnedPods(facts.related, live) ?? [])];
 	return (
 		isRolloutKind(getLiveObjectName(live)) &&
@@ -47,14 +47,14 @@ function canAdoptPods(facts: RollbackFacts, live: Mapping, wanted: Mapping): boo
 }
 
 /** A resource that is already gone, as after an interrupted run, is simply created. */
-const listRecreations = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly Recreation[] =>
+const listRecreations = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly Recreation[] =>
 	objects.flatMap(({address, change, wanted}) => {
 		const found = facts.live.get(address);
 		const live = change === 'create' && found?.known === true ? found.value : null;
 		return isMapping(live) && isMapping(wanted) ? [{live, wanted, orphans: canAdoptPods(facts, live, wanted)}] : [];
 	});
 
-export const planRecreationSteps = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly PlanStep[] =>
+export const planRecreationSteps = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly PlanStep[] =>
 	listRecreations(facts, objects).map(({live, orphans}) => {
 		const name = getLiveObjectName(live);
 		const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
@@ -70,7 +70,7 @@ export const planRecreationSteps = (facts: RollbackFacts, objects: readonly Plan
 
 /** The second change compares the old workload with the one that takes its place. */
 export const listRecreationChanges = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	objects: readonly PlannedObject[],
 ): readonly ResourceChange[] => [
 	...listWriteChanges(planRecreationSteps(facts, objects), facts.related).map(change => ({
@@ -82,7 +82,7 @@ export const listRecreationChanges = (
 		.map(({live, wanted}) => ({before: live, after: wanted, restarts: true})),
 ];
 
-function checkRecreation(facts: RollbackFacts, {live, orphans}: Recreation): readonly Blocker[] {
+function checkRecreation(facts: ApplyFacts, {live, orphans}: Recreation): readonly Blocker[] {
 	const object = getAddress(live);
 	const owner = getOwningRelease(live, facts.cluster);
 	if (owner !== getOwnerName(facts)) {
@@ -115,7 +115,7 @@ function checkRecreation(facts: RollbackFacts, {live, orphans}: Recreation): rea
 }
 
 export const checkRecreations = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	{created, changed, same}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Blocker[] => [

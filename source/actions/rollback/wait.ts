@@ -11,12 +11,12 @@ import {formatWorkload, isRolloutKind} from '../../kubernetes/workloads.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type ApiObject} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {RollbackCheck} from '../preflight/blocker.ts';
-import type {RollbackFacts} from './facts.ts';
+import type {ApplyCheck} from '../preflight/blocker.ts';
+import type {ApplyFacts} from './facts.ts';
 import {isPodStuck} from './pods.ts';
 
 /** A StatefulSet has failed while one of its pods crashes or cannot be scheduled, and a Deployment after its deadline. */
-const hasFailed = (facts: RollbackFacts, workload: ApiObject): boolean =>
+const hasFailed = (facts: ApplyFacts, workload: ApiObject): boolean =>
 	workload['kind'] === 'StatefulSet'
 		? (listOwnedPods(facts.related, workload) ?? []).some(
 				pod =>
@@ -26,7 +26,7 @@ const hasFailed = (facts: RollbackFacts, workload: ApiObject): boolean =>
 			)
 		: findCondition(workload, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
 
-const describeEarlyFailure = (facts: RollbackFacts, objects: readonly PlannedObject[]): string | null => {
+const describeEarlyFailure = (facts: ApplyFacts, objects: readonly PlannedObject[]): string | null => {
 	const failed = objects
 		.filter(object => isRolloutKind(object) && object.wanted !== null)
 		.flatMap(({live}) => (isMapping(live) && hasFailed(facts, live) ? [formatWorkload(live)] : []));
@@ -38,19 +38,19 @@ const describeEarlyFailure = (facts: RollbackFacts, objects: readonly PlannedObj
 const builtIn: PolicySource = {kind: 'built-in', name: null, file: null, line: null, key: null};
 
 /** Switches from the watcher to the legacy strategy if needed, unless a flag asked for the watcher. */
-export const adaptWaitStrategy = (facts: RollbackFacts, objects: readonly PlannedObject[]): RollbackFacts => {
+export const adaptWaitStrategy = (facts: ApplyFacts, objects: readonly PlannedObject[]): ApplyFacts => {
 	const {value, source} = facts.policy.wait;
 	return value === 'watcher' && source.kind !== 'flag' && describeEarlyFailure(facts, objects) !== null
 		? {...facts, policy: {...facts.policy, wait: {value: 'legacy', source: builtIn}}}
 		: facts;
 };
 
-export const describeWaitStrategy = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly string[] => {
+export const describeWaitStrategy = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly string[] => {
 	const reason = facts.policy.wait.value === 'legacy' ? describeEarlyFailure(facts, objects) : null;
 	return reason === null ? [] : [`${reason} This plan uses --wait=legacy, which does not wait for custom resources.`];
 };
 
-export const checkWaitStrategy: RollbackCheck = (facts, _changes, objects) => {
+export const checkWaitStrategy: ApplyCheck = (facts, _changes, objects) => {
 	const reason = facts.policy.wait.value === 'watcher' ? describeEarlyFailure(facts, objects) : null;
 	const advice = 'It would then mark the new revision failed. Omit --wait, or pass --wait=legacy.';
 	return reason === null ? [] : [{code: 'pod-stuck', message: `${reason} ${advice}`, object: null}];

@@ -159,11 +159,11 @@ const describeUninstallUndoLimits = ({backup: {plan}}: UndoFacts): readonly stri
 			]
 		: [];
 
-const describeConfigLimits = ({backup: {plan}, history: {believed}}: UndoFacts): readonly string[] => [
+const describeConfigLimits = ({backup: {plan}, history: {helmView}}: UndoFacts): readonly string[] => [
 	`Only Secrets and ConfigMaps are restored; the rest of the ${plan.action} is not reversed.` +
-		(believed.last === null
+		(helmView.last === null
 			? ''
-			: ` They then differ from revision ${believed.last}, so Helm may overwrite them again.`),
+			: ` They then differ from revision ${helmView.last}, so Helm may overwrite them again.`),
 	'Pods are not restarted. Restart those that read these values only at startup.',
 ];
 
@@ -189,7 +189,7 @@ export const buildUndoPlan = (facts: UndoFacts): UndoPlan => {
 	const objects = configs.flatMap(({object}) => object ?? []);
 	const writeBlockers = writes.flatMap(({stop: blocker}) => (blocker === null ? [] : [blocker]));
 	return buildWritePlan('undo', facts, {
-		from: history.believed.last,
+		from: history.helmView.last,
 		steps: addBackupAndCheckSteps(facts, steps),
 		objects,
 		warnings: plan.writes.length === 0 && objects.length > 0 ? describeConfigLimits(facts) : [],

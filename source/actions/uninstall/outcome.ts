@@ -88,7 +88,7 @@ const describePartialDeletion = (deletedCount: number, plannedCount: number): st
 };
 
 const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSuccess'] = outcome => {
-	const {plan, after, left: remaining, strangers: concurrentWrites} = outcome;
+	const {plan, after, left: remaining, concurrentWrites} = outcome;
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	const leftovers = remaining ?? [];
 	const deletedCount = plannedCount - leftovers.length;
@@ -144,7 +144,7 @@ const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: Unin
 	exitCode === 0 && !plan.keepHistory && (remaining ?? []).some(({deletedAt}) => deletedAt === null);
 
 const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFailure'] = outcome => {
-	const {left: remaining, strangers: concurrentWrites, plan} = outcome;
+	const {left: remaining, concurrentWrites, plan} = outcome;
 	const unreadable = (remaining ?? []).filter(({isUnreadable}) => isUnreadable);
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	return [

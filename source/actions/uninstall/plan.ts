@@ -33,7 +33,7 @@ const describeHistoryRetention = (facts: UninstallFacts): string => {
 	}
 
 	const {keepHistory, history} = facts;
-	const last = history.believed.last ?? '?';
+	const last = history.helmView.last ?? '?';
 	return keepHistory
 		? `--keep-history keeps the release records and marks revision ${last} uninstalled. ` +
 				'Rolling back to it recreates the resources. Until then, the name stays in use and upgrades fail.'
@@ -116,8 +116,8 @@ const describeWaitBehavior = ({policy}: UninstallFacts): readonly string[] =>
 		: ['Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.'];
 
 const describeOrphanedResources = ({history}: UninstallFacts): readonly string[] => {
-	const last = history.revisions.find(({revision}) => revision === history.believed.last);
-	const {deployed} = history.believed;
+	const last = history.revisions.find(({revision}) => revision === history.helmView.last);
+	const {deployed} = history.helmView;
 	return last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling'
 		? [
 				`Helm deletes the resources of revision ${last.revision}, the latest ` +
@@ -162,7 +162,7 @@ const describeUninstallEffect = (
 };
 
 const describeUninstallRecovery = ({keepHistory, history}: UninstallFacts): string => {
-	const to = history.believed.last ?? '?';
+	const to = history.helmView.last ?? '?';
 	return keepHistory
 		? `roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`
 		: `restore the release records with helm-triage undo, then roll back to revision ${to} to recreate the ` +
@@ -207,7 +207,7 @@ export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 			consequences,
 		}),
 		warnings: toConsequenceWarnings(consequences),
-		from: history.believed.last,
+		from: history.helmView.last,
 		to: null,
 		hooks,
 		prunes: keepHistory

@@ -46,7 +46,7 @@ const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Block
 		];
 	}
 
-	const {last} = history.believed;
+	const {last} = history.helmView;
 	return checkLatestRecord(
 		history,
 		last === null
@@ -101,7 +101,7 @@ const uninstallLoadFailureEffect =
 
 /** Helm filters out documents with any resource policy before it loads the manifest. */
 const isLoadedOnUninstall = (document: ManifestDocument): boolean =>
-	document.content === 'faulty' || getUninstallPolicy(document) === null;
+	document.content === 'invalid' || getUninstallPolicy(document) === null;
 
 /** Helm loads only the documents that it deletes and the hooks that it runs. */
 const listUninstallManifests = (facts: UninstallFacts): readonly ManifestGroup[] => {

@@ -131,7 +131,7 @@ export const buildCancelUninstallPlan = (facts: UninstallFacts): CancelUninstall
 		.map(({address, owner}) => `${address} (${owner!})`);
 	return {
 		...buildWritePlan('uninstall', facts, {
-			from: facts.history.believed.last,
+			from: facts.history.helmView.last,
 			steps: last === null ? [] : buildCancelUninstallSteps(facts, last),
 			blockers: findCancelUninstallBlockers(facts, last),
 			notes: [

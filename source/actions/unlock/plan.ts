@@ -71,7 +71,7 @@ export const findRevisionsToSupersede = (history: History, completed: Revision):
  */
 const isUnlockInterrupted = (history: History, record: Revision): boolean =>
 	record.status === 'deployed' &&
-	record.revision === history.believed.last &&
+	record.revision === history.helmView.last &&
 	record.writer === 'helm-triage' &&
 	findRevisionsToSupersede(history, record).length > 0;
 
@@ -180,7 +180,7 @@ export type UnlockPlan = Plan & {readonly action: 'unlock'};
  * After the latest revision is marked failed, the next upgrade diffs against the deployed one. On Helm 3.22.0, an
  * annotation added only by the interrupted revision stayed on the pods; 4.3.1 removed it with server-side apply.
  */
-const describeLeftoverFields = ({believed: helmView, revisions}: UnlockFacts['history']): readonly string[] => {
+const describeLeftoverFields = ({helmView, revisions}: UnlockFacts['history']): readonly string[] => {
 	const base = revisions.find(({revision}) => revision === helmView.deployed);
 	return base === undefined || base.applyMethod === 'ssa'
 		? []
@@ -194,7 +194,7 @@ const describeLeftoverFields = ({believed: helmView, revisions}: UnlockFacts['hi
 const buildUnlockNotes = ({history, strategy, ...facts}: UnlockFacts): readonly string[] => [
 	...buildClientDeadNotes(facts),
 	...(strategy === 'failed' ? describeLeftoverFields(history) : []),
-	...(strategy === 'failed' && history.believed.deployed === null
+	...(strategy === 'failed' && history.helmView.deployed === null
 		? ['No revision is deployed: the next upgrade starts from the failed one.']
 		: []),
 	...buildResumeNotes(facts.owners),

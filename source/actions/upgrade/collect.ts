@@ -6,7 +6,7 @@ import type {Session} from '../../session/types.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {assembleUpgradePlan} from './plan.ts';
-import {collectBaseFacts, collectRollbackFacts, runPreflight} from '../rollback/collect.ts';
+import {collectBaseFacts, collectApplyFacts, runPreflight} from '../rollback/collect.ts';
 import {createEmptyHistory} from '../../triage/pipeline.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {finishPlanning} from '../preflight/collect.ts';
@@ -92,7 +92,7 @@ export async function* planUpgrade(
 		cachedSession,
 		read.value,
 		{
-			to: (read.value.history.believed.last ?? 0) + 1,
+			to: (read.value.history.helmView.last ?? 0) + 1,
 			rendered,
 			recommendation: null,
 			acknowledge,
@@ -113,7 +113,7 @@ export async function* planUpgrade(
 	}
 
 	// The user may have spent minutes in the editor since the cached reads.
-	const facts = yield* collectRollbackFacts(
+	const facts = yield* collectApplyFacts(
 		request.edit === true ? createCachedSession(session) : cachedSession,
 		{...base.value, rendered: {...rendered, release: preview.value.release}},
 		signal,

@@ -60,7 +60,7 @@ const findUpgradeRevision = ({plan, output}: UpgradeOutcome, after: History): Re
 };
 
 const hasEndedAs = (status: string, {revision, after}: UpgradeOutcome): boolean =>
-	after !== null && after.believed.last === revision && getLastRevision(after)?.status === status;
+	after !== null && after.helmView.last === revision && getLastRevision(after)?.status === status;
 
 const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[] => {
 	const lines = [
@@ -89,7 +89,7 @@ const describeSuccess = (outcome: UpgradeOutcome): readonly string[] => {
 };
 
 const willRecover = (outcome: UpgradeOutcome): boolean =>
-	outcome.plan.recovery !== null && outcome.strangers.length === 0 && hasEndedAs('failed', outcome);
+	outcome.plan.recovery !== null && outcome.concurrentWrites.length === 0 && hasEndedAs('failed', outcome);
 
 const upgradeEvaluator: HelmResultEvaluator<UpgradePlan> = {
 	findRevision: findUpgradeRevision,

@@ -9,7 +9,7 @@ import {restoreMaskedValues} from './values.ts';
 import {readStoredValues} from '../../values/paths.ts';
 import {decodeValuesFile, parseValuesFile, type ValuesFile} from '../../values/file.ts';
 import {failStalePlan} from '../execute/verify.ts';
-import {findStoredRelease, type BaseRollbackFacts} from '../rollback/facts.ts';
+import {findStoredRelease, type BaseApplyFacts} from '../rollback/facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {listMissingSubcharts} from './subcharts.ts';
 import {readStoredChart} from '../../values/subcharts.ts';
@@ -81,12 +81,12 @@ export const readValuesFiles = async (
 
 export const resolveValues = async (
 	session: Session,
-	{history, helm}: BaseRollbackFacts,
+	{history, helm}: BaseApplyFacts,
 	request: UpgradeRequest,
 	signal: AbortSignal,
 ): Promise<Result<ValuesFile>> => {
 	const {resolved, valuesFrom = null, valueFiles = []} = request;
-	const {last} = history.believed;
+	const {last} = history.helmView;
 	if (resolved !== undefined) {
 		return resolved.revision === last
 			? ok({values: resolved.values, warnings: []})

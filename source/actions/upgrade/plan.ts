@@ -3,13 +3,7 @@ import type {ObjectDiff} from '../../diff/types.ts';
 import type {PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {Release} from '../../helm/types.ts';
-import {
-	findImageUsage,
-	findStoredRelease,
-	getOperation,
-	getRollbackApplyMethod,
-	type RollbackFacts,
-} from '../rollback/facts.ts';
+import {findImageUsage, findStoredRelease, getOperation, getApplyMethod, type ApplyFacts} from '../rollback/facts.ts';
 import {planRecreationSteps} from '../rollback/recreate.ts';
 import type {UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
 import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../rollback/plan.ts';
@@ -78,19 +72,19 @@ const listHookChanges = ({preview, redactor}: UpgradeContext): readonly PlannedV
 			});
 		});
 
-const selectRecovery = ({policy, history}: RollbackFacts): UpgradePlan['recovery'] => {
+const selectRecovery = ({policy, history}: ApplyFacts): UpgradePlan['recovery'] => {
 	if (policy.onFailure.value === 'uninstall') {
 		return {kind: 'uninstall'};
 	}
 
-	const to = history.believed.deployed ?? recommendRevision(history).revision;
+	const to = history.helmView.deployed ?? recommendRevision(history).revision;
 	return policy.onFailure.value === 'rollback' && to !== null ? {kind: 'rollback', to} : null;
 };
 
 export const describeRecovery = (recovery: NonNullable<UpgradePlan['recovery']>): string =>
 	recovery.kind === 'rollback' ? `rollback to revision ${recovery.to}` : 'uninstall';
 
-const listRecoveryWarnings = (facts: RollbackFacts, objects: readonly PlannedObject[]): readonly string[] => {
+const listRecoveryWarnings = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly string[] => {
 	const recovery = selectRecovery(facts);
 	if (recovery === null) {
 		return facts.policy.onFailure.value === 'keep'
@@ -110,12 +104,12 @@ const listRecoveryWarnings = (facts: RollbackFacts, objects: readonly PlannedObj
 };
 
 const listWarnings = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	{release, changes, inputs, ignored}: UpgradePreview,
 	objects: readonly PlannedObject[],
 ): readonly string[] => {
 	const {history, policy} = facts;
-	const stored = findStoredRelease(history, history.believed.last);
+	const stored = findStoredRelease(history, history.helmView.last);
 	const warn = (text: string, items: readonly string[]): readonly string[] =>
 		items.length === 0 ? [] : [`${text}: ${limitItems(items, 4).join(', ')}.`];
 	if (release === null || stored === null || getOperation(facts) === 'install') {
@@ -138,7 +132,7 @@ const listWarnings = (
 			? ['The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.']
 			: []),
 		...warn(
-			`Helm does not delete what only revision ${history.believed.last} created`,
+			`Helm does not delete what only revision ${history.helmView.last} created`,
 			orphans.map(orphan => shortenAddress(getDiffLabel(orphan))),
 		),
 		...warn(
@@ -151,7 +145,7 @@ const listWarnings = (
 	];
 };
 
-const buildRunStep = (facts: RollbackFacts, {flags}: UpgradePreview, effect: string): PlanStep => {
+const buildRunStep = (facts: ApplyFacts, {flags}: UpgradePreview, effect: string): PlanStep => {
 	const {helm, release, cluster, helmFlags, to} = facts;
 	const {operation} = facts.rendered!;
 	const recovery = selectRecovery(facts);
@@ -183,14 +177,14 @@ const formatChart = (release: Release | null): string =>
 
 export const assembleUpgradePlan = (
 	context: UpgradeContext,
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): UpgradePlan => {
 	const {request, preview, redactor} = context;
 	const {release, inputs, repeated} = preview;
 	const {history, to, policy} = facts;
-	const from = history.believed.last;
+	const from = history.helmView.last;
 	const stored = findStoredRelease(history, from);
 	const pods = planRollbackPods(facts, objects);
 	const consequences = predictApplyConsequences(facts, changes, objects);
@@ -259,7 +253,7 @@ export const assembleUpgradePlan = (
 		),
 		hookChanges: stored === null ? [] : listHookChanges(context),
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
-		method: getRollbackApplyMethod(facts),
+		method: getApplyMethod(facts),
 		rollouts: pods.rollouts,
 		warnings: [
 			...preview.warnings,

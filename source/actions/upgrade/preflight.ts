@@ -4,11 +4,11 @@ import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import {
 	getBaseRevision,
 	getOperation,
-	getRollbackApplyMethod,
-	type BaseRollbackFacts,
-	type RollbackFacts,
+	getApplyMethod,
+	type BaseApplyFacts,
+	type ApplyFacts,
 } from '../rollback/facts.ts';
-import type {Blocker, RollbackCheck} from '../preflight/blocker.ts';
+import type {Blocker, ApplyCheck} from '../preflight/blocker.ts';
 import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import type {PlannedObject} from '../plan/types.ts';
@@ -46,15 +46,15 @@ const formatPaths = (changes: readonly DiffChange[]): string =>
 
 export const getDiffLabel = ({address, source}: ObjectDiff): string => address ?? source ?? 'an unnamed resource';
 
-const formatRelease = ({cluster, release}: BaseRollbackFacts): string => `${cluster.namespace}/${release.name}`;
+const formatRelease = ({cluster, release}: BaseApplyFacts): string => `${cluster.namespace}/${release.name}`;
 
-const checkUpgradeStatus = (facts: BaseRollbackFacts): readonly Blocker[] => {
+const checkUpgradeStatus = (facts: BaseApplyFacts): readonly Blocker[] => {
 	const {history} = facts;
 	const {status = null, revision} = getLastRevision(history) ?? {};
 	const isUpgradable =
 		status === 'failed' ||
 		status === 'superseded' ||
-		(history.believed.deployed !== null && !isPending(status) && status !== 'uninstalling');
+		(history.helmView.deployed !== null && !isPending(status) && status !== 'uninstalling');
 	if (isUpgradable || getOperation(facts) === 'install') {
 		return [];
 	}
@@ -75,7 +75,7 @@ const checkUpgradeStatus = (facts: BaseRollbackFacts): readonly Blocker[] => {
 };
 
 /** Reports what prevents even a dry run. */
-export const checkCanRender = (facts: BaseRollbackFacts): readonly Blocker[] => [
+export const checkCanRender = (facts: BaseApplyFacts): readonly Blocker[] => [
 	...checkRollbackArguments(facts),
 	...checkLatestRecordDecodable(facts),
 	...checkMisplacedRecords(facts),
@@ -162,7 +162,7 @@ export const checkStableRender = (repeated: readonly ObjectDiff[], isInstall: bo
 		}));
 
 /** Helm rejects an existing resource that is new to the manifest unless it has the release's ownership metadata. */
-const checkOwnership: RollbackCheck = (facts, changes, objects) => {
+const checkOwnership: ApplyCheck = (facts, changes, objects) => {
 	const added = new Set(changes.created.map(({address}) => address));
 	const conflicts = objects.filter(({address, live}) => {
 		const {managedBy, release, namespace} = readHelmOwnership(live);
@@ -195,14 +195,14 @@ const checkOwnership: RollbackCheck = (facts, changes, objects) => {
 
 /** A client-side patch is computed from the deployed revision, so it never removes what only a failed one added. */
 const checkLeftoverFields = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	{changes}: UpgradePreview,
 	{before}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Blocker[] => {
-	const {last} = facts.history.believed;
+	const {last} = facts.history.helmView;
 	const base = getBaseRevision(facts);
-	if (base === null || base === last || getRollbackApplyMethod(facts) === 'ssa') {
+	if (base === null || base === last || getApplyMethod(facts) === 'ssa') {
 		return [];
 	}
 
@@ -225,7 +225,7 @@ const checkLeftoverFields = (
 };
 
 /** Helm's dry run has already checked that the manifests parse and that their kinds are served, but not the hooks. */
-const checkHookManifests: RollbackCheck = facts => {
+const checkHookManifests: ApplyCheck = facts => {
 	const declared = listDeclaredKinds([...facts.target, ...facts.hooks]);
 	const documents = facts.policy.noHooks.value
 		? []
@@ -234,7 +234,7 @@ const checkHookManifests: RollbackCheck = facts => {
 	return [...checkKindsServed(facts, groups, 'The hooks cannot be checked'), ...checkManifestSyntax(groups)];
 };
 
-const upgradeChecks: readonly RollbackCheck[] = [
+const upgradeChecks: readonly ApplyCheck[] = [
 	checkOwnership,
 	checkHookManifests,
 	...resourceChecks,
@@ -247,7 +247,7 @@ const upgradeChecks: readonly RollbackCheck[] = [
 ];
 
 export const findUpgradeBlockers = (
-	facts: RollbackFacts,
+	facts: ApplyFacts,
 	preview: UpgradePreview,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],

@@ -6,7 +6,7 @@ import {
 } from '../../diff/documents.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {parseAssignments} from '../../values/changes.ts';
-import {findStoredRelease, findStoredRevision, getOperation, type BaseRollbackFacts} from '../rollback/facts.ts';
+import {findStoredRelease, findStoredRevision, getOperation, type BaseApplyFacts} from '../rollback/facts.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
@@ -59,7 +59,7 @@ const render = async (
 	);
 	if (!json.ok) {
 		const {code, message, hint} = json.problem;
-		const previous = findStoredRelease(history, history.believed.last)?.config;
+		const previous = findStoredRelease(history, history.helmView.last)?.config;
 		return fail(code, maskQuotedSecrets(message, session.redactor, inputs.values, previous), hint);
 	}
 
@@ -98,7 +98,7 @@ const renderKeepingIntegers = async (
 		session: {redactor},
 		facts: {history},
 	} = context;
-	const previous = findStoredRelease(history, history.believed.last);
+	const previous = findStoredRelease(history, history.helmView.last);
 	const stored = decodeEmbeddedBase64(joinManifests(previous));
 	const manifests = first.ok ? joinManifests(first.value.release) : '';
 	const output = decodeEmbeddedBase64(manifests);
@@ -168,7 +168,7 @@ const verifyStoredChart = async (
 	chart: ChartFiles,
 ): Promise<readonly Blocker[]> => {
 	const {history} = context.facts;
-	const revision = findRenderedRevision(history, history.believed.last!);
+	const revision = findRenderedRevision(history, history.helmView.last!);
 	const isInstall = revision === 1 || findStoredRevision(history, revision)?.description === 'Install complete';
 	const inputs = {
 		chart: pinChartRevision(chart, isInstall ? 1 : revision, isInstall),
@@ -199,7 +199,7 @@ const verifyStoredChart = async (
 	);
 };
 
-const explainRenderError = (error: AppError, facts: BaseRollbackFacts): Result<never> => {
+const explainRenderError = (error: AppError, facts: BaseApplyFacts): Result<never> => {
 	const hint = error.message.includes('current release manifest')
 		? `Run \`helm-triage repair ${facts.cluster.namespace}/${facts.release.name}\` to fix the stored manifest.`
 		: error.message.includes('ensure CRDs are installed')
@@ -233,7 +233,7 @@ const renderPreview = async (
 	stubs: readonly Subchart[],
 ): Promise<Result<UpgradePreview>> => {
 	const {session, facts} = context;
-	const stored = findStoredRelease(facts.history, facts.history.believed.last);
+	const stored = findStoredRelease(facts.history, facts.history.helmView.last);
 	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
 	const flags = getOperation(facts) === 'upgrade' ? ['--reset-values'] : stored === null ? [] : ['--replace'];
 	const [first, second, mismatches] = await Promise.all([
@@ -294,7 +294,7 @@ export const previewUpgrade = async (
 	request: UpgradeRequest,
 ): Promise<Result<UpgradePreview>> => {
 	const {session, facts, signal} = context;
-	const stored = findStoredRelease(facts.history, facts.history.believed.last);
+	const stored = findStoredRelease(facts.history, facts.history.helmView.last);
 	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
 	const missing = usesStoredChart ? listMissingSubcharts(stored, request) : [];
 	const blockers = [

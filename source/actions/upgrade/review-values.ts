@@ -32,7 +32,7 @@ export const reviewValues = async (
 	chart?: ChartFiles,
 ): Promise<Pick<UpgradePreview, 'ignored' | 'warnings'>> => {
 	const subject = {...createValuesSubject(history, release), ...(chart && {chart})};
-	const changed = listChangedPaths(findStoredRelease(history, history.believed.last)?.config ?? {}, release.config);
+	const changed = listChangedPaths(findStoredRelease(history, history.helmView.last)?.config ?? {}, release.config);
 	const isRelevant = ({path}: {readonly path: ValuePath}): boolean =>
 		chart !== undefined || changed.some(other => overlaps(path, other));
 	const check = findSuspects(subject).some(suspect => isRelevant(suspect))

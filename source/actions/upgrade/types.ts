@@ -5,11 +5,11 @@ import type {ObjectDiff} from '../../diff/types.ts';
 import type {Plan, PlannedValue} from '../plan/types.ts';
 import type {Policy, PolicyFlags} from '../../config/policy.ts';
 import type {CachedSession} from '../../session/types.ts';
-import type {BaseRollbackFacts} from '../rollback/facts.ts';
+import type {BaseApplyFacts} from '../rollback/facts.ts';
 
 export type RenderContext = {
 	readonly session: CachedSession;
-	readonly facts: BaseRollbackFacts;
+	readonly facts: BaseApplyFacts;
 	readonly signal: AbortSignal;
 };
 

@@ -115,7 +115,7 @@ async function* verifyWriteResults(
 	const additional = await findChangesDuringWrites(session, writeOutcome, pinned);
 	const checked = yield* readStateAfterWrites(session, {
 		...writeOutcome,
-		strangers: additional.ok ? additional.value.map(what => ({revision: null, what})) : [],
+		concurrentWrites: additional.ok ? additional.value.map(what => ({revision: null, what})) : [],
 	});
 	const missing = findUnappliedWrites(checked);
 	if (error === null && missing.length === 0) {
@@ -125,7 +125,7 @@ async function* verifyWriteResults(
 
 	yield {kind: 'partial', value: {...checked, phase: 'done', facts: describeInterruptedWrites(checked)}};
 	const failure = createWriteFailure(checked, error, missing);
-	const details = [...formatErrorDetails(failure), ...checked.strangers.map(({what}) => what)];
+	const details = [...formatErrorDetails(failure), ...checked.concurrentWrites.map(({what}) => what)];
 	await writeJournal(session, plan, {
 		step: null,
 		result: 'failed',
@@ -143,10 +143,10 @@ async function* watchAndFinishWrites(
 	signal: AbortSignal,
 ): AsyncGenerator<TaskUpdate<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = checked;
-	const concurrent = newUpgradeRecord === null ? checked.strangers : [];
+	const concurrent = newUpgradeRecord === null ? checked.concurrentWrites : [];
 	const {outcome: watched, late: lateWrites} = yield* watchForLateWrites(
 		session,
-		{...checked, strangers: concurrent},
+		{...checked, concurrentWrites: concurrent},
 		signal,
 		newUpgradeRecord,
 	);

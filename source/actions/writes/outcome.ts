@@ -118,7 +118,7 @@ const describeBackup = (outcome: WriteOutcome, promise: string): readonly string
 };
 
 export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[] => {
-	const {plan, after, targetsAfter, strangers: concurrentWrites} = outcome;
+	const {plan, after, targetsAfter, concurrentWrites} = outcome;
 	if (plan.rollouts !== undefined) {
 		// Replaced pods cannot be restored, so do not suggest undo.
 		return [`Completed steps: ${outcome.written.join('; ')}.`, ...concurrentWrites.map(({what}) => what)];

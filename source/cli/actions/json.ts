@@ -182,7 +182,7 @@ const serializeRemainingResource = ({address, deletedAt, finalizers}: RemainingR
 
 /** The result of an action: what it wrote, concurrent writes, and the history before and after. */
 const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJson => {
-	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts, recheck} = outcome;
+	const {backup, backupId, before, after, concurrentWrites, watch, facts, recheck} = outcome;
 	const isHelm = 'output' in outcome;
 	return {
 		...(isHelm && {revision: outcome.revision, exitCode: outcome.exitCode, signal: output.text(outcome.signal)}),

@@ -72,11 +72,11 @@ export const showRepairs = async (
 };
 
 const backupColumns = [
-	{title: safeLiteral('BACKUP'), align: 'left', least: null},
-	{title: safeLiteral('RELEASE'), align: 'left', least: null},
-	{title: safeLiteral('RECORDS'), align: 'right', least: null},
-	{title: safeLiteral('BEFORE'), align: 'left', least: null},
-	{title: safeLiteral('RESTORABLE'), align: 'left', least: 20},
+	{title: safeLiteral('BACKUP'), align: 'left', minWidth: null},
+	{title: safeLiteral('RELEASE'), align: 'left', minWidth: null},
+	{title: safeLiteral('RECORDS'), align: 'right', minWidth: null},
+	{title: safeLiteral('BEFORE'), align: 'left', minWidth: null},
+	{title: safeLiteral('RESTORABLE'), align: 'left', minWidth: 20},
 ] as const;
 
 const describeRestorability = ({plan}: BackupSummary): string =>

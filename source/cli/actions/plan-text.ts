@@ -98,11 +98,11 @@ function formatSteps([step, ...rest]: readonly PlanRow[], output: Output, isFull
 }
 
 const groupColumns = [
-	{title: safeLiteral('#'), align: 'right', least: null},
-	{title: safeLiteral('RELEASE'), align: 'left', least: null},
-	{title: safeLiteral('PLAN'), align: 'left', least: null},
-	{title: safeLiteral('VERDICT'), align: 'left', least: null},
-	{title: safeLiteral('AFTER'), align: 'left', least: 12},
+	{title: safeLiteral('#'), align: 'right', minWidth: null},
+	{title: safeLiteral('RELEASE'), align: 'left', minWidth: null},
+	{title: safeLiteral('PLAN'), align: 'left', minWidth: null},
+	{title: safeLiteral('VERDICT'), align: 'left', minWidth: null},
+	{title: safeLiteral('AFTER'), align: 'left', minWidth: 12},
 ] as const;
 
 const toMemberCells = ({cells = [], member, style}: PlanRow, output: Output): readonly Cell[] =>

@@ -23,9 +23,9 @@ import {joinBlocks, wrapPlanText} from './plan-text.ts';
 const newline = safeLiteral('\n');
 
 const recentHistoryColumns = [
-	{title: safeLiteral('REVISION'), align: 'right', least: null},
-	{title: safeLiteral('STATUS'), align: 'left', least: null},
-	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 20},
+	{title: safeLiteral('REVISION'), align: 'right', minWidth: null},
+	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
+	{title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 20},
 ] as const;
 
 const buildRecentHistoryRow = ({revision, status, description}: Revision, output: Output) => [

@@ -40,7 +40,7 @@ async function formatChanges({from, to, anchor, revisions}: FleetChanges, output
 		['TIME', 'RELEASE', 'REV', 'OUTCOME', 'WRITER'].map(title => ({
 			title: output.line(title),
 			align: 'left',
-			least: title === 'WRITER' ? 8 : null,
+			minWidth: title === 'WRITER' ? 8 : null,
 		})),
 		revisions.map(item => [
 			createTableCell(formatUtcTime(item.time)),

@@ -119,8 +119,11 @@ const readSource = async (
 	return {...stored, session};
 };
 
-const printDecodeNotes = ({records, others, faults, notes}: DecodeSource, output: Output): void => {
-	for (const note of [...notes, ...faults.map(({file, line, message}) => `Line ${line}: ${message} (${file})`)]) {
+const printDecodeNotes = ({records, others, syntaxErrors, notes}: DecodeSource, output: Output): void => {
+	for (const note of [
+		...notes,
+		...syntaxErrors.map(({file, line, message}) => `Line ${line}: ${message} (${file})`),
+	]) {
 		output.remark(output.line(note));
 	}
 
@@ -156,8 +159,8 @@ const selectRecord = ({records, stored}: DecodeSource): History => {
 		);
 	}
 
-	if (object === undefined || (decoded.release === null && decoded.fault !== null)) {
-		throw new CommandError('record-fault', decoded.fault!.message, decoded.fault!.hint);
+	if (object === undefined || (decoded.release === null && decoded.decodeError !== null)) {
+		throw new CommandError('record-fault', decoded.decodeError!.message, decoded.decodeError!.hint);
 	}
 
 	const release = {
@@ -247,9 +250,9 @@ const outputRecord = async (
 	await (part === null
 		? extractRecord(history, directory!, input, context)
 		: printRequestedPart(history, part, input, context));
-	const {fault} = input.records[0]!;
-	if (fault !== null) {
-		throw new CommandError('record-fault', fault.message, fault.hint);
+	const {decodeError} = input.records[0]!;
+	if (decodeError !== null) {
+		throw new CommandError('record-fault', decodeError.message, decodeError.hint);
 	}
 };
 
@@ -276,5 +279,5 @@ const runDecode = async (context: CommandContext): Promise<ExitCode> => {
 		await outputRecord(parsed, input, context);
 	}
 
-	return records.some(({fault}) => fault !== null) ? 8 : (inputExitCode ?? 0);
+	return records.some(({decodeError}) => decodeError !== null) ? 8 : (inputExitCode ?? 0);
 };

@@ -57,7 +57,7 @@ const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): Safe
 		state: safeLiteral(object.state),
 		why: context.output.text(object.why),
 		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
-		faults: object.faults.map(({side, code, message, line, column}) => ({
+		faults: object.errors.map(({side, code, message, line, column}) => ({
 			side: safeLiteral(side),
 			code: safeLiteral(code),
 			message: context.output.text(message),
@@ -84,7 +84,7 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
 		},
 		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
-		faults: diff.faults.map(({revision, code, message}) => ({
+		faults: diff.errors.map(({revision, code, message}) => ({
 			revision,
 			code: output.name(code),
 			message: output.text(message),
@@ -161,9 +161,9 @@ const runDiff = async (
 		return output.problem(interrupted);
 	}
 
-	const [fault] = result.faults;
-	if (fault !== undefined) {
-		throw new CommandError('record-fault', fault.message, fault.hint);
+	const [error] = result.errors;
+	if (error !== undefined) {
+		throw new CommandError('record-fault', error.message, error.hint);
 	}
 
 	return hasDifferences(result) ? 3 : 0;

@@ -26,11 +26,11 @@ import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
 
 const journalColumns = [
-	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', least: null},
-	{title: safeLiteral('USER'), align: 'left', least: 6},
-	{title: safeLiteral('ACTION'), align: 'left', least: null},
-	{title: safeLiteral('RESULT'), align: 'left', least: 10},
-	{title: safeLiteral('BACKUP'), align: 'left', least: null},
+	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', minWidth: null},
+	{title: safeLiteral('USER'), align: 'left', minWidth: 6},
+	{title: safeLiteral('ACTION'), align: 'left', minWidth: null},
+	{title: safeLiteral('RESULT'), align: 'left', minWidth: 10},
+	{title: safeLiteral('BACKUP'), align: 'left', minWidth: null},
 ] as const;
 
 /**

@@ -45,7 +45,7 @@ const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): S
 
 /** `source` is `record` if the status comes from the decoded record, or `label` if only its label was read. */
 const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
-	const {namespace, name, revision, status, updated, source, faults, health, helmRelease} = row;
+	const {namespace, name, revision, status, updated, source, errors, health, helmRelease} = row;
 	const problem = health.problem ?? row.fluxProblem;
 	return {
 		namespace: output.name(namespace),
@@ -54,7 +54,7 @@ const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
 		status: sanitizeReleaseStatus(status, output),
 		updated: toUtcTimestamp(updated),
 		source: row.newest === null ? null : safeLiteral(source),
-		faults: faults.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
+		faults: errors.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
 		health: safeLiteral(health.status),
 		observed: serializeVerdict(getRowVerdict(row), output),
 		verified: health.isVerified,
@@ -100,11 +100,11 @@ const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: 
  * It makes no claims that would require decoding more records or reading live resources.
  */
 const summarizeReleaseRow = (
-	{status, faults, created, updated, lastGood}: ReleaseSummary,
+	{status, errors, created, updated, lastGood}: ReleaseSummary,
 	now: ClusterTime,
 ): string => {
-	if (faults.length > 0) {
-		return faults.map(({message}) => message).join('; ');
+	if (errors.length > 0) {
+		return errors.map(({message}) => message).join('; ');
 	}
 
 	const age = formatAgeSuffix(created, now);
@@ -148,23 +148,23 @@ const summarizeReleaseRow = (
 };
 
 const baseListColumns = [
-	{title: safeLiteral('NAMESPACE'), align: 'left', least: 6},
-	{title: safeLiteral('NAME'), align: 'left', least: 12},
-	{title: safeLiteral('REV'), align: 'right', least: null},
-	{title: safeLiteral('STATUS'), align: 'left', least: null},
-	{title: safeLiteral('UPDATED'), align: 'left', least: null},
+	{title: safeLiteral('NAMESPACE'), align: 'left', minWidth: 6},
+	{title: safeLiteral('NAME'), align: 'left', minWidth: 12},
+	{title: safeLiteral('REV'), align: 'right', minWidth: null},
+	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
+	{title: safeLiteral('UPDATED'), align: 'left', minWidth: null},
 ] as const;
 
-const detailsColumn = {title: safeLiteral('DETAILS'), align: 'left', least: 12} as const;
+const detailsColumn = {title: safeLiteral('DETAILS'), align: 'left', minWidth: 12} as const;
 
-const readyColumn = {title: safeLiteral('READY'), align: 'right', least: null} as const;
+const readyColumn = {title: safeLiteral('READY'), align: 'right', minWidth: null} as const;
 
 const chartColumns: readonly Column[] = [
-	{title: safeLiteral('CHART'), align: 'left', least: 8},
-	{title: safeLiteral('APP VERSION'), align: 'left', least: 6},
+	{title: safeLiteral('CHART'), align: 'left', minWidth: 8},
+	{title: safeLiteral('APP VERSION'), align: 'left', minWidth: 6},
 ];
 
-const descriptionColumn = {title: safeLiteral('DESCRIPTION'), align: 'left', least: 12} as const;
+const descriptionColumn = {title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 12} as const;
 
 /**
  * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
@@ -234,7 +234,7 @@ const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output):
 				.filter(part => part !== '')
 				.join(', '),
 		),
-		row.faults.length > 0 || row.fluxProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
+		row.errors.length > 0 || row.fluxProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
 	);
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
@@ -275,8 +275,8 @@ const skipSecretSearch = (session: Session): Session => ({
 
 /** Without `-o wide`, only a record's errors and those of Flux can quote its contents. */
 const learnQuotedReleases = ({redactor}: Session, rows: readonly RowWithHealth[]): void => {
-	for (const {newest, faults, fluxProblem} of rows) {
-		if (newest?.decoded?.release && (faults.length > 0 || fluxProblem !== undefined)) {
+	for (const {newest, errors, fluxProblem} of rows) {
+		if (newest?.decoded?.release && (errors.length > 0 || fluxProblem !== undefined)) {
 			redactor.learnRelease(newest.decoded.release);
 		}
 	}

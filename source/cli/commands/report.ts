@@ -12,13 +12,13 @@ import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 
 const serializeReportedRevision = (
-	{revision, status, description, fault}: ReportedRevision,
+	{revision, status, description, decodeError}: ReportedRevision,
 	{text}: Output,
 ): SafeJson => ({
 	revision,
 	status: status === null ? null : text(status),
 	description: description === null ? null : text(description),
-	fault: fault === null ? null : text(fault),
+	fault: decodeError === null ? null : text(decodeError),
 });
 
 const serializeDiagnosis = (

@@ -52,10 +52,10 @@ const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes)
 	}
 
 	const header = [
-		{title: safeLiteral('RULE'), align: 'left', least: null},
-		{title: safeLiteral('SEVERITY'), align: 'left', least: null},
-		{title: safeLiteral('TITLE'), align: 'left', least: 20},
-		...(notes.size === 0 ? [] : ([{title: safeLiteral('TEAM NOTES'), align: 'left', least: null}] as const)),
+		{title: safeLiteral('RULE'), align: 'left', minWidth: null},
+		{title: safeLiteral('SEVERITY'), align: 'left', minWidth: null},
+		{title: safeLiteral('TITLE'), align: 'left', minWidth: 20},
+		...(notes.size === 0 ? [] : ([{title: safeLiteral('TEAM NOTES'), align: 'left', minWidth: null}] as const)),
 	] as const;
 	output.print(
 		await formatTerminalTable(

@@ -78,7 +78,7 @@ const inspectLocal = async (context: CommandContext): Promise<Report> => {
 	const documents = splitManifest(text);
 	session.redactor.learnJson(documents.map(({value}) => value));
 	if (chart === null && documents.every(({kind}) => kind === null)) {
-		const [error] = documents.flatMap(({faults}) => faults);
+		const [error] = documents.flatMap(({errors}) => errors);
 		throw new CommandError(
 			'input-unreadable',
 			`${file} contains no Kubernetes resources.` +

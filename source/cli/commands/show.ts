@@ -20,7 +20,7 @@ const runRecoverValues = async (
 		release: recoveredRelease,
 		file: outputFile,
 		keys,
-		fault: decodeError,
+		decodeError,
 	} = await output.finish(
 		recoverValues(
 			session,
@@ -179,6 +179,8 @@ export const showReleasePart = async (
 	}
 
 	printRecordPart(result, {format, reveal, output});
-	const {fault} = result;
-	return fault === null ? 0 : output.problem(fail('record-fault', fault.message, fault.hint).problem);
+	const {decodeError} = result;
+	return decodeError === null
+		? 0
+		: output.problem(fail('record-fault', decodeError.message, decodeError.hint).problem);
 };

@@ -62,7 +62,7 @@ export const readTriageLog = async (
 	const result = await output.finish(
 		explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal),
 	);
-	return {name: path === '-' ? 'standard input' : path, faults: result.findings};
+	return {name: path === '-' ? 'standard input' : path, findings: result.findings};
 };
 
 const needsAttention = ({findings}: Triage): boolean => findings.some(({severity}) => severity !== 'info');

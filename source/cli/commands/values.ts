@@ -102,7 +102,7 @@ const loadTarget = async (context: CommandContext): Promise<Target> => {
 	const session = unwrap(await context.open());
 	const {history} = await context.output.finish(loadHistory(session, query, context.signal));
 	const selected = unwrap(
-		selectReadableRevision(history, query.revision ?? history.believed.last ?? history.revisions[0]?.revision ?? 1),
+		selectReadableRevision(history, query.revision ?? history.helmView.last ?? history.revisions[0]?.revision ?? 1),
 	);
 	return {session, history, release: selected.release};
 };

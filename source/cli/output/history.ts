@@ -26,14 +26,14 @@ export const serializeVerdict = ({status, reason}: Verdict, output: Output): Saf
  * and deployed revisions as Helm sees them.
  */
 export const serializeHistory = (
-	{release, revisions, believed, anomalies}: History,
+	{release, revisions, helmView, anomalies}: History,
 	lock: Lock | null,
 	output: Output,
 	getVerdict: HistoryState['getVerdict'] = revision => getRevisionVerdict(revision, null),
 ): Readonly<Record<string, SafeJson>> => ({
 	release: serializeReleaseReference(release, output),
 	revisions: revisions.map(revision => serializeHistoryRevision(revision, getVerdict(revision), output)),
-	believed: {last: believed.last, deployed: believed.deployed},
+	believed: {last: helmView.last, deployed: helmView.deployed},
 	lock: serializeLock(lock, output),
 	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({
 		code: safeLiteral(code),
@@ -64,19 +64,19 @@ const serializeHistoryRevision = (revision: Revision, verdict: Verdict, output: 
 	writer: output.text(revision.writer),
 	completed: revision.completed,
 	observed: serializeVerdict(verdict, output),
-	scar: revision.scar === null ? null : {releasedBy: revision.scar.releasedBy},
-	fault: serializeDecodeError(revision.fault, output),
+	scar: revision.abandoned === null ? null : {releasedBy: revision.abandoned.releasedBy},
+	fault: serializeDecodeError(revision.decodeError, output),
 });
 
 const historyColumns = [
-	{title: safeLiteral('REV'), align: 'right', least: null},
-	{title: safeLiteral('STATUS'), align: 'left', least: null},
-	{title: safeLiteral('CREATED'), align: 'left', least: null},
-	{title: safeLiteral('TOOK'), align: 'right', least: null},
-	{title: safeLiteral('CHART'), align: 'left', least: 10},
-	{title: safeLiteral('APP VERSION'), align: 'left', least: 8},
-	{title: safeLiteral('WRITER'), align: 'left', least: 4},
-	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 20},
+	{title: safeLiteral('REV'), align: 'right', minWidth: null},
+	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
+	{title: safeLiteral('CREATED'), align: 'left', minWidth: null},
+	{title: safeLiteral('TOOK'), align: 'right', minWidth: null},
+	{title: safeLiteral('CHART'), align: 'left', minWidth: 10},
+	{title: safeLiteral('APP VERSION'), align: 'left', minWidth: 8},
+	{title: safeLiteral('WRITER'), align: 'left', minWidth: 4},
+	{title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 20},
 ] as const;
 
 /**
@@ -120,9 +120,9 @@ const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): re
 	];
 };
 
-const buildDescriptionCell = ({fault, scar: abandoned, description}: Revision, {line}: Output): Cell => {
-	if (fault !== null) {
-		return createTableCell(safeText`unreadable: ${formatDecodeErrorCell(fault)}`, 'bad');
+const buildDescriptionCell = ({decodeError, abandoned, description}: Revision, {line}: Output): Cell => {
+	if (decodeError !== null) {
+		return createTableCell(safeText`unreadable: ${formatDecodeErrorCell(decodeError)}`, 'bad');
 	}
 
 	const text = description === null ? unknownMarker : line(description);
@@ -131,7 +131,7 @@ const buildDescriptionCell = ({fault, scar: abandoned, description}: Revision, {
 		: createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
 };
 
-const formatHelmView = ({release, believed: {last, deployed}}: History, output: Output): SafeText => {
+const formatHelmView = ({release, helmView: {last, deployed}}: History, output: Output): SafeText => {
 	const name = formatReleaseReference(release, output);
 
 	if (last === null) {

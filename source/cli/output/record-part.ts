@@ -138,7 +138,7 @@ const serializeManifestContents = (
 	{objects, emptyDocuments}: ManifestContents,
 	output: Output,
 ): Readonly<Record<string, SafeJson>> => ({
-	objects: objects.map(({address, source, line, faults: errors}) => ({
+	objects: objects.map(({address, source, line, errors}) => ({
 		address: output.text(address),
 		source: output.text(source),
 		line,

@@ -19,7 +19,7 @@ export const serializeDecodedRecords = (
 ): SafeJson => ({records: records.map(record => serializeDecodedRecord(record, output)), others: otherObjectCount});
 
 const serializeDecodedRecord = (
-	{object, driver, ok, release, layers, sizes, mismatches, fault, helm2}: DecodedRecord,
+	{object, driver, ok, release, layers, sizes, mismatches, decodeError, helm2}: DecodedRecord,
 	output: Output,
 ): SafeJson => ({
 	object: {
@@ -33,7 +33,7 @@ const serializeDecodedRecord = (
 	layers: layers.map(layer => ({layer: safeLiteral(layer.layer), ok: layer.ok, bytes: layer.bytes})),
 	sizes: {payload: sizes.payload, json: sizes.json, parts: {...sizes.parts}},
 	mismatches: mismatches.map(mismatch => serializeMismatch(mismatch, output)),
-	fault: serializeDecodeError(fault, output),
+	fault: serializeDecodeError(decodeError, output),
 });
 
 /** Only the labels of a Helm 2 record are read, so it lacks most fields. */
@@ -67,13 +67,13 @@ const serializeMismatch = ({field, body, label, object}: RecordMismatch, output:
 const slash = safeLiteral('/');
 
 const recordColumns = [
-	{title: safeLiteral('OBJECT'), align: 'left', least: 16},
-	{title: safeLiteral('NAMESPACE'), align: 'left', least: 8},
-	{title: safeLiteral('NAME'), align: 'left', least: 8},
-	{title: safeLiteral('REV'), align: 'right', least: null},
-	{title: safeLiteral('STATUS'), align: 'left', least: null},
-	{title: safeLiteral('CHART'), align: 'left', least: 8},
-	{title: safeLiteral('RESULT'), align: 'left', least: 12},
+	{title: safeLiteral('OBJECT'), align: 'left', minWidth: 16},
+	{title: safeLiteral('NAMESPACE'), align: 'left', minWidth: 8},
+	{title: safeLiteral('NAME'), align: 'left', minWidth: 8},
+	{title: safeLiteral('REV'), align: 'right', minWidth: null},
+	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
+	{title: safeLiteral('CHART'), align: 'left', minWidth: 8},
+	{title: safeLiteral('RESULT'), align: 'left', minWidth: 12},
 ] as const;
 
 /**
@@ -87,7 +87,7 @@ export const formatDecodedRecords = async (
 ): Promise<SafeText> => {
 	const rows = records.map(record => buildRecordRow(record, output));
 	const details = records
-		.filter(({fault, mismatches}) => records.length === 1 || fault !== null || mismatches.length > 0)
+		.filter(({decodeError, mismatches}) => records.length === 1 || decodeError !== null || mismatches.length > 0)
 		.map(record => formatRecordDetails(record, output));
 	const release = records.length === 1 ? records[0]!.release : null;
 	return joinSafeText(
@@ -141,7 +141,7 @@ const formatStorageObjectName = ({object}: DecodedRecord, {name}: Output): SafeT
 			);
 
 const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] => {
-	const {release, helm2, fault} = record;
+	const {release, helm2, decodeError} = record;
 	const status = release?.status ?? helm2?.status ?? null;
 	const name = release?.name ?? helm2?.name ?? null;
 	const revision = release?.version ?? helm2?.version ?? null;
@@ -156,7 +156,7 @@ const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] 
 				release && formatChartWithVersion({chart: release.chart.name, chartVersion: release.chart.version}),
 			),
 		),
-		fault === null ? buildResultCell(record) : createTableCell(formatDecodeErrorCell(fault), 'bad'),
+		decodeError === null ? buildResultCell(record) : createTableCell(formatDecodeErrorCell(decodeError), 'bad'),
 	];
 };
 
@@ -171,13 +171,13 @@ const buildResultCell = ({helm2, mismatches}: DecodedRecord): Cell => {
 };
 
 const formatRecordDetails = (record: DecodedRecord, output: Output): SafeText => {
-	const {fault, mismatches, helm2, layers, sizes} = record;
+	const {decodeError, mismatches, helm2, layers, sizes} = record;
 	return joinSafeText(
 		[
 			joinSafeText([formatStorageObjectName(record, output), safeLiteral(':')]),
-			...(fault === null
+			...(decodeError === null
 				? []
-				: [output.text(fault.message), describeHelmReaction(fault), output.text(fault.hint)]),
+				: [output.text(decodeError.message), describeHelmReaction(decodeError), output.text(decodeError.hint)]),
 			...(helm2 === null
 				? []
 				: [

@@ -6,7 +6,7 @@ export type Column = {
 	readonly title: SafeText;
 	readonly align: 'left' | 'right';
 	/** The minimum width on a terminal, or null if the column is never truncated. */
-	readonly least: number | null;
+	readonly minWidth: number | null;
 };
 
 export type Cell = {readonly text: SafeText; readonly tone: Tone};
@@ -43,8 +43,8 @@ const fitColumnWidths = (
 
 	while (excess > 0) {
 		const widestShrinkable = widths
-			.map((width, index) => ({width, index, least: columns[index]!.least}))
-			.filter(({width, least: minWidth}) => minWidth !== null && width > minWidth)
+			.map((width, index) => ({width, index, minWidth: columns[index]!.minWidth}))
+			.filter(({width, minWidth}) => minWidth !== null && width > minWidth)
 			.toSorted((left, right) => right.width - left.width)[0];
 
 		if (widestShrinkable === undefined) {

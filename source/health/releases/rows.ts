@@ -54,7 +54,7 @@ export function listFluxOnlyRows(
 			chartVersion: null,
 			appVersion: null,
 			description: null,
-			faults: [],
+			errors: [],
 			lastGood: null,
 			newest: null,
 			objects: [],

@@ -35,7 +35,7 @@ export type WriteVerifier<State> = {
 	/** Whether the resource still matches the write's preconditions. */
 	readonly isAsRead: (current: State) => boolean;
 	/** Builds the `moved` error for a concurrent write. */
-	readonly moved: (current: State | null) => WriteFailure;
+	readonly changed: (current: State | null) => WriteFailure;
 	/** The hint to show if the resource cannot be reread. */
 	readonly unknown: string;
 };
@@ -47,7 +47,7 @@ export type WriteVerifier<State> = {
  * error if the resource is unchanged, and with `moved` otherwise.
  */
 export const resolveWriteOutcome = async <State, T>(
-	{label, readAgain, isAsRead, moved, unknown}: WriteVerifier<State>,
+	{label, readAgain, isAsRead, changed: moved, unknown}: WriteVerifier<State>,
 	writeError: AppError,
 	evaluate: (current: State | null) => Result<T> | null,
 ): Promise<Result<T>> => {

@@ -46,11 +46,11 @@ const parseFile = (
 	const problems = [
 		...input.problems,
 		...(expectsResources || hasContent(input)
-			? input.faults.map(error => createSyntaxError(error.file, error))
+			? input.syntaxErrors.map(error => createSyntaxError(error.file, error))
 			: []),
 		...input.bare
 			.filter(({stored}) => stored.object.name === '')
-			.map(({decoded: {fault: error}}) =>
+			.map(({decoded: {decodeError: error}}) =>
 				createUnreadableError(
 					`${name} cannot be decoded. ${error?.message ?? 'The release has no name.'}`,
 					'Run `helm-triage decode FILE` for details.',

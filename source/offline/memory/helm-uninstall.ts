@@ -62,7 +62,7 @@ const deleteManifestResources = (
 	const kept = objects.filter(object => isKeptAtUninstall(object.document));
 	const candidates = objects.filter(object => hasNoResourcePolicy(object));
 	const canBuild =
-		documents.every(({faults}) => !faults.some(fault => blocksHelmBuild(fault))) &&
+		documents.every(({errors}) => !errors.some(error => blocksHelmBuild(error))) &&
 		findUnservedResource(candidates, kinds) === undefined;
 	if (!canBuild) {
 		return null;

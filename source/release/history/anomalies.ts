@@ -92,7 +92,7 @@ const findUndecodableRecords = (summaries: readonly RecordSummary[]): readonly A
 	const nonTillerRecords = summaries.filter(({record}) => !isHelm2Record(record.object));
 	const newest = nonTillerRecords[0];
 	return nonTillerRecords.filter(isUndecodable).map(summary => {
-		const errorMessage = summary.record.decoded?.fault?.message ?? 'it cannot be decoded.';
+		const errorMessage = summary.record.decoded?.decodeError?.message ?? 'it cannot be decoded.';
 		return summary === newest
 			? {
 					code: 'newest-undecodable' as const,

@@ -118,8 +118,8 @@ const buildRevision = (summaries: readonly RecordSummary[], index: number, compl
 		took: getOperationDurationSeconds(summaries, index),
 		writer: summary.writer,
 		completed,
-		scar: unlockingRevision === null ? null : {releasedBy: unlockingRevision},
-		fault: decoded?.fault ?? null,
+		abandoned: unlockingRevision === null ? null : {releasedBy: unlockingRevision},
+		decodeError: decoded?.decodeError ?? null,
 		mismatches: decoded?.mismatches ?? [],
 		record: summary.record,
 	};
@@ -143,7 +143,7 @@ export const buildHistory = (reference: ReleaseReference, records: readonly Rele
 			revision: summaries[0]?.revision ?? null,
 		},
 		revisions: summaries.map((_, index) => buildRevision(summaries, index, completed[index] ?? null)),
-		believed: {
+		helmView: {
 			last: findMaxOrNull(visibleToHelm.map(({revision}) => revision)),
 			deployed: findMaxOrNull(
 				visibleToHelm.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision),

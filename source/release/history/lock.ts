@@ -17,7 +17,7 @@ import type {History, Lock, LockVerdict, Revision} from './types.ts';
 /** Evidence, other than a lock's age, of whether its Helm client is still running. */
 export type LockSignals = {
 	/** A change observed between two samples. `byHelm` means that a Helm client made it. */
-	readonly moved: {readonly label: string; readonly byHelm: boolean} | null;
+	readonly activity: {readonly label: string; readonly byHelm: boolean} | null;
 	/** Describes a pod or local Helm process that is still working on this release. */
 	readonly alive: string | null;
 	/** Describes the terminated pod that created the release record. */
@@ -29,7 +29,7 @@ export type LockSignals = {
 	readonly lastWrite: {readonly what: string; readonly at: number} | null;
 };
 
-export const emptyLockSignals: LockSignals = {moved: null, alive: null, ended: null, lastWrite: null};
+export const emptyLockSignals: LockSignals = {activity: null, alive: null, ended: null, lastWrite: null};
 
 /** The inputs for evaluating a lock, in addition to the release history. */
 export type LockInput = LockClock & {
@@ -42,7 +42,7 @@ export type LockInput = LockClock & {
 	/** Whether the pending revision is fully rolled out. Null or omitted if not checked. */
 	readonly live?: RolloutCompleteness | null;
 	/** Evidence about the Helm client's activity. Omitted if not checked. */
-	readonly signs?: LockSignals;
+	readonly signals?: LockSignals;
 };
 
 /**
@@ -123,10 +123,10 @@ const describeStaleThreshold = ({staleAfter}: LockInput, timeout: EffectiveTimeo
 
 /** Describes only the client activity that supports the verdict. */
 const describeLockSignals = (
-	{signs: signals = emptyLockSignals, now}: LockInput,
+	{signals = emptyLockSignals, now}: LockInput,
 	{since: createdAt, byClient: verdict, timeout: {seconds: timeout}}: LockEvaluation,
 ): readonly string[] => {
-	const {moved: activity, alive, ended, lastWrite} = signals;
+	const {activity, alive, ended, lastWrite} = signals;
 	const toSentence = (text: string): string => `${capitalize(text)}.`;
 	const evidence = verdict === 'held' ? [activity?.label, alive] : [ended];
 	const idleSeconds = getAgeSeconds(lastWrite?.at ?? null, now);
@@ -193,7 +193,7 @@ const listLockReasons = (
 	evaluation: LockEvaluation,
 	input: LockInput,
 ): readonly string[] => {
-	const {alive, moved: activity} = input.signs ?? emptyLockSignals;
+	const {alive, activity} = input.signals ?? emptyLockSignals;
 	return alive !== null || activity?.byHelm === true
 		? [
 				...describeLockSignals(input, evaluation),
@@ -226,8 +226,8 @@ const hasRecentHelmWrite = (
  * evidence.
  */
 const evaluateClientActivity = (createdAt: number | null, input: LockInput, timeout: number): LockVerdict => {
-	const {signs: signals = emptyLockSignals, clientDead} = input;
-	if (signals.moved?.byHelm === true || signals.alive !== null) {
+	const {signals = emptyLockSignals, clientDead} = input;
+	if (signals.activity?.byHelm === true || signals.alive !== null) {
 		return 'held';
 	}
 
@@ -235,7 +235,7 @@ const evaluateClientActivity = (createdAt: number | null, input: LockInput, time
 		return 'stale';
 	}
 
-	if (signals.moved !== null) {
+	if (signals.activity !== null) {
 		return 'held';
 	}
 
@@ -287,7 +287,7 @@ export const evaluateLock = (history: History, input: LockInput): EvaluatedLock 
 	const last = getLastRevision(history);
 	const revision = last?.revision ?? null;
 	// A running Helm also holds the release before its first write, and during an uninstall.
-	const isClientAlive = (input.signs ?? emptyLockSignals).alive !== null;
+	const isClientAlive = (input.signals ?? emptyLockSignals).alive !== null;
 	if (last === null || revision === null || !(isClientAlive || isPending(last.status))) {
 		return null;
 	}
@@ -324,7 +324,7 @@ export const getSecondsUntilStale = (
 	const timeout =
 		history === null ? (input.timeout ?? defaultHelmTimeoutSeconds) : resolveLockTimeout(history, input).seconds;
 	const age = getAgeSeconds(parseTimestamp(lock.since), input.now);
-	const idleSeconds = getAgeSeconds(input.signs?.lastWrite?.at ?? null, input.now);
+	const idleSeconds = getAgeSeconds(input.signals?.lastWrite?.at ?? null, input.now);
 	return age === null
 		? null
 		: Math.max(

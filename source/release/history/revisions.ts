@@ -13,11 +13,11 @@ const findVisibleRevision = (history: History, revision: number | null): Revisio
 
 /** Returns the latest revision as seen by Helm, or null if Helm can read none. */
 export const getLastRevision = (history: History): Revision | null =>
-	findVisibleRevision(history, history.believed.last);
+	findVisibleRevision(history, history.helmView.last);
 
 /** Returns the deployed revision as seen by Helm, or null if there is none. */
 export const getDeployedRevision = (history: History): Revision | null =>
-	findVisibleRevision(history, history.believed.deployed);
+	findVisibleRevision(history, history.helmView.deployed);
 
 /** Returns the revisions that Helm can read, newest first. */
 export const getRevisionsVisibleToHelm = (history: History): readonly Revision[] =>
@@ -49,7 +49,7 @@ export const findRevisionSupersededByPending = (history: History, pending: Revis
 	const isBase = (index: number): boolean =>
 		index === baseIndex &&
 		olderRevisions[index]!.revision === (pending.revision ?? 0) - index - 1 &&
-		history.believed.deployed === null &&
+		history.helmView.deployed === null &&
 		olderRevisions
 			.slice(0, baseIndex)
 			.every(({description}) => parseDescription(description).kind !== 'rollback-failed');

@@ -65,9 +65,9 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 	}
 
 	if (isPending(revision.status)) {
-		return revision.scar === null
+		return revision.abandoned === null
 			? 'it was interrupted'
-			: `it was interrupted, then replaced by revision ${revision.scar.releasedBy}`;
+			: `it was interrupted, then replaced by revision ${revision.abandoned.releasedBy}`;
 	}
 
 	if (revision.completed === false) {

@@ -22,7 +22,7 @@ type ReleaseRecordGroup = {
 	readonly records: readonly ReleaseRecord[];
 };
 
-type ReleaseRowError = ReleaseRow['faults'][number];
+type ReleaseRowError = ReleaseRow['errors'][number];
 
 const createReleaseRowError = (code: string, message: string): ReleaseRowError => ({code, message});
 
@@ -75,7 +75,9 @@ const findRecordBodyErrors = ({decoded}: ReleaseRecord): readonly ReleaseRowErro
 	decoded === null
 		? []
 		: [
-				...(decoded.fault === null ? [] : [createReleaseRowError(decoded.fault.code, decoded.fault.message)]),
+				...(decoded.decodeError === null
+					? []
+					: [createReleaseRowError(decoded.decodeError.code, decoded.decodeError.message)]),
 				...decoded.mismatches.map(({field, body, label, object}) =>
 					object !== null && body !== null && object !== body && field !== 'status'
 						? createReleaseRowError(
@@ -127,7 +129,7 @@ const informationalErrorCodes = new Set(['helm2']);
  * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
  */
 export const getReleaseUrgency = (row: ReleaseSummary, clock: LockClock): Urgency => {
-	if (row.fluxProblem !== undefined || row.faults.some(({code}) => !informationalErrorCodes.has(code))) {
+	if (row.fluxProblem !== undefined || row.errors.some(({code}) => !informationalErrorCodes.has(code))) {
 		return 'broken';
 	}
 
@@ -274,7 +276,7 @@ export const buildReleaseRow = (group: ReleaseRecordGroup): ReleaseRow => {
 		chartVersion: release?.chart.version ?? null,
 		appVersion: release?.chart.appVersion ?? null,
 		description: release?.description ?? null,
-		faults: findReleaseRowErrors(group, newest),
+		errors: findReleaseRowErrors(group, newest),
 		lastGood: estimateLastGoodRevision(group, revision),
 		newest,
 		objects: group.records.map(record => record.object),

@@ -73,9 +73,8 @@ export type Revision = {
 	/** Why this machine knows that the revision did not work, although Helm may have recorded success. */
 	readonly seenFailing?: string;
 	/** Set if this is an abandoned pending revision. */
-	readonly scar: AbandonedPendingRevision | null;
-	/** The decode error, if any. */
-	readonly fault: DecodeError | null;
+	readonly abandoned: AbandonedPendingRevision | null;
+	readonly decodeError: DecodeError | null;
 	readonly mismatches: readonly RecordMismatch[];
 	readonly record: ReleaseRecord;
 };
@@ -98,7 +97,7 @@ export type History = {
 	readonly release: ReleaseReference;
 	readonly revisions: readonly Revision[];
 	/** As seen by Helm: the highest decodable revision, and the highest one labeled deployed. */
-	readonly believed: {readonly last: number | null; readonly deployed: number | null};
+	readonly helmView: {readonly last: number | null; readonly deployed: number | null};
 	readonly anomalies: readonly Anomaly[];
 	/** True if all record bodies are loaded. */
 	readonly complete: boolean;
@@ -121,7 +120,7 @@ export type ReleaseRow = {
 	readonly chartVersion: string | null;
 	readonly appVersion: string | null;
 	readonly description: string | null;
-	readonly faults: ReadonlyArray<{readonly code: string; readonly message: string}>;
+	readonly errors: ReadonlyArray<{readonly code: string; readonly message: string}>;
 	/** The newest earlier revision labeled deployed or superseded, if any. */
 	readonly lastGood: number | null;
 	readonly newest: ReleaseRecord;

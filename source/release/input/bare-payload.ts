@@ -59,7 +59,7 @@ const looksLikeReleaseBody = (bytes: Uint8Array): boolean =>
 /** Decodes the complete base64 groups before the first error, so that damaged input can still be identified. */
 const decodeValidBase64Prefix = (text: string): Uint8Array => {
 	const decoded = decodeBase64(text);
-	return decoded.ok ? decoded.bytes : Buffer.from(text.slice(0, Math.floor(decoded.fault.offset / 4) * 4), 'base64');
+	return decoded.ok ? decoded.bytes : Buffer.from(text.slice(0, Math.floor(decoded.error.offset / 4) * 4), 'base64');
 };
 
 const detectOutermostLayer = (text: string): OutermostLayer | null => {
@@ -172,7 +172,7 @@ export const decodeBarePayload = (payload: BarePayload, origin: string, limits: 
 			object: {kind: null, namespace: null, name: null},
 			driver: null,
 			...body,
-			fault: addIncompleteCopyHint(body.fault),
+			decodeError: addIncompleteCopyHint(body.decodeError),
 			mismatches: [],
 			helm2: null,
 		},
@@ -233,7 +233,7 @@ export const readBareRecords = (text: string, origin: string, limits: DecodeLimi
 		findBarePayloads(source).map((payload, index) => decodeBarePayload(payload, `${origin}#${index + 1}`, limits));
 	const source = stripReleaseKey(statusYamlToJson(text));
 	const records = decodeAll(source);
-	const failed = records.find(({decoded}) => !decoded.ok && decoded.fault?.code !== 'too-big');
+	const failed = records.find(({decoded}) => !decoded.ok && decoded.decodeError?.code !== 'too-big');
 	for (const {text: candidate, ...note} of failed === undefined ? [] : listPayloadRepairs(source, failed.decoded)) {
 		const repaired = decodeAll(candidate);
 		if (repaired.length >= records.length && repaired.every(({decoded}) => decoded.ok)) {

@@ -31,7 +31,7 @@ export type ParsedInput = {
 	readonly bare: readonly BareRecord[];
 	readonly others: readonly NonRecordObject[];
 	/** Documents with syntax errors. */
-	readonly faults: ReadonlyArray<DumpParseError & {readonly file: string}>;
+	readonly syntaxErrors: ReadonlyArray<DumpParseError & {readonly file: string}>;
 	/** Exceeded limits, damaged archives, and command output that is known to contain no payload. */
 	readonly problems: readonly AppError[];
 	/** What was stripped or skipped. */
@@ -60,7 +60,7 @@ const createEmptyInput = (kind: InputKind): ParsedInput => ({
 	records: [],
 	bare: [],
 	others: [],
-	faults: [],
+	syntaxErrors: [],
 	problems: [],
 	notes: [],
 });
@@ -122,7 +122,7 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		return {...createEmptyInput('payload'), bare: wholeInputRecords};
 	}
 
-	const {records, others, faults} = parseDumpSections(documents, name);
+	const {records, others, syntaxErrors} = parseDumpSections(documents, name);
 	const start = text.slice(0, 4096);
 	const command =
 		records.length + bare.length + others.length > 0
@@ -134,7 +134,8 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 	}
 
 	const isEmptyList = /\bitems"?: ?\[\]/u.test(start);
-	const hasObjects = records.length + others.length > 0 || faults.some(({record}) => record !== null) || isEmptyList;
+	const hasObjects =
+		records.length + others.length > 0 || syntaxErrors.some(({record}) => record !== null) || isEmptyList;
 	const kind = hasObjects ? 'objects' : bare.length > 0 ? 'payload' : 'text';
 	const removed = [...new Set([...stripped, ...bare.flatMap(record => record.stripped ?? [])])];
 	return {
@@ -142,7 +143,7 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		records,
 		bare,
 		others,
-		faults: faults.map(error => ({...error, file: name})),
+		syntaxErrors: syntaxErrors.map(error => ({...error, file: name})),
 		problems: [],
 		notes: kind === 'text' || removed.length === 0 ? [] : [`${name}: ignored ${removed.join(', ')}.`],
 	};
@@ -158,7 +159,7 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 	for (const entry of entries) {
 		const name = `${context.name}/${entry.name}`;
 		const file = parseInputBytes(entry.bytes, {...context, name, depth: context.depth + 1});
-		if (hasContent(file) || file.faults.length > 0 || file.problems.some(({code}) => code !== 'no-records')) {
+		if (hasContent(file) || file.syntaxErrors.length > 0 || file.problems.some(({code}) => code !== 'no-records')) {
 			files.push(file);
 		} else {
 			skipped.push(name);
@@ -179,7 +180,7 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 		records: files.flatMap(file => file.records),
 		bare: files.flatMap(file => file.bare),
 		others: files.flatMap(file => file.others),
-		faults: files.flatMap(file => file.faults),
+		syntaxErrors: files.flatMap(file => file.syntaxErrors),
 		problems: files.flatMap(file => file.problems),
 		notes: [...files.flatMap(file => file.notes), ...describeSkippedFiles(skipped)],
 	};
@@ -197,15 +198,15 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 	// BSD tar pads its compressed output with zeros.
 	if (
 		!unpacked.ok &&
-		unpacked.fault.code === 'trailing-bytes' &&
+		unpacked.error.code === 'trailing-bytes' &&
 		isDump &&
-		bytes.subarray(unpacked.fault.offset!).every(byte => byte === 0)
+		bytes.subarray(unpacked.error.offset!).every(byte => byte === 0)
 	) {
-		unpacked = gunzip(bytes.subarray(0, unpacked.fault.offset!), budget.bytes);
+		unpacked = gunzip(bytes.subarray(0, unpacked.error.offset!), budget.bytes);
 	}
 
 	if (!unpacked.ok) {
-		if (unpacked.fault.code === 'too-big') {
+		if (unpacked.error.code === 'too-big') {
 			budget.bytes = 0;
 			return isDump || depth > 0
 				? rejectOversizedInput(context)
@@ -213,7 +214,7 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 		}
 
 		return isDump
-			? rejectInput(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.')
+			? rejectInput(`${name} is a damaged gzip file (${unpacked.error.code}).`, 'Copy or download it again.')
 			: asPayload();
 	}
 

@@ -95,7 +95,7 @@ type ParsedValue = {readonly value: unknown; readonly text: string; readonly lin
 
 type ValueParseError = {readonly message: string; readonly line: number};
 
-type ParsedValues = {readonly values: readonly ParsedValue[]; readonly faults: readonly ValueParseError[]};
+type ParsedValues = {readonly values: readonly ParsedValue[]; readonly syntaxErrors: readonly ValueParseError[]};
 
 const jsonErrorMessages = {
 	character: 'invalid JSON',
@@ -141,19 +141,19 @@ const findNextJsonValue = (bytes: Uint8Array, from: number): number => {
 const readJsonValues = (text: string): ParsedValues => {
 	const singleValue = tryParseSingleJsonValue(text);
 	if (singleValue !== null) {
-		return {values: [singleValue], faults: []};
+		return {values: [singleValue], syntaxErrors: []};
 	}
 
 	const bytes = Buffer.from(text);
 	const values: ParsedValue[] = [];
-	const faults: ValueParseError[] = [];
+	const syntaxErrors: ValueParseError[] = [];
 	const getLineNumber = createLineCounter(bytes);
 	const textEnd = Buffer.byteLength(text.trimEnd());
 	const cursor = createJsonCursor(bytes);
 	for (;;) {
 		skipJsonWhitespace(cursor);
 		if (cursor.position >= bytes.length) {
-			return {values, faults};
+			return {values, syntaxErrors};
 		}
 
 		const start = cursor.position;
@@ -163,9 +163,12 @@ const readJsonValues = (text: string): ParsedValues => {
 			continue;
 		}
 
-		const {reason, offset} = cursor.fault!;
-		faults.push({message: jsonErrorMessages[reason], line: getLineNumber(reason === 'end' ? textEnd : offset)});
-		cursor.fault = null;
+		const {reason, offset} = cursor.error!;
+		syntaxErrors.push({
+			message: jsonErrorMessages[reason],
+			line: getLineNumber(reason === 'end' ? textEnd : offset),
+		});
+		cursor.error = null;
 		cursor.depth = 0;
 		cursor.position = findNextJsonValue(bytes, Math.max(offset, start + 1));
 	}
@@ -221,7 +224,7 @@ export type DumpParseError = {readonly message: string; readonly line: number; r
 export type ParsedObjectDump = {
 	readonly records: readonly StoredRecord[];
 	readonly others: readonly NonRecordObject[];
-	readonly faults: readonly DumpParseError[];
+	readonly syntaxErrors: readonly DumpParseError[];
 };
 
 /** An object without a name can still contain a release payload. It is identified by its origin instead. */
@@ -267,15 +270,15 @@ const kubernetesKeyPattern = /\b(?:apiVersion|kind|metadata|items|data|stringDat
 /** Uses the Helm-compatible parser, because kubectl uses the same YAML library as Helm. */
 const readYamlValue = (text: string): ParsedValues => {
 	if (!kubernetesKeyPattern.test(text)) {
-		return {values: [], faults: []};
+		return {values: [], syntaxErrors: []};
 	}
 
 	const yaml = parseHelmYaml(text);
 	return yaml.ok
-		? {values: [{value: yaml.value, text, line: 1}], faults: []}
+		? {values: [{value: yaml.value, text, line: 1}], syntaxErrors: []}
 		: {
 				values: [],
-				faults: [
+				syntaxErrors: [
 					{
 						message:
 							yaml.message === nestingTooDeepMessage
@@ -294,16 +297,20 @@ const parseDumpDocument = (text: string): ParsedValues => {
 	}
 
 	const json = readJsonValues(text);
-	const yaml = json.faults.length > 0 && json.values.length === 0 ? readYamlValue(text) : json;
-	return yaml.faults.length === 0 && yaml.values.length > 0 ? yaml : json;
+	const yaml = json.syntaxErrors.length > 0 && json.values.length === 0 ? readYamlValue(text) : json;
+	return yaml.syntaxErrors.length === 0 && yaml.values.length > 0 ? yaml : json;
 };
 
 const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[-.0-9a-z]{1,60}\.v\d{1,10}/u;
 
 /** Makes line numbers relative to the file. If the document names a record, the first error is attributed to it. */
-const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: number): readonly DumpParseError[] => {
-	const mentionedRecord = faults.length === 0 ? undefined : embeddedRecordNamePattern.exec(text)?.[0];
-	return faults.map(({message, line}, index) => ({
+const toDumpParseErrors = (
+	{syntaxErrors}: ParsedValues,
+	text: string,
+	firstLine: number,
+): readonly DumpParseError[] => {
+	const mentionedRecord = syntaxErrors.length === 0 ? undefined : embeddedRecordNamePattern.exec(text)?.[0];
+	return syntaxErrors.map(({message, line}, index) => ({
 		message,
 		line: firstLine + line - 1,
 		record: index === 0 ? (mentionedRecord ?? null) : null,
@@ -325,11 +332,11 @@ export const parseDumpSections = (sections: readonly DocumentText[], origin: str
 		splitDocuments(section.text).map(({text, line}) => ({text, line: section.line + line - 1})),
 	);
 	const candidates: Array<readonly ExtractedObject[]> = [];
-	const faults: Array<readonly DumpParseError[]> = [];
+	const syntaxErrors: Array<readonly DumpParseError[]> = [];
 	let position = 0;
 	for (const {text: part, line} of documents) {
 		const parsed = parseDumpDocument(part);
-		faults.push(toDumpParseErrors(parsed, part, line));
+		syntaxErrors.push(toDumpParseErrors(parsed, part, line));
 		for (const {value, text: raw} of parsed.values) {
 			position++;
 			candidates.push(
@@ -343,7 +350,7 @@ export const parseDumpSections = (sections: readonly DocumentText[], origin: str
 		}
 
 		// An invalid document still counts toward the numbering.
-		position += Number(parsed.values.length === 0 && parsed.faults.length > 0);
+		position += Number(parsed.values.length === 0 && parsed.syntaxErrors.length > 0);
 	}
 
 	const parsed = candidates.flat().map(candidate => ({candidate, record: toStoredRecord(candidate)}));
@@ -353,6 +360,6 @@ export const parseDumpSections = (sections: readonly DocumentText[], origin: str
 			.filter(({record}) => record === null)
 			.map(({candidate}) => toNonRecordObject(candidate))
 			.filter(other => other !== null),
-		faults: faults.flat(),
+		syntaxErrors: syntaxErrors.flat(),
 	};
 };

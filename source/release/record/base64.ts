@@ -8,7 +8,7 @@ import {Buffer} from 'node:buffer';
 /** `character` means an invalid byte and `end` means truncated input. The offset matches the one Go reports. */
 type Base64Error = {readonly reason: 'character' | 'end'; readonly offset: number};
 
-type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Error};
+type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly error: Base64Error};
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const invalidBase64Digit = 0xff;
@@ -36,7 +36,7 @@ const skipLineBreaks = (source: Uint8Array, position: number): number => {
 
 const rejectBase64 = (reason: Base64Error['reason'], offset: number): Base64Result => ({
 	ok: false,
-	fault: {reason, offset},
+	error: {reason, offset},
 });
 
 /** Validates the input after the first `=` of a group that has `digits` characters. */
@@ -93,9 +93,9 @@ const decodeBase64Bytewise = (source: Uint8Array): Base64Result => {
 			return rejectBase64('character', position);
 		}
 
-		const fault = validateBase64Padding(source, position + 1, digits);
-		if (fault !== null) {
-			return {ok: false, fault};
+		const error = validateBase64Padding(source, position + 1, digits);
+		if (error !== null) {
+			return {ok: false, error};
 		}
 
 		bytes[length++] = bits >> (digits === 2 ? 4 : 10);

@@ -268,7 +268,7 @@ const measureReleaseParts = ({spans}: ReleaseJsonScan): Readonly<Record<string, 
 };
 
 /** The fields of a decoded record that depend only on its payload. */
-export type DecodedPayload = Pick<DecodedRecord, 'ok' | 'release' | 'layers' | 'sizes' | 'fault'>;
+export type DecodedPayload = Pick<DecodedRecord, 'ok' | 'release' | 'layers' | 'sizes' | 'decodeError'>;
 
 export type DecodeLimits = {
 	/** The maximum decompressed size of one record. */
@@ -280,7 +280,7 @@ export type OutermostLayer = Extract<EncodingLayer, 'outer-base64' | 'base64' | 
 
 type DecodeLayerResult =
 	| {readonly ok: true; readonly bytes: Uint8Array}
-	| {readonly ok: false; readonly fault: DecodeError};
+	| {readonly ok: false; readonly error: DecodeError};
 
 const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array): DecodeLayerResult => {
 	const decoded = decodeBase64(input);
@@ -288,7 +288,7 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 		return decoded;
 	}
 
-	const {reason, offset} = decoded.fault;
+	const {reason, offset} = decoded.error;
 	const isOuter = layer === 'outer-base64';
 	const likelyCause = diagnoseInvalidBase64(input, offset, isOuter);
 	// The API server rejects a Secret whose data is not base64, so Helm never encounters one.
@@ -298,7 +298,7 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 				hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.',
 			} as const)
 		: {};
-	const fault =
+	const decodeError =
 		reason === 'end'
 			? createDecodeError('truncated-base64', {
 					offset,
@@ -314,7 +314,7 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 					detail: `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`,
 					...outerLayerOverrides,
 				});
-	return {ok: false, fault};
+	return {ok: false, error: decodeError};
 };
 
 function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLayerResult {
@@ -323,10 +323,10 @@ function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLay
 		return unpacked;
 	}
 
-	const {code, offset, detail} = unpacked.fault;
+	const {code, offset, detail} = unpacked.error;
 	return {
 		ok: false,
-		fault: createDecodeError(code, {
+		error: createDecodeError(code, {
 			offset,
 			detail:
 				code === 'too-big'
@@ -349,17 +349,17 @@ function decodeJsonLayer(
 		Object.defineProperty(release, 'manifestChunks', {value: scan.manifestChunks});
 	}
 
-	const fault = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
+	const decodeError = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
 	const isJson = scan.syntax === null;
 	const isRelease = release !== null && scan.field === null;
 	const jsonReport: LayerReport = {
 		layer: 'json',
-		ok: isJson && fault?.layer !== 'json',
+		ok: isJson && decodeError?.layer !== 'json',
 		bytes: isJson ? bytes.length : null,
 	};
 	const releaseReport: LayerReport = {
 		layer: 'release',
-		ok: fault?.layer !== 'release',
+		ok: decodeError?.layer !== 'release',
 		bytes: isRelease ? bytes.length : null,
 	};
 	return {
@@ -371,7 +371,7 @@ function decodeJsonLayer(
 			json: isJson ? bytes.length : null,
 			parts: isJson ? measureReleaseParts(scan) : {},
 		},
-		fault,
+		decodeError,
 	};
 }
 
@@ -383,9 +383,9 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 	const layers: LayerReport[] = [];
 	let bytes = input;
 	let payloadBytes: number | null = null;
-	const failAtLayer = (layer: EncodingLayer, fault: DecodeError): DecodedPayload => {
+	const failAtLayer = (layer: EncodingLayer, decodeError: DecodeError): DecodedPayload => {
 		const sizes: RecordSizes = {payload: payloadBytes, json: null, parts: {}};
-		return {ok: false, release: null, layers: [...layers, {layer, ok: false, bytes: null}], sizes, fault};
+		return {ok: false, release: null, layers: [...layers, {layer, ok: false, bytes: null}], sizes, decodeError};
 	};
 
 	const base64Layers =
@@ -398,7 +398,7 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 		payloadBytes = layer === 'base64' ? bytes.length : payloadBytes;
 		const unpacked = decodeBase64Layer(layer, bytes);
 		if (!unpacked.ok) {
-			return failAtLayer(layer, unpacked.fault);
+			return failAtLayer(layer, unpacked.error);
 		}
 
 		bytes = unpacked.bytes;
@@ -409,7 +409,7 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 	if (bytes.length > 3 && hasGzipMagic(bytes)) {
 		const unpacked = decodeGzipLayer(bytes, limits);
 		if (!unpacked.ok) {
-			return failAtLayer('gzip', unpacked.fault);
+			return failAtLayer('gzip', unpacked.error);
 		}
 
 		bytes = unpacked.bytes;

@@ -56,7 +56,7 @@ const createMissingPayloadResult = (payload: string | null): DecodedPayload => (
 	release: null,
 	layers: [{layer: 'object', ok: false, bytes: null}],
 	sizes: {payload: payload === null ? null : 0, json: null, parts: {}},
-	fault: createDecodeError(payload === null ? 'no-payload' : 'empty-payload'),
+	decodeError: createDecodeError(payload === null ? 'no-payload' : 'empty-payload'),
 });
 
 function decodeRecordBody({object, payload}: StoredRecord, limits: DecodeLimits): DecodedPayload {
@@ -71,12 +71,12 @@ function decodeRecordBody({object, payload}: StoredRecord, limits: DecodeLimits)
 
 /** An object without a name was truncated when it was copied, so a decode error says nothing about the cluster. */
 const addTruncatedObjectHint = (body: DecodedPayload): DecodedPayload =>
-	body.ok || body.fault === null
+	body.ok || body.decodeError === null
 		? body
 		: {
 				...body,
-				fault: {
-					...body.fault,
+				decodeError: {
+					...body.decodeError,
 					hint:
 						'The enclosing object is also incomplete, so the file was truncated. Export it again: ' +
 						'`kubectl get secret NAME -o yaml`.',
@@ -120,7 +120,7 @@ const createHelm2Result = (record: StoredRecord): Omit<DecodedRecord, 'object' |
 	layers: record.payload === null ? [] : [{layer: 'object', ok: true, bytes: Buffer.byteLength(record.payload)}],
 	sizes: {payload: null, json: null, parts: {}},
 	mismatches: findRecordMismatches(record.object, null),
-	fault: null,
+	decodeError: null,
 	helm2: readHelm2Metadata(record.object),
 });
 
@@ -148,7 +148,7 @@ export function decodeRecord(record: StoredRecord | RedactedRecord, limits: Deco
 
 	const decoded = decodeRecordBody(record, limits);
 	const body = object.name === '' ? addTruncatedObjectHint(decoded) : decoded;
-	const typeOrNameError = validateRecordTypeAndName(object, body.fault);
+	const typeOrNameError = validateRecordTypeAndName(object, body.decodeError);
 	return {
 		...identity,
 		...body,
@@ -156,7 +156,7 @@ export function decodeRecord(record: StoredRecord | RedactedRecord, limits: Deco
 			typeOrNameError === null
 				? body.layers
 				: body.layers.map(report => (report.layer === 'object' ? {...report, ok: false} : report)),
-		fault: typeOrNameError ?? body.fault,
+		decodeError: typeOrNameError ?? body.decodeError,
 		mismatches: findRecordMismatches(object, body.release),
 		helm2: null,
 	};

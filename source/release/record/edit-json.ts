@@ -51,7 +51,7 @@ const readJsonMembers = (bytes: Uint8Array, start: number): readonly JsonMemberS
 		return isValidValue;
 	});
 	if (!isValid) {
-		throw new TypeError(`Invalid JSON at byte ${cursor.fault?.offset ?? 0}`);
+		throw new TypeError(`Invalid JSON at byte ${cursor.error?.offset ?? 0}`);
 	}
 
 	return members;

@@ -13,7 +13,7 @@ type GzipHeaderError = {readonly reason: 'header' | 'end'; readonly offset: numb
 
 type GzipHeaderResult =
 	| {readonly ok: true; readonly end: number}
-	| {readonly ok: false; readonly fault: GzipHeaderError};
+	| {readonly ok: false; readonly error: GzipHeaderError};
 
 const gzipFixedHeaderBytes = 10;
 /** Go rejects a file name or comment that is not null-terminated within this many bytes. */
@@ -26,7 +26,7 @@ export const hasGzipMagic = (bytes: Uint8Array, position = 0): boolean =>
 
 const rejectGzipHeader = (reason: GzipHeaderError['reason'], offset: number, detail: string): GzipHeaderResult => ({
 	ok: false,
-	fault: {reason, offset, detail},
+	error: {reason, offset, detail},
 });
 
 const skipGzipHeaderString = (bytes: Uint8Array, start: number, fieldName: string): GzipHeaderResult => {
@@ -116,7 +116,7 @@ type GunzipError = {
 	readonly detail: string | null;
 };
 
-type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: GunzipError};
+type GunzipResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly error: GunzipError};
 
 type GzipMember = {readonly bytes: Uint8Array; readonly end: number};
 
@@ -159,7 +159,7 @@ const inflateGzipMember = (
 const readGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
 	const header = readGzipHeader(input, start);
 	if (!header.ok) {
-		const {reason, offset, detail} = header.fault;
+		const {reason, offset, detail} = header.error;
 		return {code: reason === 'end' ? 'truncated-gzip' : 'bad-gzip-header', offset, detail};
 	}
 
@@ -191,7 +191,7 @@ export const gunzip = (bytes: Uint8Array, maxBytes: number): GunzipResult => {
 	do {
 		const member = readGzipMember(input, position, remaining);
 		if ('code' in member) {
-			return {ok: false, fault: member};
+			return {ok: false, error: member};
 		}
 
 		members.push(member.bytes);
@@ -200,6 +200,6 @@ export const gunzip = (bytes: Uint8Array, maxBytes: number): GunzipResult => {
 	} while (hasGzipMagic(input, position));
 
 	return position < input.length
-		? {ok: false, fault: {code: 'trailing-bytes', offset: position, detail: `${input.length - position} bytes`}}
+		? {ok: false, error: {code: 'trailing-bytes', offset: position, detail: `${input.length - position} bytes`}}
 		: {ok: true, bytes: members.length === 1 ? members[0]! : Buffer.concat(members)};
 };

@@ -67,7 +67,7 @@ export type Helm2Metadata = {
 	readonly status: string | null;
 };
 
-/** Everything that could be decoded from a record. `fault` is the decode error, if any. */
+/** Everything that could be decoded from a record. */
 export type DecodedRecord = {
 	readonly object: {
 		readonly kind: RecordKind | null;
@@ -83,7 +83,7 @@ export type DecodedRecord = {
 	readonly layers: readonly LayerReport[];
 	readonly sizes: RecordSizes;
 	readonly mismatches: readonly RecordMismatch[];
-	readonly fault: DecodeError | null;
+	readonly decodeError: DecodeError | null;
 	/** Set for a Helm 2 record, which is not treated as an error. */
 	readonly helm2: Helm2Metadata | null;
 };

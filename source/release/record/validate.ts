@@ -146,7 +146,7 @@ type ReleaseScanState = {
 	manifestChunks: readonly string[];
 	readonly unknownKeys: string[];
 	/** The first error per Helm major version. Helm 3 ignores fields that were added in Helm 4. */
-	readonly faults: {3: FieldTypeError | null; 4: FieldTypeError | null};
+	readonly errors: {3: FieldTypeError | null; 4: FieldTypeError | null};
 };
 
 /** A field's path, whether to record the spans of its members, and the first Helm major version that defines it. */
@@ -171,11 +171,11 @@ const trackedStructs = new Set(['', 'info', 'chart', 'chart.metadata']);
 const goByte: GoType = {kind: 'byte'};
 
 const reportFieldTypeError = (
-	{faults}: ReleaseScanState,
+	{errors}: ReleaseScanState,
 	{path, since}: GoFieldContext,
 	mismatch: {readonly shape: GoType; readonly found: string; readonly offset: number},
 ): void => {
-	faults[since] ??= {
+	errors[since] ??= {
 		path,
 		expected: goTypeDescriptions[mismatch.shape.kind],
 		found: mismatch.found,
@@ -346,7 +346,7 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		earlier: new Map(),
 		manifestChunks: [],
 		unknownKeys: [],
-		faults: {3: null, 4: null},
+		errors: {3: null, 4: null},
 	};
 	skipJsonWhitespace(cursor);
 	const top = peekJsonKind(cursor);
@@ -362,8 +362,8 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 	}
 
 	return {
-		syntax: cursor.fault,
-		field: state.faults[3] ?? state.faults[4],
+		syntax: cursor.error,
+		field: state.errors[3] ?? state.errors[4],
 		top,
 		spans: state.spans,
 		earlier: state.earlier,

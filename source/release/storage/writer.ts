@@ -112,7 +112,7 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 		},
 		isAsRead: current =>
 			current.object.uid === object.uid && current.object.resourceVersion === object.resourceVersion,
-		moved: () => createRecordChangedError(object, 'was modified by another client'),
+		changed: () => createRecordChangedError(object, 'was modified by another client'),
 		unknown: 'Check the release history before you continue.',
 	});
 

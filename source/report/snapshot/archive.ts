@@ -23,7 +23,11 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 export type Exchange<Query, Value> = {readonly query: Query; readonly result: Result<Value>};
 
 /** Sizes and errors describe the original record. `release` is null if it could not be decoded. */
-type SnapshotRecord = Omit<DecodedRecord, 'release'> & {readonly release: JsonValue};
+type SnapshotRecord = Omit<DecodedRecord, 'release' | 'decodeError'> & {
+	readonly release: JsonValue;
+	/** The decode error, under its name in format 1. */
+	readonly fault: DecodedRecord['decodeError'];
+};
 
 /** A stored format: a change to any type in it needs a new `formatVersion`, unless it adds an optional field. */
 export type Snapshot = {
@@ -125,7 +129,7 @@ export function unpackSnapshot(bytes: Uint8Array, name: string): Result<Snapshot
 		fail('input-unreadable', `Snapshot ${name} is damaged: ${reason}.`, 'Copy it again, or take a new snapshot.');
 	const tar = hasGzipMagic(bytes) ? gunzip(bytes, maxInputBytes) : ({ok: true, bytes} as const);
 	if (!tar.ok) {
-		return failDamaged(`it cannot be decompressed (${tar.fault.code})`);
+		return failDamaged(`it cannot be decompressed (${tar.error.code})`);
 	}
 
 	const files = new Map(readArchive(tar.bytes, maxInputBytes)?.entries.map(entry => [entry.name, entry.bytes]));

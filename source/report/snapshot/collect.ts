@@ -93,9 +93,13 @@ class Recorder {
 			read: async (object, signal) => {
 				const result = await store.read(object, signal);
 				save('records', result.ok ? result.value.object : object, result, record => {
-					const {release, ...decoded} = decodeRecord(record, {maxBytes: maxDecodedBytes});
+					const {release, decodeError, ...decoded} = decodeRecord(record, {maxBytes: maxDecodedBytes});
 					this.bytes += release?.json.length ?? 0;
-					return {...decoded, release: release && truncateToDisplayDepth(parseJson(release.json))};
+					return {
+						...decoded,
+						fault: decodeError,
+						release: release && truncateToDisplayDepth(parseJson(release.json)),
+					};
 				});
 				return result;
 			},

@@ -184,9 +184,9 @@ function replayStore({listings, records, releases, serverTime, warnings}: Snapsh
 				return result;
 			}
 
-			const release =
-				result.value.release === null ? null : parseReleaseJson(JSON.stringify(result.value.release));
-			return ok({object: query, payload: null, raw: '', redacted: {...result.value, release}});
+			const {release: json, fault, ...decoded} = result.value;
+			const release = json === null ? null : parseReleaseJson(JSON.stringify(json));
+			return ok({object: query, payload: null, raw: '', redacted: {...decoded, release, decodeError: fault}});
 		},
 	};
 }

@@ -17,7 +17,7 @@ export type JsonCursor = {
 	/** The maximum `depth` reached so far. */
 	deepest: number;
 	/** The first syntax error. Scanning functions return false when they set it. */
-	fault: JsonSyntaxError | null;
+	error: JsonSyntaxError | null;
 	/** The offset of the first number that overflows a 64-bit float. Callers reset it to null. */
 	overflow: number | null;
 };
@@ -30,7 +30,7 @@ export const createJsonCursor = (bytes: Uint8Array): JsonCursor => ({
 	position: 0,
 	depth: 0,
 	deepest: 0,
-	fault: null,
+	error: null,
 	overflow: null,
 });
 
@@ -50,7 +50,7 @@ export const jsonBytes = {
 /** Records an unexpected byte or end of input at the current position. */
 export const reportJsonSyntaxError = (cursor: JsonCursor): false => {
 	const {bytes, position} = cursor;
-	cursor.fault ??= {reason: position >= bytes.length ? 'end' : 'character', offset: Math.min(position, bytes.length)};
+	cursor.error ??= {reason: position >= bytes.length ? 'end' : 'character', offset: Math.min(position, bytes.length)};
 	return false;
 };
 
@@ -235,7 +235,7 @@ const skipJsonScalar = (cursor: JsonCursor): boolean => {
 /** Skips the opening bracket. Returns false if the nesting is too deep. */
 const enterJsonContainer = (cursor: JsonCursor): boolean => {
 	if (cursor.depth >= maxGoJsonDepth) {
-		cursor.fault ??= {reason: 'depth', offset: cursor.position};
+		cursor.error ??= {reason: 'depth', offset: cursor.position};
 		return false;
 	}
 

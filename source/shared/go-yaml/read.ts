@@ -247,7 +247,7 @@ function parseFirstDocument(text: string, trackLocations: boolean): HelmYamlResu
 	scan.position = bomLength;
 	scan.lineStart = bomLength;
 	const {value, start, composer} = composeDocument(scan, trackLocations);
-	return scan.fault === null
+	return scan.error === null
 		? {
 				ok: true,
 				value,
@@ -256,5 +256,5 @@ function parseFirstDocument(text: string, trackLocations: boolean): HelmYamlResu
 				rounded: composer.rounded,
 				ambiguous: composer.ambiguous,
 			}
-		: {ok: false, ...scan.fault};
+		: {ok: false, ...scan.error};
 }

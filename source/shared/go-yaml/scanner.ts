@@ -143,7 +143,7 @@ export type ScannerState = {
 	readonly tokens: Token[];
 	/** The index of the first unconsumed token. */
 	head: number;
-	fault: YamlSyntaxError | null;
+	error: YamlSyntaxError | null;
 };
 
 export const createScannerState = (text: string): ScannerState => ({
@@ -158,7 +158,7 @@ export const createScannerState = (text: string): ScannerState => ({
 	pending: null,
 	tokens: [],
 	head: 0,
-	fault: null,
+	error: null,
 });
 
 /** Returns NaN past the end of the input. */
@@ -181,7 +181,7 @@ const createToken = (kind: TokenKind, start: number, end: number): Token => ({
  * result.
  */
 export const failScan = (scan: ScannerState, message: string, offset = scan.position): false => {
-	scan.fault ??= {message, offset};
+	scan.error ??= {message, offset};
 	scan.tokens.length = 0;
 	scan.head = 0;
 	scan.tokens.push(createToken('stop', offset, offset));

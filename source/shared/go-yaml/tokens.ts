@@ -266,7 +266,7 @@ const fetchValue = (scan: ScannerState): void => {
 		insertKeyToken(scan, key);
 		scan.isKeyAllowed = false;
 	} else if (
-		scan.fault !== null ||
+		scan.error !== null ||
 		!openBlock(scan, 'mapping', 'a mapping value is not allowed here; check for an extra colon')
 	) {
 		return;

@@ -261,7 +261,7 @@ export const readRelatedClusterFacts = async (
 	}
 
 	const addressesFromLog = [
-		...new Set((log?.faults ?? []).map(({object}) => object).filter(object => object !== null)),
+		...new Set((log?.findings ?? []).map(({object}) => object).filter(object => object !== null)),
 	];
 	const apisPromise = session.apis(history, signal);
 	const release = {name: history.release.name, namespace: history.release.namespace ?? session.location.namespace};

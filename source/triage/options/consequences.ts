@@ -41,7 +41,7 @@ function listHelmChanges(facts: Facts, rollbackTarget: number | null): readonly 
 		return isApiObject(live) ? live : undefined;
 	};
 
-	const current = listStored(facts.history.believed.last) ?? [];
+	const current = listStored(facts.history.helmView.last) ?? [];
 	return rollbackTarget === null
 		? listUninstallChanges(current, getLive)
 		: listManifestChanges(current, listStored(rollbackTarget) ?? current, getLive);

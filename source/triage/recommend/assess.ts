@@ -19,7 +19,7 @@ const buildGuidedRollback = (facts: Facts, {request}: Option): OptionCommand =>
  * in the deployed manifest (verified on Helm 3.22.0 and 4.3.1).
  */
 function checkOwnership(facts: Facts, {id, revision}: Option): Objection {
-	const written = id === 'rollback' ? revision : facts.history.believed.last;
+	const written = id === 'rollback' ? revision : facts.history.helmView.last;
 	const foreign = getForeignOwnedResources(facts).filter(({revisions}) => revisions.includes(written ?? -1));
 	if (foreign.length === 0) {
 		return {};
@@ -85,7 +85,7 @@ function checkDamage(facts: Facts, option: Option, preflight: Objection): Object
 
 /** Applying the latest revision again is no return to an earlier state. */
 function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: string | null): Objection {
-	if (!runsRollback(option) || option.revision === history.believed.last) {
+	if (!runsRollback(option) || option.revision === history.helmView.last) {
 		return {};
 	}
 

@@ -50,7 +50,7 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 
 function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
 	const {state} = flux.helmRelease;
-	if (option.revision === facts.history.believed.last && state === 'ready') {
+	if (option.revision === facts.history.helmView.last && state === 'ready') {
 		const effect = 'Flux upgrades with the same spec, which restores missing resources and edited fields.';
 		return {...buildFluxOption(facts, flux, 'reset', effect), title: 'Have Flux apply the release again'};
 	}

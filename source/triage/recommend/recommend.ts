@@ -33,7 +33,7 @@ function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advic
 /** The lock must be cleared first, so its options apply. A rollback is not retried while its target is failing. */
 function proposeForLock(facts: Facts, root: Cause, own: Advice, lock: Cause): Advice {
 	const advice = proposeForCause(facts, lock, null);
-	const isApplied = getMatchScore(facts, facts.history.believed.last)?.differs === 0;
+	const isApplied = getMatchScore(facts, facts.history.helmView.last)?.differs === 0;
 	if (lock.rule !== 'pending-rollback' || root.rule !== 'not-ready' || !isApplied) {
 		return advice;
 	}

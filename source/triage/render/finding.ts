@@ -45,7 +45,7 @@ function listEvidence(
 /** What an upgrade changed is only context, unless the change touches something that fails. */
 function describeContext({history}: Facts, all: readonly Diagnosis[]): Partial<Finding> {
 	const meaning = 'This is context: nothing links the change to the problem.';
-	return all.some(({changes}) => changes.some(({revision}) => revision === history.believed.last))
+	return all.some(({changes}) => changes.some(({revision}) => revision === history.helmView.last))
 		? {confidence: 'likely'}
 		: {confidence: 'cannot-tell', meaning, impact: {level: 'info', summary: meaning}, avoid: []};
 }

@@ -59,7 +59,7 @@ async function* loadRevisionDiff(
 		condensed: !full,
 		isLate: () => performance.now() >= deadline,
 	});
-	const errorLines = diff.faults.map(({revision, message}) => [
+	const errorLines = diff.errors.map(({revision, message}) => [
 		createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad'),
 	]);
 	return ok({

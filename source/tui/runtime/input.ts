@@ -165,7 +165,7 @@ export async function* inspectInput(
 	const local = {...session, files: {...session.files, readInput: async () => ok(bytes)}};
 	const file = yield* forwardProgress(decodeFile(local, {path: name}, signal));
 	if (file.ok && file.value.records.length > 0) {
-		const {records, stored, faults, problems, notes} = file.value;
+		const {records, stored, syntaxErrors, problems, notes} = file.value;
 		const histories = stored.map(({object}, index) => {
 			const decoded = records[index]!;
 			if (decoded.release !== null) {
@@ -183,20 +183,20 @@ export async function* inspectInput(
 			]);
 		});
 		const warnings = [
-			...faults.map(({line, message}) => `Line ${line}: ${message}`),
+			...syntaxErrors.map(({line, message}) => `Line ${line}: ${message}`),
 			...problems.map(({message}) => message),
 			...notes,
 		];
 		return histories.length > 0
 			? ok({kind: 'records', histories, warnings})
-			: fail('record-fault', records[0]!.fault!.message, records[0]!.fault!.hint);
+			: fail('record-fault', records[0]!.decodeError!.message, records[0]!.decodeError!.hint);
 	}
 
 	const log = yield* forwardProgress(explainLogFile(local, {path: name}, signal));
 	return log.ok
 		? ok({
 				kind: 'log',
-				log: {name, faults: log.value.findings},
+				log: {name, findings: log.value.findings},
 				lines: describeLog(log.value).map(item => withTone(session.redactor.text(item.text), item.tone)),
 				releases: await listLogReleases(session, log.value, release, signal),
 			})

@@ -37,7 +37,7 @@ const inferOperation = ({revision, status, description, record}: Revision): stri
 };
 
 /** Infers the statuses that followed the pending one from the current status and description. */
-const inferLaterStatuses = ({status, description, completed, scar}: Revision): readonly string[] => {
+const inferLaterStatuses = ({status, description, completed, abandoned}: Revision): readonly string[] => {
 	const failed = parseDescription(description).kind.endsWith('-failed');
 	switch (status) {
 		case 'deployed':
@@ -50,7 +50,7 @@ const inferLaterStatuses = ({status, description, completed, scar}: Revision): r
 				return ['failed', 'superseded'];
 			}
 
-			return completed === false || scar !== null ? ['superseded'] : ['deployed', 'superseded'];
+			return completed === false || abandoned !== null ? ['superseded'] : ['deployed', 'superseded'];
 		}
 
 		case 'uninstalling': {
@@ -69,12 +69,13 @@ const inferLaterStatuses = ({status, description, completed, scar}: Revision): r
 
 const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {
 	const number = revision.revision === null ? '·' : String(revision.revision);
-	if (revision.status === null || revision.fault !== null) {
+	if (revision.status === null || revision.decodeError !== null) {
 		return {revision: number, steps: ['unreadable'], note: ''};
 	}
 
 	const operation = inferOperation(revision);
-	const note = revision.scar === null ? '' : `interrupted, unlocked by revision ${revision.scar.releasedBy}`;
+	const note =
+		revision.abandoned === null ? '' : `interrupted, unlocked by revision ${revision.abandoned.releasedBy}`;
 	return {
 		revision: number,
 		steps: [operation, pendingStatusByOperation[operation]!, ...inferLaterStatuses(revision)],
@@ -83,7 +84,7 @@ const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {
 };
 
 export const inferReleaseTransitions = ({revisions}: History): ReleaseTransitions => ({
-	present: revisions[0]?.fault === null ? revisions[0].status : null,
+	present: revisions[0]?.decodeError === null ? revisions[0].status : null,
 	paths: revisions.map(revision => inferRevisionTransitions(revision)),
 });
 

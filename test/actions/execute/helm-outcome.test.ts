@@ -21,14 +21,14 @@ import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {extractHelmError} from '../../../source/audit/entries.ts';
 import type {History} from '../../../source/release/history/types.ts';
 import {describeCurrentReleaseState} from '../../../source/session/journal.ts';
-import {buildRollbackFacts, buildTestHistory, configMaps, liveEntry, type RevisionSpec} from '../plan/release.ts';
+import {buildApplyFacts, buildTestHistory, configMaps, liveEntry, type RevisionSpec} from '../plan/release.ts';
 
 const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'deployed'},
 	{revision: 2, status: 'pending-upgrade', manifest: configMaps('web', 'new')},
 ];
 const before = buildTestHistory(...stuck);
-const plan = buildRollbackPlan(buildRollbackFacts(before, 1));
+const plan = buildRollbackPlan(buildApplyFacts(before, 1));
 const historyAfter = (...revisions: readonly RevisionSpec[]): History =>
 	buildTestHistory({...stuck[0]!, status: 'superseded'}, stuck[1]!, ...revisions);
 const rollbackRevision: RevisionSpec = {revision: 3, status: 'deployed', description: 'Rollback to 1'};
@@ -45,7 +45,7 @@ const buildOutcome = (changes: Partial<RollbackOutcome>): RollbackOutcome => ({
 	before,
 	after: historyAfter(rollbackRevision),
 	revision: 3,
-	strangers: [],
+	concurrentWrites: [],
 	watch: null,
 	left: null,
 	facts: [],
@@ -72,7 +72,7 @@ describe('stale plan detection', () => {
 	it('reports resource and command differences between two plans', () => {
 		expect(diffPlans(plan, plan)).toEqual([]);
 		const changedPlan = buildRollbackPlan(
-			buildRollbackFacts(before, 1, {
+			buildApplyFacts(before, 1, {
 				helmFlags: ['--kube-as-user=ann'],
 				live: new Map([liveEntry('ConfigMap/shop/new', {'helm.sh/resource-policy': 'keep'})]),
 			}),
@@ -251,7 +251,7 @@ describe('rollback outcome', () => {
 	});
 
 	it('reports the latest revision, concurrent writes and the backup path on success', () => {
-		expect(describeRollbackSuccess(buildOutcome({strangers: [{revision: 9, what: 'Somebody.'}]}))).toEqual([
+		expect(describeRollbackSuccess(buildOutcome({concurrentWrites: [{revision: 9, what: 'Somebody.'}]}))).toEqual([
 			'Revision 3 (deployed) is now the latest.',
 			expect.stringContaining('rollback to revision 1') as string,
 			'Somebody.',

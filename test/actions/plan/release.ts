@@ -1,7 +1,7 @@
 /** Builds real release records, histories and rollback facts from short revision specs. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
-import {findStoredRevision, type RollbackFacts} from '../../../source/actions/rollback/facts.ts';
+import {findStoredRevision, type ApplyFacts} from '../../../source/actions/rollback/facts.ts';
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {defaultProtection} from '../../../source/config/protected.ts';
 import {emptyDriftClusterContext} from '../../../source/drift/normalize/types.ts';
@@ -202,14 +202,10 @@ export const kinds = [
 	{apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', namespaced: false},
 ];
 
-export type RollbackFactOverrides = Partial<Omit<RollbackFacts, 'history' | 'to' | 'current' | 'target' | 'hooks'>>;
+export type RollbackFactOverrides = Partial<Omit<ApplyFacts, 'history' | 'to' | 'current' | 'target' | 'hooks'>>;
 
 /** Builds facts for a healthy cluster with Helm 4.3.1, one hour after the first release record. */
-export const buildRollbackFacts = (
-	history: History,
-	to: number,
-	changes: RollbackFactOverrides = {},
-): RollbackFacts => {
+export const buildApplyFacts = (history: History, to: number, changes: RollbackFactOverrides = {}): ApplyFacts => {
 	const now = firstDeployedMs + 3_600_000;
 	const clientDead = changes.clientDead ?? null;
 	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
@@ -229,7 +225,7 @@ export const buildRollbackFacts = (
 		helmFlags: [],
 		served: toKnown({kinds, unavailableGroups: []}),
 		current: splitManifest(
-			findStoredRevision(history, history.believed.last)?.record.decoded?.release?.manifest ?? '',
+			findStoredRevision(history, history.helmView.last)?.record.decoded?.release?.manifest ?? '',
 		),
 		target: splitManifest(target?.manifest ?? ''),
 		hooks: (target?.hooks ?? [])

@@ -7,7 +7,7 @@ import {toKnown, type MaybeKnown} from '../../../source/shared/result.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
 import {
 	buildManifestDocument,
-	buildRollbackFacts,
+	buildApplyFacts,
 	buildStoredHook,
 	buildTestHistory,
 	configMaps,
@@ -52,7 +52,7 @@ const buildPlan = (
 	changes: RollbackFactOverrides = {},
 ): RollbackPlan =>
 	buildRollbackPlan(
-		buildRollbackFacts(
+		buildApplyFacts(
 			buildTestHistory(
 				{revision: 1, status: 'superseded', applyMethod, hooks: [hook(choice)], manifest: configMaps('web')},
 				{revision: 2, status: 'failed', applyMethod, manifest: configMaps('web', 'new')},

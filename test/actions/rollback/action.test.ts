@@ -56,7 +56,7 @@ describe('rolling back a stuck release', () => {
 			exitCode: 0,
 			signal: null,
 			revision: 4,
-			strangers: [],
+			concurrentWrites: [],
 			watch: {passed: 60, total: 60, skipped: false},
 			output: {lines: ['Rollback was a success! Happy Helming!'], total: 1},
 		});
@@ -388,8 +388,8 @@ describe('Helm failures', () => {
 			phase: 'done',
 			exitCode: 1,
 			revision: 4,
-			before: {believed: {last: 3}},
-			after: {believed: {last: 4}},
+			before: {helmView: {last: 3}},
+			after: {helmView: {last: 4}},
 		});
 		expect(fixture.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'failed'});
 	});
@@ -464,7 +464,7 @@ describe('interruption', () => {
 				) as string,
 			},
 		});
-		expect(partials.at(-1)).toMatchObject({signal: 'SIGINT', after: {believed: {last: 4}}});
+		expect(partials.at(-1)).toMatchObject({signal: 'SIGINT', after: {helmView: {last: 4}}});
 		expect(fixture.memory.files.journalled.at(-1)).toMatchObject({result: 'interrupted'});
 	});
 
@@ -498,12 +498,12 @@ describe('concurrent writes', () => {
 			return exit(0);
 		});
 		const {result, partials} = await runRollbackPlan(fixture, await getRollbackPlan(fixture));
-		expect(partials.find(({strangers}) => strangers.length > 0)).toMatchObject({
+		expect(partials.find(({concurrentWrites}) => concurrentWrites.length > 0)).toMatchObject({
 			phase: 'run',
-			strangers: [{revision: 4}],
+			concurrentWrites: [{revision: 4}],
 		});
 		const outcome = unwrapOutcome(result);
-		expect(outcome).toMatchObject({revision: 5, strangers: [{revision: 4}]});
+		expect(outcome).toMatchObject({revision: 5, concurrentWrites: [{revision: 4}]});
 		expect(outcome.facts.join('\n')).toContain('Another client created revision 4');
 	});
 
@@ -526,7 +526,7 @@ describe('concurrent writes', () => {
 				) as string,
 			},
 		});
-		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: null, strangers: [{revision: 3}]});
+		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: null, concurrentWrites: [{revision: 3}]});
 	});
 
 	it('fails when the pending upgrade completes during the watch', async () => {

@@ -13,7 +13,7 @@ import {toKnown} from '../../../source/shared/result.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
 import {
 	buildManifestDocument,
-	buildRollbackFacts,
+	buildApplyFacts,
 	buildStoredHook,
 	buildTestHistory,
 	configMaps,
@@ -70,7 +70,7 @@ const buildRevisions = (applyMethod: string | undefined): readonly RevisionSpec[
 
 const buildPlan = (records: readonly RevisionSpec[], changes: RollbackFactOverrides): RollbackPlan => {
 	const history = buildTestHistory(...records);
-	return buildRollbackPlan(buildRollbackFacts(history, 1, changes));
+	return buildRollbackPlan(buildApplyFacts(history, 1, changes));
 };
 
 const findPlannedObject = ({objects}: RollbackPlan, wanted = address): PlannedObject =>

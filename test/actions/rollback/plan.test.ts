@@ -6,7 +6,7 @@ import {looksLikeProduction} from '../../../source/config/protected.ts';
 import {
 	absentEntry,
 	buildManifestDocument,
-	buildRollbackFacts,
+	buildApplyFacts,
 	buildStoredHook,
 	buildTestHistory,
 	configMaps,
@@ -32,7 +32,7 @@ const buildPlan = (
 	records: readonly RevisionSpec[] = defaultRevisions,
 ): Plan => {
 	const history = buildTestHistory(...records);
-	return buildRollbackPlan(buildRollbackFacts(history, to, changes));
+	return buildRollbackPlan(buildApplyFacts(history, to, changes));
 };
 
 describe('planned resources', () => {
@@ -181,7 +181,7 @@ describe('plan digest', () => {
 	});
 
 	it('changes with the cluster, records, command or resources', () => {
-		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		const {cluster} = buildApplyFacts(buildTestHistory(...defaultRevisions), 2);
 		const others = [
 			buildPlan(1),
 			buildPlan(2, {cluster: {...cluster, uid: 'another'}}),
@@ -201,7 +201,7 @@ describe('plan digest', () => {
 					? {...revision, record: {...revision.record, object: {...revision.record.object, ...change}}}
 					: revision,
 			);
-			return buildRollbackPlan(buildRollbackFacts({...history, revisions}, 2)).digest;
+			return buildRollbackPlan(buildApplyFacts({...history, revisions}, 2)).digest;
 		};
 
 		expect(new Set([digestWith({}), digestWith({uid: 'x'}), digestWith({resourceVersion: '9'})]).size).toBe(3);
@@ -242,7 +242,7 @@ describe('production protection', () => {
 	});
 
 	it('checks both the context and the namespace', () => {
-		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		const {cluster} = buildApplyFacts(buildTestHistory(...defaultRevisions), 2);
 		expect(buildPlan(2).protectedContext).toBe(false);
 		expect(buildPlan(2, {cluster: {...cluster, context: 'prod-eu'}}).protectedContext).toBe(true);
 		expect(buildPlan(2, {cluster: {...cluster, namespace: 'shop-live'}}).protectedContext).toBe(true);
@@ -251,7 +251,7 @@ describe('production protection', () => {
 
 describe('plan summary', () => {
 	it('shows the context or server, namespace and release', () => {
-		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		const {cluster} = buildApplyFacts(buildTestHistory(...defaultRevisions), 2);
 		expect(buildPlan(2).where).toBe('kind › shop › web');
 		expect(buildPlan(2, {cluster: {...cluster, context: null}}).where).toBe('https://127.0.0.1:6443 › shop › web');
 	});
@@ -275,7 +275,7 @@ describe('plan summary', () => {
 	});
 
 	it('warns when the cluster UID cannot be read', () => {
-		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		const {cluster} = buildApplyFacts(buildTestHistory(...defaultRevisions), 2);
 		expect(buildPlan(2, {cluster: {...cluster, uid: null}}).notes.join('\n')).toContain('kube-system');
 	});
 

@@ -8,7 +8,7 @@ import {notRequested, toKnown} from '../../../source/shared/result.ts';
 import {
 	absentEntry,
 	buildManifestDocument,
-	buildRollbackFacts,
+	buildApplyFacts,
 	buildStoredHook,
 	buildTestHistory,
 	configMaps,
@@ -25,7 +25,7 @@ const stuck: readonly RevisionSpec[] = [
 
 const buildPlan = (revisions: readonly RevisionSpec[], to: number, changes?: RollbackFactOverrides): Plan => {
 	const history = buildTestHistory(...revisions);
-	return buildRollbackPlan(buildRollbackFacts(history, to, changes));
+	return buildRollbackPlan(buildApplyFacts(history, to, changes));
 };
 
 const getBlockerCodes = (plan: Plan): string[] => plan.reasons.map(({code}) => code);
@@ -89,7 +89,7 @@ describe('name validation', () => {
 	});
 
 	it('blocks a context or flag that contains a control character', () => {
-		const {cluster} = buildRollbackFacts(buildTestHistory(...stuck), 2);
+		const {cluster} = buildApplyFacts(buildTestHistory(...stuck), 2);
 		expect(findBlockerCodes(stuck, 2, {cluster: {...cluster, context: 'a\nb'}})).toEqual(['bad-name']);
 		expect(findBlockerCodes(stuck, 2, {helmFlags: ['--kubeconfig=a\u{1B}b']})).toEqual(['bad-name']);
 	});
@@ -609,7 +609,7 @@ describe('unread release records', () => {
 			...history,
 			revisions: history.revisions.map(revision => ({...revision, record: {...revision.record, decoded: null}})),
 		};
-		expect(getBlockerCodes(buildRollbackPlan(buildRollbackFacts(unread, 2)))).toEqual(
+		expect(getBlockerCodes(buildRollbackPlan(buildApplyFacts(unread, 2)))).toEqual(
 			expect.arrayContaining(['record-unread']),
 		);
 	});

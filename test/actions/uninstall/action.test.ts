@@ -56,7 +56,7 @@ describe('executeUninstall', () => {
 			phase: 'done',
 			exitCode: 0,
 			revision: null,
-			strangers: [],
+			concurrentWrites: [],
 			left: [],
 			watch: null,
 			output: {lines: ['release "web" uninstalled'], total: 1},

@@ -226,7 +226,7 @@ describe('unlock --to failed', () => {
 				message: expect.stringContaining('another client is changing this release') as string,
 			},
 		});
-		expect(partials.at(-1)!.strangers).toHaveLength(1);
+		expect(partials.at(-1)!.concurrentWrites).toHaveLength(1);
 	});
 });
 

@@ -224,9 +224,10 @@ const expectReadableHistory = async (session: Session, {memory}: ActionFixture, 
 
 	const {history} = unwrapResult(await drainSteps(loadHistory(session, {namespace: 'shop', name: 'web'}, signal)));
 	expect(
-		!isClean || history.revisions.every(({fault, mismatches}) => fault === null && mismatches.length === 0),
+		!isClean ||
+			history.revisions.every(({decodeError, mismatches}) => decodeError === null && mismatches.length === 0),
 	).toBe(true);
-	expect(history.believed.deployed).not.toBeNull();
+	expect(history.helmView.deployed).not.toBeNull();
 	const {triage} = unwrapResult(
 		await drainSteps(triageRelease(session, {namespace: 'shop', name: 'web', live: true}, signal)),
 	);

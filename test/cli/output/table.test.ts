@@ -4,9 +4,9 @@ import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 import {getDisplayWidth} from '../../../source/shared/text-layout.ts';
 
 const head = [
-	{title: safeLiteral('NAME'), align: 'left', least: 6},
-	{title: safeLiteral('REV'), align: 'right', least: null},
-	{title: safeLiteral('WHAT'), align: 'left', least: 4},
+	{title: safeLiteral('NAME'), align: 'left', minWidth: 6},
+	{title: safeLiteral('REV'), align: 'right', minWidth: null},
+	{title: safeLiteral('WHAT'), align: 'left', minWidth: 4},
 ] as const;
 
 const row = (...texts: string[]) => texts.map(text => createTableCell(text as SafeText));

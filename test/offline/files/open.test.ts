@@ -328,7 +328,7 @@ describe('reading a single file', () => {
 		const read = await directory.store.read(objects[0]!, neverAborted);
 		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
 			ok: false,
-			fault: {layer: 'base64'},
+			decodeError: {layer: 'base64'},
 		});
 	});
 

@@ -59,8 +59,8 @@ describe('release history', () => {
 			took: 4,
 			writer: 'Helm',
 			completed: true,
-			scar: null,
-			fault: null,
+			abandoned: null,
+			decodeError: null,
 			mismatches: [],
 		});
 	});
@@ -77,7 +77,7 @@ describe('release history', () => {
 			completed: null,
 			description: null,
 		});
-		expect(history.believed).toEqual({last: 2, deployed: 2});
+		expect(history.helmView).toEqual({last: 2, deployed: 2});
 	});
 
 	it('falls back to the client time without a server timestamp', () => {
@@ -97,7 +97,7 @@ describe('history as seen by Helm', () => {
 			buildRecord({revision: 2, labels: {version: '9'}}),
 			buildRecord({revision: 3, status: 'failed', labels: {version: '1'}}),
 		);
-		expect(history.believed.last).toBe(3);
+		expect(history.helmView.last).toBe(3);
 	});
 
 	it('selects the deployed revision by label, ignoring the body', () => {
@@ -105,20 +105,20 @@ describe('history as seen by Helm', () => {
 			buildRecord({revision: 1, status: 'superseded', labels: {status: 'deployed'}}),
 			buildRecord({revision: 2, labels: {status: 'failed'}}),
 		);
-		expect(history.believed).toEqual({last: 2, deployed: 1});
+		expect(history.helmView).toEqual({last: 2, deployed: 1});
 	});
 
 	it('skips undecodable records but keeps them in the history', () => {
 		const history = readRecordedHistory('newest-cut-helm4');
 		expect(getRevisionNumbers(history)).toEqual([2, 1]);
-		expect(history.believed).toEqual({last: 1, deployed: null});
+		expect(history.helmView).toEqual({last: 1, deployed: null});
 		expect(history.revisions[0]).toMatchObject({
 			revision: 2,
 			status: 'deployed',
 			statusSource: 'label',
 			completed: null,
 		});
-		expect(history.revisions[0]?.fault).not.toBeNull();
+		expect(history.revisions[0]?.decodeError).not.toBeNull();
 	});
 
 	it('ignores records without owner=helm or with another name label', () => {
@@ -127,19 +127,19 @@ describe('history as seen by Helm', () => {
 			buildRecord({revision: 2, labels: {owner: null}}),
 			buildRecord({revision: 3, labels: {name: 'other'}}),
 		);
-		expect(history.believed).toEqual({last: 1, deployed: 1});
+		expect(history.helmView).toEqual({last: 1, deployed: 1});
 		expect(getLastRevision(history)?.revision).toBe(1);
 	});
 
 	it('finds no revisions when no record decodes', () => {
-		expect(buildHistory({revision: 1, payload: ''}).believed).toEqual({last: null, deployed: null});
+		expect(buildHistory({revision: 1, payload: ''}).helmView).toEqual({last: null, deployed: null});
 	});
 });
 
 describe('abandoned pending revisions', () => {
 	it('links a pending revision to the revision that replaced it', () => {
 		const history = readRecordedHistory('rolled-back-over-lock-helm4');
-		expect(history.revisions.map(({scar}) => scar)).toEqual([null, {releasedBy: 3}, null]);
+		expect(history.revisions.map(({abandoned}) => abandoned)).toEqual([null, {releasedBy: 3}, null]);
 		expect(history.anomalies).toEqual([]);
 	});
 
@@ -151,7 +151,7 @@ describe('abandoned pending revisions', () => {
 			{revision: 4, status: 'superseded', description: 'Rollback to 1'},
 			{revision: 5, description: 'Upgrade complete'},
 		);
-		expect(history.revisions.map(({scar}) => scar?.releasedBy ?? null)).toEqual([null, null, 4, 4, null]);
+		expect(history.revisions.map(({abandoned}) => abandoned?.releasedBy ?? null)).toEqual([null, null, 4, 4, null]);
 	});
 
 	it('does not count a pending or unreadable revision as a replacement', () => {
@@ -160,11 +160,11 @@ describe('abandoned pending revisions', () => {
 				{revision: 1},
 				{revision: 2, status: 'pending-upgrade'},
 				{revision: 3, status: 'pending-rollback'},
-			).revisions.every(({scar}) => scar === null),
+			).revisions.every(({abandoned}) => abandoned === null),
 		).toBe(true);
 		expect(
 			buildHistory({revision: 2, status: 'pending-upgrade'}, {revision: 3, payload: ''}).revisions.every(
-				({scar}) => scar === null,
+				({abandoned}) => abandoned === null,
 			),
 		).toBe(true);
 	});
@@ -303,7 +303,7 @@ describe('arbitrary records', () => {
 				const history = readHistory(reference, records);
 				const reversed = readHistory(reference, records.toReversed());
 				expect(history.revisions).toHaveLength(records.length);
-				expect(history.believed).toEqual(reversed.believed);
+				expect(history.helmView).toEqual(reversed.helmView);
 				expect(history.anomalies.map(({code}) => code).toSorted()).toEqual(
 					reversed.anomalies.map(({code}) => code).toSorted(),
 				);

@@ -118,13 +118,13 @@ describe('evaluateLock', () => {
 
 describe('client activity', () => {
 	const withSignals = (overrides: Partial<LockSignals>): Partial<LockInput> => ({
-		signs: {...emptyLockSignals, ...overrides},
+		signals: {...emptyLockSignals, ...overrides},
 	});
 	const old = 100 + 5000;
 
 	it('ignores age and --client-dead when Helm activity was observed', () => {
 		const activity = withSignals({
-			moved: {label: 'helm wrote ConfigMap/shop/web, 3 s ago, while it was watched', byHelm: true},
+			activity: {label: 'helm wrote ConfigMap/shop/web, 3 s ago, while it was watched', byHelm: true},
 		});
 		expect(evaluateLock(pending, input(old, activity))).toMatchObject({
 			verdict: 'held',
@@ -136,7 +136,7 @@ describe('client activity', () => {
 	});
 
 	it("treats another client's activity as a held lock unless --client-dead is set", () => {
-		const activity = withSignals({moved: {label: 'kubectl-edit wrote it', byHelm: false}});
+		const activity = withSignals({activity: {label: 'kubectl-edit wrote it', byHelm: false}});
 		expect(evaluateLock(pending, input(old, activity))?.verdict).toBe('held');
 		expect(evaluateLock(pending, input(old, {...activity, clientDead: 'runner gone'}))?.verdict).toBe('stale');
 	});

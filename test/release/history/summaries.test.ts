@@ -34,7 +34,7 @@ describe('buildReleaseRows', () => {
 			created: at(50),
 			writer: 'Helm',
 			lastGood: 1,
-			faults: [],
+			errors: [],
 			chart: null,
 			description: null,
 		});
@@ -53,7 +53,7 @@ describe('buildReleaseRows', () => {
 			chartVersion: '0.1.0',
 			description: 'Upgrade "web" failed: context deadline exceeded',
 		});
-		expect(row?.faults).toEqual([
+		expect(row?.errors).toEqual([
 			{code: 'label-mismatch', message: 'status is failed in the body and deployed in the label'},
 		]);
 	});
@@ -74,7 +74,7 @@ describe('buildReleaseRows', () => {
 	it('includes undecodable records with their error', () => {
 		const [row] = buildReleaseRows([buildRecord({revision: 3, payload: ''})], clock);
 		expect(row).toMatchObject({revision: 3, status: 'deployed', source: 'label'});
-		expect(row?.faults.map(({code}) => code)).toEqual(['empty-payload']);
+		expect(row?.errors.map(({code}) => code)).toEqual(['empty-payload']);
 	});
 
 	it.each<[string, RecordInput, string, string]>([
@@ -108,7 +108,7 @@ describe('buildReleaseRows', () => {
 	])('flags a Secret with %s', (_, input, name, message) => {
 		const [row] = buildReleaseRows([buildUnread(input)], clock);
 		expect(row?.name).toBe(name);
-		expect(row?.faults.map(fault => fault.message)).toContain(message);
+		expect(row?.errors.map(error => error.message)).toContain(message);
 	});
 
 	it('flags multiple deployed revisions', () => {
@@ -116,7 +116,7 @@ describe('buildReleaseRows', () => {
 			[buildUnread({revision: 2}), buildUnread({revision: 3}), buildUnread({revision: 1, status: 'superseded'})],
 			clock,
 		);
-		expect(row?.faults).toEqual([{code: 'several-deployed', message: 'revisions 2 and 3 are marked deployed'}]);
+		expect(row?.errors).toEqual([{code: 'several-deployed', message: 'revisions 2 and 3 are marked deployed'}]);
 	});
 
 	it('lists Helm 2 records', () => {
@@ -140,7 +140,7 @@ describe('buildReleaseRows', () => {
 			],
 			clock,
 		);
-		expect(row).toMatchObject({name: 'old', revision: 3, status: 'deployed', faults: [{code: 'helm2'}]});
+		expect(row).toMatchObject({name: 'old', revision: 3, status: 'deployed', errors: [{code: 'helm2'}]});
 		expect(getReleaseUrgency(row!, clock)).toBe('fine');
 	});
 });

@@ -11,7 +11,7 @@ import {encodePayload, limits, releaseJson, releaseWith, secretValue, toBase64} 
 const decode = (input: string | Uint8Array, name = 'input'): DecodedInput =>
 	decodeInput(Buffer.from(input), {...limits, maxInputBytes: 1_000_000}, name);
 const getBodies = ({records}: DecodedInput): unknown[] =>
-	records.map(({release, fault}) => fault?.code ?? release?.json);
+	records.map(({release, decodeError}) => decodeError?.code ?? release?.json);
 
 const tar = (files: Readonly<Record<string, string | Uint8Array>>): Buffer =>
 	Buffer.concat([
@@ -120,7 +120,7 @@ describe('pasted input', () => {
 						.join('\n');
 					const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
 					expect(getBodies(decoded).map(String).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
-					expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
+					expect(decoded).toMatchObject({syntaxErrors: [], problems: [], others: 0});
 				},
 			),
 			{seed: 20_261_102, numRuns: 500},

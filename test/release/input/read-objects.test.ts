@@ -27,8 +27,8 @@ describe('finding release records', () => {
 		['JSON with a byte order mark', `\u{FEFF}${JSON.stringify(secret)}`],
 		['a watch event', JSON.stringify({type: 'MODIFIED', object: secret})],
 	])('reads %s', (_form, text) => {
-		const {records, others, faults} = read(text);
-		expect({others, faults}).toEqual({others: [], faults: []});
+		const {records, others, syntaxErrors} = read(text);
+		expect({others, syntaxErrors}).toEqual({others: [], syntaxErrors: []});
 		expect(records).toHaveLength(1);
 		expect(records[0]!.object).toMatchObject({
 			kind: 'Secret',
@@ -141,34 +141,34 @@ describe('other resources', () => {
 			'just words',
 			'data: 1',
 		]) {
-			expect(read(text)).toEqual({records: [], others: [], faults: []});
+			expect(read(text)).toEqual({records: [], others: [], syntaxErrors: []});
 		}
 	});
 });
 
 describe('invalid documents', () => {
 	it('reports the line of invalid YAML and continues', () => {
-		const {records, others, faults} = read(
+		const {records, others, syntaxErrors} = read(
 			`${stringify(service)}---\nkind: a\n  b: c\n---\n${stringify(secret)}---\nkind:\n\tmetadata: x\n`,
 		);
 		expect({records: records.length, others: others.length}).toEqual({records: 1, others: 1});
-		expect(faults.map(({line}) => line)).toEqual([8, 7 + stringify(secret).split('\n').length + 4]);
-		expect(faults[0]!.message).toMatch(/^invalid YAML: /v);
+		expect(syntaxErrors.map(({line}) => line)).toEqual([8, 7 + stringify(secret).split('\n').length + 4]);
+		expect(syntaxErrors[0]!.message).toMatch(/^invalid YAML: /v);
 	});
 
 	it('continues after invalid JSON in a stream', () => {
-		const {records, faults} = read(
+		const {records, syntaxErrors} = read(
 			`${JSON.stringify(secret)}\n{"kind": oops}\n${JSON.stringify(secret, null, 2)}\n{"kind":"a"`,
 		);
 		expect(records).toHaveLength(2);
-		expect(faults.map(({line}) => line)).toEqual([2, 3 + JSON.stringify(secret, null, 2).split('\n').length]);
+		expect(syntaxErrors.map(({line}) => line)).toEqual([2, 3 + JSON.stringify(secret, null, 2).split('\n').length]);
 	});
 
 	it('names the affected release record', () => {
-		expect(read(JSON.stringify(secret).slice(0, 200)).faults).toMatchObject([
+		expect(read(JSON.stringify(secret).slice(0, 200)).syntaxErrors).toMatchObject([
 			{line: 1, record: 'sh.helm.release.v1.web.v3', message: 'unexpected end of JSON'},
 		]);
-		expect(read(`${stringify(secret)}\tx: y`).faults).toMatchObject([{record: 'sh.helm.release.v1.web.v3'}]);
+		expect(read(`${stringify(secret)}\tx: y`).syntaxErrors).toMatchObject([{record: 'sh.helm.release.v1.web.v3'}]);
 	});
 
 	it('uses the last value of a duplicate key', () => {
@@ -181,7 +181,7 @@ describe('extreme input', () => {
 		const nested = `${'['.repeat(200_000)}${']'.repeat(200_000)}`;
 		const list = `{"items":[{"kind":"Secret","metadata":{"name":"sh.helm.release.v1.web.v3"},"x":${nested}}]}`;
 		expect(read(list).records).toMatchObject([{object: {name: 'sh.helm.release.v1.web.v3'}, raw: list}]);
-		expect(read(`kind: ${nested}`).faults).toMatchObject([{message: 'it is nested too deeply', line: 1}]);
+		expect(read(`kind: ${nested}`).syntaxErrors).toMatchObject([{message: 'it is nested too deeply', line: 1}]);
 	});
 
 	it('prevents prototype pollution', () => {

@@ -7,7 +7,7 @@ const decodeToText = (input: string | Uint8Array): string => {
 	const decoded = decodeBase64(input);
 	return decoded.ok
 		? Buffer.from(decoded.bytes).toString('latin1')
-		: `${decoded.fault.reason} ${decoded.fault.offset}`;
+		: `${decoded.error.reason} ${decoded.error.offset}`;
 };
 
 describe('valid base64', () => {

@@ -21,7 +21,7 @@ describe('valid records', () => {
 			ok: true,
 			release: {name: 'web', json: releaseJson},
 			mismatches: [],
-			fault: null,
+			decodeError: null,
 			helm2: null,
 		});
 		expect(decoded.layers).toEqual([
@@ -40,13 +40,13 @@ describe('valid records', () => {
 			payload,
 			raw: '',
 		});
-		expect(decoded).toMatchObject({driver: 'configmap', ok: true, fault: null});
+		expect(decoded).toMatchObject({driver: 'configmap', ok: true, decodeError: null});
 		expect(decoded.layers.map(({layer}) => layer)).toEqual(['object', 'base64', 'gzip', 'json', 'release']);
 	});
 
 	it('decodes uncompressed records from early Helm 3', () => {
 		const decoded = decodePayload(toBase64(releaseJson));
-		expect(decoded).toMatchObject({ok: true, fault: null});
+		expect(decoded).toMatchObject({ok: true, decodeError: null});
 		expect(decoded.layers.map(({layer}) => layer)).toEqual(['object', 'outer-base64', 'base64', 'json', 'release']);
 	});
 
@@ -54,7 +54,7 @@ describe('valid records', () => {
 		const wrapped = payload.replaceAll(/.{76}/gv, '$&\r\n');
 		expect(decode({...storedSecret(''), payload: toBase64(wrapped).replaceAll(/.{64}/gv, '$&\n')})).toMatchObject({
 			ok: true,
-			fault: null,
+			decodeError: null,
 		});
 	});
 
@@ -171,19 +171,19 @@ const corruptCases: readonly CorruptCase[] = [
 describe('corrupt records', () => {
 	it.each(corruptCases)('reports the failing layer for %s', (...[, record, code, layer, offset]) => {
 		const decoded = decode(record);
-		expect(decoded).toMatchObject({ok: false, fault: {code, layer}});
+		expect(decoded).toMatchObject({ok: false, decodeError: {code, layer}});
 		if (offset !== null) {
-			expect(decoded.fault!.offset).toBe(offset);
+			expect(decoded.decodeError!.offset).toBe(offset);
 		}
 
 		expect(decoded.layers.find(({ok}) => !ok)).toMatchObject({layer});
-		expect(decoded.fault!.message).toMatch(/^[A-Z].*\.$/v);
-		expect(decoded.fault!.hint.length).toBeGreaterThan(40);
+		expect(decoded.decodeError!.message).toMatch(/^[A-Z].*\.$/v);
+		expect(decoded.decodeError!.hint.length).toBeGreaterThan(40);
 	});
 
 	it('suggests the likely cause', () => {
 		const getHint = (caseName: string): string =>
-			decode(corruptCases.find(([name]) => name === caseName)![1]).fault!.hint;
+			decode(corruptCases.find(([name]) => name === caseName)![1]).decodeError!.hint;
 		expect(getHint('zlib instead of gzip')).toContain('looks like zlib');
 		expect(getHint('Zstandard instead of gzip')).toContain('Zstandard');
 		expect(getHint('gzip in gzip')).toContain('compressed twice');
@@ -196,17 +196,17 @@ describe('corrupt records', () => {
 		expect(getHint('plain gzip')).toContain('one base64 layer is missing');
 		expect(getHint('spaces in the payload')).toContain('It contains spaces or tabs');
 		expect(getHint('URL-safe outer base64')).toContain('URL-safe alphabet');
-		expect(decodePayload(encodePayload('\n\u{3}web\u{12}')).fault!.hint).toContain('Helm 2');
+		expect(decodePayload(encodePayload('\n\u{3}web\u{12}')).decodeError!.hint).toContain('Helm 2');
 	});
 
 	it('enforces the decompressed size limit', () => {
 		const bomb = storedSecret(gzipSync(Buffer.alloc(3_000_000)).toString('base64'));
 		expect(decode(bomb, 1_000_000)).toMatchObject({
 			ok: false,
-			fault: {code: 'too-big', layer: 'gzip', helm: 'reads'},
+			decodeError: {code: 'too-big', layer: 'gzip', helm: 'reads'},
 		});
 		expect(decode(storedSecret(payload), releaseJson.length)).toMatchObject({ok: true});
-		expect(decode(storedSecret(payload), releaseJson.length - 1)).toMatchObject({fault: {code: 'too-big'}});
+		expect(decode(storedSecret(payload), releaseJson.length - 1)).toMatchObject({decodeError: {code: 'too-big'}});
 	});
 
 	it('keeps readable fields when one has the wrong type', () => {
@@ -217,8 +217,8 @@ describe('corrupt records', () => {
 	});
 
 	it('reports fields that only Helm 4 rejects', () => {
-		const {fault} = decodePayload(encodePayload(releaseWith({apply_method: 1})));
-		expect(fault!.message).toContain('Helm 4 rejects the record; Helm 3 ignores this field and reads it');
+		const {decodeError} = decodePayload(encodePayload(releaseWith({apply_method: 1})));
+		expect(decodeError!.message).toContain('Helm 4 rejects the record; Helm 3 ignores this field and reads it');
 	});
 });
 
@@ -227,21 +227,21 @@ describe('records that decode with a warning', () => {
 		expect(decodePayload(encodePayload('{"manifest":"a: 1"}'))).toMatchObject({
 			ok: true,
 			release: {manifest: 'a: 1', hasInfo: false},
-			fault: {code: 'no-info', layer: 'release', helm: 'panics'},
+			decodeError: {code: 'no-info', layer: 'release', helm: 'panics'},
 		});
 		expect(decodePayload(encodePayload('{"hello":"world"}'))).toMatchObject({
 			ok: true,
-			fault: {
+			decodeError: {
 				code: 'no-info',
 				message: 'The release has no `info` field and therefore no status: it has no release fields at all.',
 			},
 		});
-		expect(decodePayload(encodePayload('null'))).toMatchObject({ok: true, fault: {code: 'no-info'}});
+		expect(decodePayload(encodePayload('null'))).toMatchObject({ok: true, decodeError: {code: 'no-info'}});
 		expect(decodePayload(encodePayload(releaseWith({info: null})))).toMatchObject({
 			ok: true,
-			fault: {code: 'no-info'},
+			decodeError: {code: 'no-info'},
 		});
-		expect(decodePayload(encodePayload(releaseWith({info: {}})))).toMatchObject({ok: true, fault: null});
+		expect(decodePayload(encodePayload(releaseWith({info: {}})))).toMatchObject({ok: true, decodeError: null});
 	});
 
 	it('warns about excessive nesting', () => {
@@ -250,7 +250,7 @@ describe('records that decode with a warning', () => {
 			decodePayload(
 				encodePayload(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"a":${deep}}`)),
 			),
-		).toMatchObject({ok: true, fault: {code: 'too-deep', layer: 'json', helm: 'reads'}});
+		).toMatchObject({ok: true, decodeError: {code: 'too-deep', layer: 'json', helm: 'reads'}});
 	});
 });
 
@@ -260,24 +260,24 @@ describe('Secrets that Helm did not create', () => {
 		expect(decoded).toMatchObject({
 			ok: true,
 			release: {name: 'web'},
-			fault: {code: 'foreign-type', layer: 'object', helm: 'reads'},
+			decodeError: {code: 'foreign-type', layer: 'object', helm: 'reads'},
 		});
-		expect(decoded.fault!.message).toContain('helm.sh/release.v2');
+		expect(decoded.decodeError!.message).toContain('helm.sh/release.v2');
 		expect(decoded.layers[0]).toMatchObject({layer: 'object', ok: false});
 	});
 
 	it('reports that Helm skips an unlabeled Secret of another type', () => {
 		expect(decode(storedSecret(payload, {type: 'Opaque', labels: {}}))).toMatchObject({
 			ok: true,
-			fault: {code: 'foreign-type', helm: 'skips'},
+			decodeError: {code: 'foreign-type', helm: 'skips'},
 		});
 	});
 
 	it('reports both the unexpected type and the undecodable body', () => {
-		const {ok, fault} = decode(storedSecret('c29tZXRoaW5n', {type: 'helm.sh/release.v2'}));
+		const {ok, decodeError} = decode(storedSecret('c29tZXRoaW5n', {type: 'helm.sh/release.v2'}));
 		expect(ok).toBe(false);
-		expect(fault).toMatchObject({code: 'foreign-type', helm: 'skips'});
-		expect(fault!.message).toContain('bad-json');
+		expect(decodeError).toMatchObject({code: 'foreign-type', helm: 'skips'});
+		expect(decodeError!.message).toContain('bad-json');
 	});
 
 	it.each([
@@ -289,7 +289,7 @@ describe('Secrets that Helm did not create', () => {
 	])('flags the unexpected name %s', name => {
 		expect(decode(storedSecret(payload, {name}))).toMatchObject({
 			ok: true,
-			fault: {code: 'foreign-name', layer: 'object', helm: 'reads'},
+			decodeError: {code: 'foreign-name', layer: 'object', helm: 'reads'},
 		});
 	});
 });
@@ -307,7 +307,7 @@ describe('Helm 2 records', () => {
 		).toMatchObject({
 			ok: false,
 			release: null,
-			fault: null,
+			decodeError: null,
 			mismatches: [],
 			helm2: {name: 'zebu', version: 7, status: 'DEPLOYED'},
 		});

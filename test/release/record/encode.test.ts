@@ -77,7 +77,7 @@ it('round-trips arbitrary releases', () => {
 		fc.property(release, fc.constantFrom(0, 2, '\t'), (value, indent) => {
 			const json = JSON.stringify(value, null, indent);
 			const once = decodeRecord(storedSecret(encode(json)), limits);
-			expect(once).toMatchObject({ok: true, fault: null});
+			expect(once).toMatchObject({ok: true, decodeError: null});
 			expect(once.release!.json).toBe(json);
 			const twice = decodeRecord(storedSecret(encode(once.release!.json)), limits);
 			expect(twice).toEqual(once);

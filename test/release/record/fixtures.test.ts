@@ -238,8 +238,8 @@ const corruptRecords: Readonly<
 };
 
 const decode = (file: string): readonly DecodedRecord[] => {
-	const {records, others, faults} = decodeInput(readFileSync(path.join(folder, file)), limits);
-	expect({others, faults}).toEqual({others: 0, faults: []});
+	const {records, others, syntaxErrors} = decodeInput(readFileSync(path.join(folder, file)), limits);
+	expect({others, syntaxErrors}).toEqual({others: 0, syntaxErrors: []});
 	return records;
 };
 
@@ -269,9 +269,11 @@ describe('valid fixtures', () => {
 	});
 
 	it('warns only about the record without an info field', () => {
-		const faulty = Object.keys(validRecords).filter(file => decode(file).some(({fault}) => fault !== null));
+		const faulty = Object.keys(validRecords).filter(file =>
+			decode(file).some(({decodeError}) => decodeError !== null),
+		);
 		expect(faulty).toEqual(['pluto-utilities.v1.nogzip.secret.yaml']);
-		expect(decode(faulty[0]!)[0]!.fault).toMatchObject({code: 'no-info', layer: 'release', helm: 'panics'});
+		expect(decode(faulty[0]!)[0]!.decodeError).toMatchObject({code: 'no-info', layer: 'release', helm: 'panics'});
 	});
 
 	it('reports mismatches between metadata and body', () => {
@@ -306,14 +308,14 @@ describe('valid fixtures', () => {
 describe('Helm 2 fixtures', () => {
 	it.each(Object.entries(helm2Records))('identifies %s', (file, facts) => {
 		expect(
-			decode(file).map(({object, ok, release, fault, helm2}) => [
+			decode(file).map(({object, ok, release, decodeError, helm2}) => [
 				object.name,
 				helm2!.name,
 				helm2!.version,
 				helm2!.status,
 				ok,
 				release,
-				fault,
+				decodeError,
 			]),
 		).toEqual(facts.map(fact => [...fact, false, null, null]));
 	});
@@ -322,11 +324,11 @@ describe('Helm 2 fixtures', () => {
 describe('corrupt fixtures', () => {
 	it.each(Object.entries(corruptRecords))('rejects %s', (file, facts) => {
 		expect(
-			decode(file).map(({object, ok, release, fault}) => [
+			decode(file).map(({object, ok, release, decodeError}) => [
 				object.name,
-				fault!.code,
-				fault!.layer,
-				fault!.offset,
+				decodeError!.code,
+				decodeError!.layer,
+				decodeError!.offset,
 				ok,
 				release,
 			]),

@@ -74,15 +74,15 @@ describe('damaged records', () => {
 		fc.assert(
 			fc.property(fc.constantFrom(...records), damage, (record, change) => {
 				const decoded = decodeRecord(damageRecord(record, layer, change), limits);
-				expect(decoded.release !== null || decoded.fault !== null).toBe(true);
-				if (decoded.fault === null) {
+				expect(decoded.release !== null || decoded.decodeError !== null).toBe(true);
+				if (decoded.decodeError === null) {
 					expect(decoded.ok).toBe(true);
 					expect(decoded.layers.every(({ok}) => ok)).toBe(true);
 				} else {
-					expect(decoded.fault.offset === null || decoded.fault.offset >= 0).toBe(true);
-					expect(decoded.layers.some(report => !report.ok && report.layer === decoded.fault!.layer)).toBe(
-						true,
-					);
+					expect(decoded.decodeError.offset === null || decoded.decodeError.offset >= 0).toBe(true);
+					expect(
+						decoded.layers.some(report => !report.ok && report.layer === decoded.decodeError!.layer),
+					).toBe(true);
 				}
 
 				expect(encodeRelease(decoded.release?.json ?? '').ok).toBe(true);

@@ -10,7 +10,7 @@ const hello = gzipSync('hello, hello, hello, release');
 
 const gunzipToText = (input: Uint8Array, maxBytes = unlimited): string => {
 	const unpacked = gunzip(input, maxBytes);
-	return unpacked.ok ? Buffer.from(unpacked.bytes).toString() : `${unpacked.fault.code} ${unpacked.fault.offset}`;
+	return unpacked.ok ? Buffer.from(unpacked.bytes).toString() : `${unpacked.error.code} ${unpacked.error.offset}`;
 };
 
 const withByte = (offset: number, value: number, input: Buffer = hello): Buffer => {
@@ -154,7 +154,7 @@ describe('invalid gzip', () => {
 				if (unpacked.ok) {
 					expect(Buffer.compare(unpacked.bytes, gunzipSync(input))).toBe(0);
 				} else {
-					expect(unpacked.fault.offset ?? 0).toBeLessThanOrEqual(input.length);
+					expect(unpacked.error.offset ?? 0).toBeLessThanOrEqual(input.length);
 				}
 			}),
 			{numRuns: 400},
@@ -165,7 +165,7 @@ describe('invalid gzip', () => {
 		const bomb = gzipSync(Buffer.alloc(300_000_000));
 		const before = process.memoryUsage().arrayBuffers;
 		const unpacked = gunzip(bomb, 1_000_000);
-		expect(unpacked).toMatchObject({ok: false, fault: {code: 'too-big'}});
+		expect(unpacked).toMatchObject({ok: false, error: {code: 'too-big'}});
 		expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(10_000_000);
 		expect(gunzipToText(hello, 27)).toMatch(/^too-big/v);
 		expect(gunzipToText(hello, 28)).toBe('hello, hello, hello, release');
@@ -173,6 +173,6 @@ describe('invalid gzip', () => {
 
 	it('rejects a gzip bomb that understates its size', () => {
 		const bomb = withByte(-1, 0, withByte(-2, 0, withByte(-3, 0, gzipSync(Buffer.alloc(50_000_000)))));
-		expect(gunzip(bomb, 1_000_000)).toMatchObject({ok: false, fault: {code: 'too-big'}});
+		expect(gunzip(bomb, 1_000_000)).toMatchObject({ok: false, error: {code: 'too-big'}});
 	});
 });

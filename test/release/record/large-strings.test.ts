@@ -41,12 +41,12 @@ it('does not confuse large documents of the same length', () => {
 
 it('validates a large chart file after a valid one of the same length', () => {
 	const decodeTemplate = (end: string) => decodeFields({chart: {templates: [{data: 'A'.repeat(20_000) + end}]}});
-	expect(decodeTemplate('AAAA').fault).toBeNull();
-	expect(decodeTemplate('AA!A').fault?.code).toBe('bad-field');
+	expect(decodeTemplate('AAAA').decodeError).toBeNull();
+	expect(decodeTemplate('AA!A').decodeError?.code).toBe('bad-field');
 });
 
 it('rejects an escape that is cut off by a document marker', () => {
-	expect(decode(String.raw`{"info":{},"manifest":"a\---\n# Source: b"}`).fault?.code).toBe('bad-json');
+	expect(decode(String.raw`{"info":{},"manifest":"a\---\n# Source: b"}`).decodeError?.code).toBe('bad-json');
 });
 
 it('gives redaction the new manifest of an edited copy', () => {

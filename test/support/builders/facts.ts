@@ -40,7 +40,7 @@ export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput =
 		lock: evaluateLock(history, {
 			...time,
 			live: checkFullyApplied(history, {...live, apis: rest.apis ?? notRequested}),
-			signs: getLockActivity({history, now: time.now, ...live, ...client}),
+			signals: getLockActivity({history, now: time.now, ...live, ...client}),
 		}),
 		owners: [],
 		helm: toKnown(helm4),

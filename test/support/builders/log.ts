@@ -4,5 +4,5 @@ import type {Facts} from '../../../source/triage/types.ts';
 
 /** Builds the facts that `explain` extracts from a log. */
 export const buildLog = (text: string): Pick<Facts, 'log'> => ({
-	log: toKnown({name: 'upgrade.log', faults: explainLog(text)}),
+	log: toKnown({name: 'upgrade.log', findings: explainLog(text)}),
 });

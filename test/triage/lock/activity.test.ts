@@ -31,12 +31,12 @@ const pending: RecordInput = {revision: 2, status: 'pending-upgrade', created: 1
 const unchanged = deployment('7', managedBy('helm', 110));
 
 const findChanges = (before: SampledObject | null | undefined, after: SampledObject | null | undefined) =>
-	compareSamples(sample(before, pending), sample(after, pending), 20).moved;
+	compareSamples(sample(before, pending), sample(after, pending), 20).changes;
 
 describe('compareSamples', () => {
 	it('reports no activity and the number of resources checked', () => {
 		const samples = compareSamples(sample(unchanged, pending), sample(unchanged, pending), 20);
-		expect(samples).toEqual({seconds: 20, moved: [], objects: 1});
+		expect(samples).toEqual({seconds: 20, changes: [], objects: 1});
 		expect(describeInactivity(samples)).toBe(
 			'no changes to the release records or 1 resource in 20 s, but Helm may still be waiting',
 		);
@@ -118,15 +118,15 @@ describe('compareSamples', () => {
 			...sample(deployment('8', managedBy('kubectl-edit', 131)), {revision: 1}),
 			records: [buildObject({revision: 1}), rewritten, buildObject({revision: 3, created: 132})],
 		};
-		expect(compareSamples(before, after, 20).moved.map(({what, change, byHelm}) => [what, change, byHelm])).toEqual(
-			[
-				['revision 2', 'written', true],
-				['revision 3', 'made', true],
-				['Deployment.apps/shop/web', 'written', false],
-			],
-		);
 		expect(
-			compareSamples(sample(unchanged, {revision: 1}, pending), sample(unchanged, {revision: 1}), 20).moved,
+			compareSamples(before, after, 20).changes.map(({what, change, byHelm}) => [what, change, byHelm]),
+		).toEqual([
+			['revision 2', 'written', true],
+			['revision 3', 'made', true],
+			['Deployment.apps/shop/web', 'written', false],
+		]);
+		expect(
+			compareSamples(sample(unchanged, {revision: 1}, pending), sample(unchanged, {revision: 1}), 20).changes,
 		).toMatchObject([{what: 'revision 2', change: 'taken away'}]);
 	});
 });

@@ -34,7 +34,7 @@ export const createReleaseRow = (name: string): RowWithHealth & ReleaseRow => ({
 	chartVersion: null,
 	appVersion: null,
 	description: null,
-	faults: [],
+	errors: [],
 	lastGood: null,
 	newest: {object: createStoredObject(name), decoded: null},
 	objects: [createStoredObject(name)],

@@ -23,8 +23,8 @@ describe('affectsSortOrder', () => {
 	});
 
 	it('detects a decode error when sorting by severity', () => {
-		const faults = [{code: 'base64-length', message: 'It ends too early.'}];
-		expect(affectsSortOrder(row, {...row, faults}, 'worst first', clock)).toBe(true);
-		expect(sortReleaseRows([createReleaseRow('api'), {...row, faults}], 'worst first', clock)[0]?.name).toBe('web');
+		const errors = [{code: 'base64-length', message: 'It ends too early.'}];
+		expect(affectsSortOrder(row, {...row, errors}, 'worst first', clock)).toBe(true);
+		expect(sortReleaseRows([createReleaseRow('api'), {...row, errors}], 'worst first', clock)[0]?.name).toBe('web');
 	});
 });

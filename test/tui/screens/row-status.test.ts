@@ -45,11 +45,11 @@ describe('release list status', () => {
 		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: 'history kept'}],
 		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'latest revision is superseded'}],
 		[
-			{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
+			{status: 'deployed', errors: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
 			{kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'},
 		],
 		[
-			{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]},
+			{status: 'DEPLOYED', errors: [{code: 'helm2', message: 'a record of Helm 2'}]},
 			{kind: 'helm2', glyph: 'unreadable', status: 'deployed'},
 		],
 	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)(

@@ -75,7 +75,7 @@ function checkConfig(facts: Facts, cause: Cause, config: ReleaseResource): Cause
 			? [
 					observe(
 						config,
-						`revision ${facts.history.believed.last} rewrote it although its manifest did not change`,
+						`revision ${facts.history.helmView.last} rewrote it although its manifest did not change`,
 					),
 				]
 			: [],

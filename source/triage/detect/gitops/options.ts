@@ -42,7 +42,7 @@ export const buildGitOption = (flux: FluxFacts, title: string, instruction: stri
 });
 
 const isLastRevisionApplied = (facts: Facts): boolean =>
-	getMatchScore(facts, facts.history.believed.last)?.differs === 0;
+	getMatchScore(facts, facts.history.helmView.last)?.differs === 0;
 
 /** A client-side upgrade patches from the deployed revision, so it cannot remove what only a failed revision added. */
 function describeLeftoverFields(facts: Facts): string {

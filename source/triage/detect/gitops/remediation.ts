@@ -18,7 +18,7 @@ import {formatSpecChanges, listSpecChanges} from './spec-changes.ts';
 /** Whether only Helm's wait failed, and the resources have become ready since. */
 export function hasRecoveredSinceTimeout(facts: Facts): boolean {
 	const last = getLastRevision(facts.history);
-	const score = getMatchScore(facts, facts.history.believed.last);
+	const score = getMatchScore(facts, facts.history.helmView.last);
 	const error = last?.description ?? '';
 	return (
 		last?.status === 'failed' &&

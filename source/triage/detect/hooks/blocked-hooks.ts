@@ -16,7 +16,7 @@ export const listHooks = ({history}: Facts, event: RegExp): readonly Hook[] =>
 	);
 
 export const getPostEvent = ({history}: Facts): string =>
-	history.believed.last === 1 ? 'post-install' : 'post-upgrade';
+	history.helmView.last === 1 ? 'post-install' : 'post-upgrade';
 
 /** Helm runs post hooks only after `--wait` has succeeded. */
 export const listBlockedHooks = (facts: Facts): readonly Hook[] =>

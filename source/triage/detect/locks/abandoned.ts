@@ -127,7 +127,9 @@ function warnAboutRetry(facts: Facts, pending: Revision, to: number): string | n
 
 function adviseOnRollback(facts: Facts, pending: Revision): LockAdvice {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
-	const attempts = facts.history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null);
+	const attempts = facts.history.revisions.filter(
+		({status, abandoned}) => status === 'pending-rollback' && abandoned === null,
+	);
 	const repeated =
 		attempts.length > 1 ? `${attempts.length} rollbacks are pending: the cause has not been fixed` : null;
 	const warning = to === null ? null : (warnAboutRetry(facts, pending, to) ?? (repeated && `${repeated}.`));

@@ -79,7 +79,7 @@ const buildLockWatchEvidence = ({samples, now}: Facts): readonly Evidence[] => {
 		return [];
 	}
 
-	const changes = samples.value.moved.map(change => describeObservedChange(change, now));
+	const changes = samples.value.changes.map(change => describeObservedChange(change, now));
 	const items = (changes.length === 0 ? [describeInactivity(samples.value)] : changes).map(what =>
 		createEvidence(what, 'lock watch'),
 	);

@@ -94,7 +94,7 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 		return null;
 	}
 
-	if (record.revision !== facts.history.believed.last || getLastRevision(facts.history) === null) {
+	if (record.revision !== facts.history.helmView.last || getLastRevision(facts.history) === null) {
 		return 'Only the latest record or an undecodable one can be removed: older records are the release history.';
 	}
 

@@ -83,7 +83,7 @@ const buildInProgressFinding = (facts: Facts, operation: RunningOperation): read
 	return reportState(facts, {
 		rule: 'operation-in-progress',
 		symptoms: ['no-deployed-release', 'failed-but-serving'],
-		confidence: run?.helm || getLockActivity(facts).moved?.byHelm === true ? 'certain' : 'likely',
+		confidence: run?.helm || getLockActivity(facts).activity?.byHelm === true ? 'certain' : 'likely',
 		summary: run?.helm
 			? `The ${run.action} is still running as local Helm process ${run.helm.pid}`
 			: formatInProgressTitle(facts, operation),
@@ -121,17 +121,17 @@ export const detectOperationInProgress: Detector = facts => {
 	}
 
 	if (facts.lock?.verdict === 'held') {
-		const signs = getLockActivity(facts);
+		const signals = getLockActivity(facts);
 		return buildInProgressFinding(facts, {
 			revision: last,
 			since: parseTimestamp(facts.lock.since),
 			left:
 				getSecondsUntilStale(
 					facts.lock,
-					{...facts, signs, policyTimeout: getLockPolicyTimeout(facts.policies, facts.history)},
+					{...facts, signals, policyTimeout: getLockPolicyTimeout(facts.policies, facts.history)},
 					facts.history,
 				) ?? 0,
-			seen: signs.moved === null ? (signs.alive === null ? null : 'runs') : 'moves',
+			seen: signals.activity === null ? (signals.alive === null ? null : 'runs') : 'moves',
 		});
 	}
 

@@ -36,7 +36,7 @@ const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {
 		return [createUncheckedEvidence('remaining resources and their finalizers')];
 	}
 
-	const stored = facts.ownership.value.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1));
+	const stored = facts.ownership.value.filter(({revisions}) => revisions.includes(facts.history.helmView.last ?? -1));
 	const remaining = stored.filter(({owner}) => owner.kind !== 'absent' && owner.kind !== 'unknown');
 	return [
 		createEvidence(
@@ -52,7 +52,7 @@ const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {
 const areAllResourcesIntact = (facts: Facts): boolean =>
 	facts.ownership.known &&
 	facts.ownership.value
-		.filter(({revisions}) => revisions.includes(facts.history.believed.last ?? -1))
+		.filter(({revisions}) => revisions.includes(facts.history.helmView.last ?? -1))
 		.every(({owner, deletion}) => owner.kind !== 'absent' && owner.kind !== 'unknown' && deletion === null);
 
 /**

@@ -39,7 +39,7 @@ const mayConcernRelease = (logError: ExplainFinding, target: ReleaseReference): 
 		: release === target.name && (isHere || isResourceNamespace(logError));
 };
 
-const filterReleaseErrors = ({faults: logErrors}: LogFacts, target: ReleaseReference): readonly ExplainFinding[] =>
+const filterReleaseErrors = ({findings: logErrors}: LogFacts, target: ReleaseReference): readonly ExplainFinding[] =>
 	logErrors.filter(logError => mayConcernRelease(logError, target));
 
 export const suggestsWrongLocation = (log: LogFacts, target: ReleaseReference): boolean =>

@@ -75,8 +75,8 @@ export const detectCorruptRecord: Detector = facts => {
 	const broken =
 		blocking ??
 		history.revisions.find(
-			({revision, fault, record}) =>
-				revision === (first.revisions[0] ?? null) && (fault !== null || record.decoded?.ok === false),
+			({revision, decodeError, record}) =>
+				revision === (first.revisions[0] ?? null) && (decodeError !== null || record.decoded?.ok === false),
 		) ??
 		null;
 	const unreadable = broken !== null && broken.record.decoded?.ok === false;

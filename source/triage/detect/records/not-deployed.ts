@@ -149,7 +149,7 @@ export const detectNoDeployedRelease: Detector = facts => {
 		return checkReleaseNotFound(facts);
 	}
 
-	if (history.believed.deployed !== null || isPending(last.status) || last.status === 'deployed') {
+	if (history.helmView.deployed !== null || isPending(last.status) || last.status === 'deployed') {
 		return checkWrongLocation(facts);
 	}
 

@@ -141,7 +141,7 @@ export const compareSamples = (before: ActivitySample, after: ActivitySample, se
 		...records,
 		...objects.flatMap(address => detectChange(address, before.objects.get(address), after.objects.get(address))),
 	];
-	return {seconds, moved: changes.toSorted((a, b) => Number(b.byHelm) - Number(a.byHelm)), objects: objects.length};
+	return {seconds, changes: changes.toSorted((a, b) => Number(b.byHelm) - Number(a.byHelm)), objects: objects.length};
 };
 
 /** A write by Helm to the resource `what`. `at` is the server time in epoch milliseconds. */
@@ -226,8 +226,8 @@ type LockFacts = {
 	readonly hookCreations: ReadonlyArray<{readonly what: string; readonly at: number}>;
 };
 
-const getActivitySignal = ({samples}: LockFacts, now: number | null): LockSignals['moved'] => {
-	const [first] = samples.known ? samples.value.moved : [];
+const getActivitySignal = ({samples}: LockFacts, now: number | null): LockSignals['activity'] => {
+	const [first] = samples.known ? samples.value.changes : [];
 	return first === undefined
 		? null
 		: {label: `${describeObservedChange(first, now)}, during the activity check`, byHelm: first.byHelm};
@@ -286,7 +286,7 @@ export const buildLockSignals = (pending: Revision, facts: LockFacts, now: numbe
 	const writtenAt = getLastHelmWriteTime(object);
 	const isLater = ({at}: {readonly at: number}): boolean => createdAt !== null && at >= createdAt;
 	return {
-		moved: getActivitySignal(facts, now),
+		activity: getActivitySignal(facts, now),
 		...getRunnerSignals(pending, facts, createdAt, now),
 		lastWrite: pickLatestWrite(
 			...[

@@ -37,7 +37,7 @@ export type ObservedChange = {
 export type SampleComparison = {
 	/** The time between the samples. */
 	readonly seconds: number;
-	readonly moved: readonly ObservedChange[];
+	readonly changes: readonly ObservedChange[];
 	/** The number of resources included in both samples. */
 	readonly objects: number;
 };

@@ -111,7 +111,7 @@ function selectBody(state: InputState, context: ScreenContext): InputModel['body
 			: createNotice(`Press Enter to choose among ${names}.`, 'plain');
 	}
 
-	const {name, faults} = value.log;
+	const {name, findings} = value.log;
 	const next =
 		names === ''
 			? 'Open the release and paste its error there to check it against the cluster.'
@@ -119,8 +119,8 @@ function selectBody(state: InputState, context: ScreenContext): InputModel['body
 	return selectTextScreen(
 		state,
 		context,
-		faults.length === 0 ? capitalize(name) : `${formatCount(faults.length, 'error')} in ${name}`,
-		faults.length === 0 ? null : next,
+		findings.length === 0 ? capitalize(name) : `${formatCount(findings.length, 'error')} in ${name}`,
+		findings.length === 0 ? null : next,
 	);
 }
 

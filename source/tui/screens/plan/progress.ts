@@ -104,8 +104,8 @@ function selectPhases(plan: Plan, outcome: ActionOutcome | null, status: RunStat
 	}));
 }
 
-const formatRevisionStatus = ({revision, status, fault}: Revision): string =>
-	`${revision ?? '·'} ${fault === null ? (status ?? '·') : 'unreadable'}`;
+const formatRevisionStatus = ({revision, status, decodeError}: Revision): string =>
+	`${revision ?? '·'} ${decodeError === null ? (status ?? '·') : 'unreadable'}`;
 
 /** Indexes by storage object name, because two records can claim the same revision number. */
 const indexRecordsByName = ({revisions}: History): ReadonlyMap<string, Revision> =>

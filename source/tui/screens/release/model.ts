@@ -80,7 +80,7 @@ const getLatestRevisionStatus = ({
 	const [newest] = opened.value?.history.revisions ?? [];
 	return newest === undefined
 		? {revision: row?.revision ?? null, status: row?.status ?? null}
-		: {revision: newest.revision, status: newest.fault === null ? newest.status : 'unreadable'};
+		: {revision: newest.revision, status: newest.decodeError === null ? newest.status : 'unreadable'};
 };
 
 const selectReleaseTitle = (state: ReleaseState): TonedText | null => {

@@ -33,7 +33,7 @@ const matchText: Matcher = (row, value) => {
 		contains(row.description) ||
 		contains(row.helmRelease?.name) ||
 		contains(describeFluxStatus(row)) ||
-		row.faults.some(({message}) => contains(message))
+		row.errors.some(({message}) => contains(message))
 	);
 };
 

@@ -61,7 +61,7 @@ const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part 
 
 const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
-	const decodeError = row.newest?.decoded?.fault ?? null;
+	const decodeError = row.newest?.decoded?.decodeError ?? null;
 	if (decodeError !== null) {
 		return {
 			kind: 'needs',
@@ -96,7 +96,7 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 		};
 	}
 
-	const [firstError] = row.faults;
+	const [firstError] = row.errors;
 	const what =
 		firstError?.message ??
 		(status === 'uninstalling'
@@ -107,7 +107,7 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 	return {kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what};
 };
 
-const isHelm2 = ({faults}: ReleaseSummary): boolean => faults.some(({code}) => code === 'helm2');
+const isHelm2 = ({errors}: ReleaseSummary): boolean => errors.some(({code}) => code === 'helm2');
 
 const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
 	broken: 'needs',
@@ -142,7 +142,7 @@ export const categorizeRelease = (row: RowWithHealth, clock: LockClock): Release
 const evaluateRecords = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
-		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.faults[0]!.message};
+		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.errors[0]!.message};
 	}
 
 	switch (getReleaseUrgency(row, clock)) {

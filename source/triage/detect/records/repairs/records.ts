@@ -28,7 +28,7 @@ export const canMigrateInNewRevision = ({history}: Pick<Facts, 'history'>, recor
 		deployedNumber !== null &&
 		records.length === 1 &&
 		records[0] === deployedNumber &&
-		deployedNumber === history.believed.last
+		deployedNumber === history.helmView.last
 	);
 };
 

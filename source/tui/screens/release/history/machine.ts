@@ -23,7 +23,7 @@ function listExits(state: ReleaseState, {triage, history}: LoadedRelease): reado
 		return [{verb: 'client-dead', label: 'client has stopped', result: 'stale lock'}];
 	}
 
-	const canUpgrade = history.revisions[0]?.fault === null && (status === 'deployed' || status === 'failed');
+	const canUpgrade = history.revisions[0]?.decodeError === null && (status === 'deployed' || status === 'failed');
 	const exits: ReadonlyArray<Exit | false> = [
 		target !== null && {verb: 'rollback', label: 'roll back', result: `${next}, as ${target}`},
 		findSuggestedAction(state, 'unlock') !== null && {

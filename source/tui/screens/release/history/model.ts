@@ -100,13 +100,13 @@ export type HistoryModel = {
 const stripFailurePrefix = (text: string): string =>
 	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
 
-const summarizeRevision = ({scar, fault, description, mismatches}: Revision, changes = ''): string => {
-	if (scar !== null) {
-		return [`stuck until revision ${scar.releasedBy}`, changes].filter(Boolean).join(' · ');
+const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Revision, changes = ''): string => {
+	if (abandoned !== null) {
+		return [`stuck until revision ${abandoned.releasedBy}`, changes].filter(Boolean).join(' · ');
 	}
 
-	if (fault !== null) {
-		return fault.message;
+	if (decodeError !== null) {
+		return decodeError.message;
 	}
 
 	const message = stripFailurePrefix(description ?? '');
@@ -135,11 +135,11 @@ function describeResult(revision: Revision, {triage, history}: LoadedRelease): T
 }
 
 function toRevisionRow(revision: Revision, state: ReleaseState, now: number | null): HistoryRow {
-	const status = revision.fault === null ? (revision.status ?? '·') : 'unreadable';
+	const status = revision.decodeError === null ? (revision.status ?? '·') : 'unreadable';
 	const created = parseTimestampMs(revision.created);
 	return {
 		revision: String(revision.revision ?? '·'),
-		status: withTone(status, revision.scar === null ? (tonesByStatus[status] ?? 'plain') : 'quiet'),
+		status: withTone(status, revision.abandoned === null ? (tonesByStatus[status] ?? 'plain') : 'quiet'),
 		result: describeResult(revision, state.opened.value!),
 		when: now === null || created === null ? '·' : formatAge(created, now),
 		took: formatDuration(revision.took),
@@ -166,17 +166,17 @@ const findRevisionGap = (upper: number | null, lower: number | null): HistoryRow
 };
 
 const formatRevisionDetails = (
-	{revision, description, fault, completed, chart, chartVersion, appVersion, writer}: Revision,
+	{revision, description, decodeError, completed, chart, chartVersion, appVersion, writer}: Revision,
 	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
 	changes = '',
 ): string => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
-	const message = fault === null ? (description ?? '') : fault.message;
+	const message = decodeError === null ? (description ?? '') : decodeError.message;
 	const parts = [
 		changes,
 		message.replaceAll(/\s+/gu, ' ').trim(),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
-		...(completed === null && skipReason === null && fault === null && message !== ''
+		...(completed === null && skipReason === null && decodeError === null && message !== ''
 			? ['unknown whether it completed']
 			: []),
 		appVersion === null ? '' : `app ${appVersion}`,

@@ -139,7 +139,7 @@ const formatRecordMismatches = ({mismatches}: Revision): readonly TonedText[] =>
 
 /** Describes a record and its storage object, starting with any decode error. */
 export const buildMetadataLines = (revision: Revision): readonly TonedText[] => [
-	...(revision.fault === null ? [] : [...formatDecodeError(revision.fault), withTone('')]),
+	...(revision.decodeError === null ? [] : [...formatDecodeError(revision.decodeError), withTone('')]),
 	...formatStorageObject(revision),
 	...formatRecordMismatches(revision),
 	...formatRecordBody(revision),

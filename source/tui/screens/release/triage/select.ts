@@ -125,7 +125,7 @@ function selectHealthy(
 	state: ReleaseState,
 	release: LoadedRelease,
 ): Omit<TriageModel, 'pods' | 'live' | 'options' | 'detail' | 'command'> {
-	const {last, deployed} = release.history.believed;
+	const {last, deployed} = release.history.helmView;
 	const lastChanges = listLastChanges(release.triage, 6);
 	const liveSummary = describeChecks(release.triage);
 	const verdict = getHealthVerdict(release.triage);
