@@ -1,5 +1,5 @@
 import type {JsonLookupPath, Redactor} from '../redact/types.ts';
-import {alignByIndex, alignItems, alignTexts} from '../shared/diff/align.ts';
+import {alignItems, alignTexts} from '../shared/diff/align.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
 import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
@@ -82,7 +82,7 @@ const alignLines = (
 	live: readonly string[],
 	mark: SideBySideRow['mark'],
 ): readonly SideBySideRow[] =>
-	(alignTexts(stored, live) ?? alignByIndex(stored, live)).map(({before, after}) => {
+	alignTexts(stored, live).map(({before, after}) => {
 		const sides = {stored: stored[before ?? -1] ?? null, live: live[after ?? -1] ?? null};
 		return {...sides, mark: sides.stored === sides.live ? 'same' : mark};
 	});

@@ -4,7 +4,7 @@ import {isMapping, type JsonValue} from '../json.ts';
 /** The indexes of an item on both sides. An index is null if the item was added or removed. */
 export type AlignedPair = {readonly before: number | null; readonly after: number | null};
 
-/** Larger diffs are unreadable and take quadratic time to compute. */
+/** Finding more moves takes quadratic time. */
 const maxEdits = 1000;
 const maxComparedPairs = 2500;
 const minSimilarity = 0.5;
@@ -72,37 +72,41 @@ function pairSimilar(
 	return [...pairs, ...pairUnrelated(removed.slice(firstRow), added.slice(firstColumn))];
 }
 
-/** Pairs equal texts, then the similar ones between them. Returns null if too many differ. */
-export function alignTexts(before: readonly string[], after: readonly string[]): readonly AlignedPair[] | null {
-	const runs = diffArrays([...before], [...after], {maxEditLength: maxEdits});
+/** Leaving out the texts that only one side has keeps a large rewrite cheap. */
+function findSharedIndexes(texts: readonly string[], others: readonly string[]): number[] {
+	const known = new Set(others);
+	return [...texts.keys()].filter(index => known.has(texts[index]!));
+}
+
+/** Pairs equal texts, then the similar ones between them. If too many have moved, it pairs them by position. */
+export function alignTexts(before: readonly string[], after: readonly string[]): readonly AlignedPair[] {
+	const [oldShared, newShared] = [findSharedIndexes(before, after), findSharedIndexes(after, before)];
+	const runs = diffArrays(
+		oldShared.map(index => before[index]!),
+		newShared.map(index => after[index]!),
+		{maxEditLength: maxEdits},
+	);
 	if (runs === undefined) {
-		return null;
+		return pairByIndex([...before.keys()], [...after.keys()]);
 	}
 
 	const groups: Array<readonly AlignedPair[]> = [];
-	let previous = {before: 0, after: 0};
-	const next = {...previous};
-	const pairGap = (): readonly AlignedPair[] =>
-		pairSimilar(range(previous.before, next.before), range(previous.after, next.after), before, after);
+	let [row, column, oldStart, newStart] = [0, 0, 0, 0];
+	const pairGap = (oldEnd: number, newEnd: number): readonly AlignedPair[] =>
+		pairSimilar(range(oldStart, oldEnd), range(newStart, newEnd), before, after);
 	for (const {added, removed, count} of runs) {
-		const isEqual = !added && !removed;
-		if (isEqual) {
-			groups.push(
-				pairGap(),
-				pairByIndex(range(next.before, next.before + count), range(next.after, next.after + count)),
-			);
+		for (const offset of range(0, added || removed ? 0 : count)) {
+			const pair = {before: oldShared[row + offset]!, after: newShared[column + offset]!};
+			groups.push(pairGap(pair.before, pair.after), [pair]);
+			[oldStart, newStart] = [pair.before + 1, pair.after + 1];
 		}
 
-		next.before += added ? 0 : count;
-		next.after += removed ? 0 : count;
-		previous = isEqual ? {...next} : previous;
+		row += added ? 0 : count;
+		column += removed ? 0 : count;
 	}
 
-	return [...groups, pairGap()].flat();
+	return [...groups, pairGap(before.length, after.length)].flat();
 }
-
-export const alignByIndex = (before: readonly unknown[], after: readonly unknown[]): readonly AlignedPair[] =>
-	pairByIndex([...before.keys()], [...after.keys()]);
 
 const sortKeys = (_: string, value: JsonValue): JsonValue =>
 	isMapping(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value;
@@ -115,4 +119,4 @@ export const alignItems = (before: readonly JsonValue[], after: readonly JsonVal
 	alignTexts(
 		before.map(item => identifyItem(item)),
 		after.map(item => identifyItem(item)),
-	) ?? alignByIndex(before, after);
+	);

@@ -47,6 +47,31 @@ function splitChange({path, before, after}: FieldChange): readonly FieldChange[]
 const measureChanges = (changes: readonly FieldChange[]): number =>
 	changes.reduce((sum, {before, after}) => sum + JSON.stringify([before, after]).length, 0);
 
+const identifyChange = ({path, before, after}: FieldChange): string =>
+	JSON.stringify({keys: path.filter(segment => typeof segment === 'string'), before, after});
+
+/** The fields on one side only that a comparison by index saw but did not report, such as API defaults. */
+function findIgnoredFields({path, before, after}: FieldChange, reported: readonly FieldChange[]): ReadonlySet<string> {
+	const listKeys = (change: FieldChange): string =>
+		`${change.path.filter(segment => typeof segment === 'string').join('\n')}\n`;
+	const fields = asList(before)
+		.slice(0, asList(after).length)
+		.flatMap((item, index) => {
+			const covered = reported
+				.filter(change => change.path[path.length] === index)
+				.map(change => listKeys(change));
+			return splitChange({path: [...path, index], before: item, after: asList(after)[index]}).filter(
+				change =>
+					typeof change.path.at(-1) === 'string' &&
+					(change.before === undefined || change.after === undefined) &&
+					!covered.some(keys => listKeys(change).startsWith(keys)),
+			);
+		});
+	return new Set(fields.map(change => identifyChange(change))).difference(
+		new Set(reported.map(change => identifyChange(change))),
+	);
+}
+
 /**
  * Kubernetes identifies the items of some lists only by index, so one insertion changes every later item. This compares
  * such a list again by content, and uses the result if it is shorter. `readList` returns both redacted sides.
@@ -67,7 +92,8 @@ export function realignLists<Change extends FieldChange>(
 		const first = group[0]!;
 		const path = first.path.slice(0, findIndex(first));
 		const lists = readList(path, first);
-		const aligned = splitChange({path, ...lists});
+		const ignored = findIgnoredFields({path, ...lists}, group);
+		const aligned = splitChange({path, ...lists}).filter(change => !ignored.has(identifyChange(change)));
 		const hidesInsertion =
 			asList(lists.before).length !== asList(lists.after).length &&
 			group.every(({before, after}) => before !== undefined && after !== undefined);

@@ -2,7 +2,7 @@
 import {formatCount} from '../format.ts';
 import {stripControlCharacters} from '../safe-text.ts';
 import {createStyledLine, type StyledLine, type TextLineDiff} from '../styled-line.ts';
-import {alignByIndex, alignTexts, type AlignedPair} from './align.ts';
+import {alignTexts, type AlignedPair} from './align.ts';
 
 export type DiffOptions = {
 	/** Runs before a long line is split, because the redactor would not recognize half a secret. */
@@ -86,7 +86,7 @@ function formatLinePair(
 	const split = (text: string): readonly string[] => options.redactor.text(text).match(segmentPattern) ?? [];
 	const [oldParts, newParts] = [split(before), split(after)];
 	const lines = formatHunks(
-		alignTexts(oldParts, newParts) ?? alignByIndex(oldParts, newParts),
+		alignTexts(oldParts, newParts),
 		[oldParts, newParts],
 		{context: 1, unit: 'character'},
 		pair => [create(oldParts[pair.before ?? -1] ?? null, newParts[pair.after ?? -1] ?? null)],
@@ -97,32 +97,32 @@ function formatLinePair(
 
 const splitLines = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/u, '').split('\n'));
 
-/** Formats the changed lines with their numbers, or only the line counts if it is too late or too many differ. */
+/** Formats the changed lines with their numbers, or only the line counts if it is too late. */
 export function formatTextDiff(before: string, after: string, options: DiffOptions): readonly StyledLine[] {
 	const [oldLines, newLines] = [splitLines(before), splitLines(after)];
-	const isLate = options.isLate?.() === true;
-	const pairs = isLate ? null : alignTexts(oldLines, newLines);
-	if (pairs === null) {
+	if (options.isLate?.() === true) {
 		const counts = `${formatCount(oldLines.length, 'line')} before, ${formatCount(newLines.length, 'line')} after`;
-		return [
-			createStyledLine(`    ${isLate ? 'comparison timed out' : 'too many changes to show'}: ${counts}`, 'bad'),
-		];
+		return [createStyledLine(`    comparison timed out: ${counts}`, 'bad')];
 	}
 
 	const lineCount = Math.max(oldLines.length, newLines.length);
 	const toNumber = (index: number | null): number | null => (index === null || lineCount === 1 ? null : index + 1);
-	const lines = formatHunks(pairs, [oldLines, newLines], {context: options.context, unit: 'line'}, pair =>
-		formatLinePair(
-			oldLines[pair.before ?? -1] ?? null,
-			newLines[pair.after ?? -1] ?? null,
-			{
-				beforeNumber: toNumber(pair.before),
-				afterNumber: toNumber(pair.after),
-				numberWidth: lineCount === 1 ? 0 : String(lineCount).length,
-				isIgnored: false,
-			},
-			options,
-		),
+	const lines = formatHunks(
+		alignTexts(oldLines, newLines),
+		[oldLines, newLines],
+		{context: options.context, unit: 'line'},
+		pair =>
+			formatLinePair(
+				oldLines[pair.before ?? -1] ?? null,
+				newLines[pair.after ?? -1] ?? null,
+				{
+					beforeNumber: toNumber(pair.before),
+					afterNumber: toNumber(pair.after),
+					numberWidth: lineCount === 1 ? 0 : String(lineCount).length,
+					isIgnored: false,
+				},
+				options,
+			),
 	);
 	const hasNewEnding = before !== '' && after !== '' && before.endsWith('\n') !== after.endsWith('\n');
 	const note = hasNewEnding

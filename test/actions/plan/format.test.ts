@@ -31,16 +31,6 @@ describe('formatting a manifest change', () => {
 		);
 	});
 
-	it('shows only line counts when the diff is too large', () => {
-		const text = (word: string): string =>
-			Array.from({length: 1500}, (_, index) => `${word}${index}: ${word}\n`).join('');
-		expect(
-			formatManifestChange({path: 'manifest', from: text('a'), to: text('b')}, redactor)!.map(
-				({text: line}) => line,
-			),
-		).toEqual(['    manifest:', '    too many changes to show: 1500 lines before, 1500 lines after']);
-	});
-
 	it('returns no diff for other fields or a new manifest', () => {
 		expect(formatManifestChange({path: 'info.status', from: 'a', to: 'b'}, redactor)).toBeNull();
 		expect(formatManifestChange({path: 'manifest', from: null, to: 'b'}, redactor)).toBeNull();

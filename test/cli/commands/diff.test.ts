@@ -337,7 +337,7 @@ describe('text output', () => {
 		);
 	});
 
-	it('summarizes texts that are too different for a line diff', async () => {
+	it('shows the start of a rewritten file', async () => {
 		const long = (word: string): string => Array.from({length: 3000}, (_, index) => `${word} ${index}`).join('\n');
 		const dump = writeDump(
 			'different.yaml',
@@ -345,8 +345,8 @@ describe('text output', () => {
 			{manifest: configMap(long('other'))},
 		);
 		const {stdout} = await runCli(['diff', 'api', '--from', dump]);
-		expect(stdout).toContain('too many changes to show: 3000 lines before, 3000 lines after');
-		expect(stdout.split('\n').length).toBeLessThan(10);
+		expect(stdout).toMatch(/- +1 │ one 0\n +\+ +1 │ other 0\n/v);
+		expect(stdout.split('\n').length).toBeLessThan(200);
 	});
 
 	it('reports invalid YAML documents and the revision they belong to', async () => {

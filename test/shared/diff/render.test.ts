@@ -136,7 +136,7 @@ describe('files', () => {
 		const texts = fc.array(fc.constantFrom('a', 'b', '', 'a b', 'a b c'), {maxLength: 14});
 		fc.assert(
 			fc.property(texts, texts, (before, after) => {
-				const pairs = alignTexts(before, after)!;
+				const pairs = alignTexts(before, after);
 				expect(pairs.flatMap(pair => pair.before ?? [])).toEqual([...before.keys()]);
 				expect(pairs.flatMap(pair => pair.after ?? [])).toEqual([...after.keys()]);
 				expect(pairs.filter(pair => before[pair.before ?? -1] === after[pair.after ?? -1])).toHaveLength(
@@ -146,6 +146,14 @@ describe('files', () => {
 			{numRuns: 1000},
 		);
 	});
+});
+
+it('keeps unchanged lines together when more than 1,000 others differ', () => {
+	const file = (word: string): string[] =>
+		Array.from({length: 3000}, (_, index) => (index % 2 === 0 ? `key ${index}` : `${word} ${index}`));
+	const lines = draw([field('file', file('old').join('\n'), ['header', ...file('new')].join('\n'))]);
+	expect(lines.filter(line => /^ +[+\-] /v.test(line))).toHaveLength(3001);
+	expect(lines.at(-1)).toBe('  + 3001 │ «new» 2999');
 });
 
 describe('lists without keys', () => {
@@ -168,6 +176,20 @@ describe('lists without keys', () => {
 				),
 			]),
 		).toEqual([...inserted, '    rules[1].verbs[0]: «get» → «watch»']);
+	});
+
+	it('leaves out the defaults that the comparison ignored, but not a field that it reported', () => {
+		const port = (number: number): JsonValue => ({port: number, protocol: 'TCP'});
+		const lists = {before: [{port: 80}, {port: 443}], after: [port(22), port(80), {port: 443, protocol: 'UDP'}]};
+		const reported = [
+			{path: ['ports', 0, 'port'], before: 80, after: 22},
+			{path: ['ports', 1, 'port'], before: 443, after: 80},
+			{path: ['ports', 2], before: undefined, after: lists.after[2]},
+		];
+		expect(realignLists(reported, () => lists).map(({path}) => path.join('.'))).toEqual([
+			'ports.0',
+			'ports.2.protocol',
+		]);
 	});
 
 	it('keeps the reported change if the whole lists also differ in defaults', () => {
