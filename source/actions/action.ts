@@ -26,10 +26,12 @@ export type PlanTarget = {
 	readonly acknowledge: readonly string[];
 };
 
-/** What an action's key opens. `suggestion` and `prompt` use the request that triage suggests, if there is one. */
+/** What an action's key opens. `suggestion`, `row` and `prompt` use the request that triage suggests, if there is one. */
 type KeyTarget<Request> =
 	| {readonly kind: 'plan'; readonly request: Request}
 	| {readonly kind: 'suggestion'; readonly unavailable: string}
+	/** The user selects the target on the Live tab. */
+	| {readonly kind: 'row'; readonly target: 'pod' | 'workload'}
 	/** The answer is parsed as the command's positional arguments. */
 	| {
 			readonly kind: 'prompt';

@@ -133,17 +133,7 @@ export const deletePod: Action<PodRequest<'delete-pod'>> = {
 	],
 	flags: [],
 	maxPositionals: Infinity,
-	key: {
-		key: 'P',
-		label: 'plan deleting a pod',
-		hint: 'delete pod',
-		opens: {
-			kind: 'prompt',
-			title: release => `Which pod of ${release} should be deleted?`,
-			help: 'Enter pod names, separated by spaces.',
-			prompt: 'pod:',
-		},
-	},
+	key: {key: 'P', label: 'plan deleting a pod', hint: 'delete pod', opens: {kind: 'row', target: 'pod'}},
 	parse: ({positionals}) =>
 		positionals.length === 0
 			? fail('usage', 'delete-pod needs the name of a pod.', 'Example: helm-triage delete-pod shop/db db-0')
@@ -169,17 +159,7 @@ export const restart: Action<PodRequest<'restart'>> = {
 	],
 	flags: [],
 	maxPositionals: Infinity,
-	key: {
-		key: 'T',
-		label: 'plan restarting a workload',
-		hint: 'restart',
-		opens: {
-			kind: 'prompt',
-			title: release => `Which workload of ${release} should be restarted?`,
-			help: 'Enter workloads such as deployment/web, separated by spaces.',
-			prompt: 'workload:',
-		},
-	},
+	key: {key: 'T', label: 'plan restarting a workload', hint: 'restart', opens: {kind: 'row', target: 'workload'}},
 	parse: ({positionals}) =>
 		positionals.length === 0
 			? fail('usage', 'restart needs a workload.', 'Example: helm-triage restart shop/web deployment/web')

@@ -3,6 +3,7 @@ import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../shared/text-lay
 import {clamp} from '../state/scroll.ts';
 import type {TableModel} from '../state/table.ts';
 import {getStatusGlyph, type Glyphs} from '../theme.ts';
+import {fitChanges} from './changes.ts';
 import {fitQualifiedName, gap, piece, type LineSpec, type SafeModel, type TextPiece} from './span.ts';
 
 type Table = SafeModel<TableModel>;
@@ -49,8 +50,9 @@ function allocateColumns({columns, rows}: Table, available: number, spacing: num
 
 function fitCell(text: SafeText, kind: Table['columns'][number]['kind'], width: number): SafeText {
 	const slash = kind === 'qualified' ? text.indexOf('/') : -1;
+	const shorten = kind === 'changes' ? fitChanges : kind === 'name' ? truncateMiddle : null;
 	return slash === -1
-		? fitToWidth(kind === 'name' ? truncateMiddle(text, width) : text, width, kind === 'number' ? 'right' : 'left')
+		? fitToWidth(shorten?.(text, width) ?? text, width, kind === 'number' ? 'right' : 'left')
 		: fitQualifiedName(sliceSafeText(text, 0, slash), sliceSafeText(text, slash + 1), width);
 }
 

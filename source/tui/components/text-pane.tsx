@@ -96,7 +96,7 @@ const renderPaneLine = (
 ): ReadonlyArray<readonly TextPiece[]> => {
 	const [text, diff] = [pane.lines[index]!, pane.diffs[index]];
 	if (diff !== undefined) {
-		return renderDiffRow({text, tone, diff}, columns);
+		return renderDiffRow({text, tone, diff}, columns, pane.isYaml);
 	}
 
 	const rows = wrapOrScrollLine(text, pane, columns);

@@ -2,8 +2,11 @@ import {withTone, type Glyph, type Tone, type TonedText} from './model.ts';
 
 type ColumnLayout = {
 	readonly title: string;
-	/** `number` is right-aligned. `name` is shortened in the middle, and `qualified` loses its namespace first. */
-	readonly kind: 'text' | 'number' | 'name' | 'qualified';
+	/**
+	 * `number` is right-aligned. `name` is shortened in the middle, `qualified` loses its namespace first, and `changes`
+	 * keeps its values.
+	 */
+	readonly kind: 'text' | 'number' | 'name' | 'qualified' | 'changes';
 	/** The width to which the column may shrink. Without it, the column is as wide as its content. */
 	readonly min?: number;
 	readonly max?: number;

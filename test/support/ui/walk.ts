@@ -53,7 +53,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	ui.press('first');
 	await capture('decision-evidence');
 	for (const [command, name, text] of [
-		['fold', 'finding', 'stale-upgrade-lock'],
+		['fold', 'finding', 'Critical finding'],
 		['rules', 'runbook', 'SITUATION'],
 		['namespace', 'namespaces', 'Namespace:'],
 		['events', 'events', 'event'],
@@ -284,7 +284,7 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 	await openRelease(ui, 'preview/web-pr-1482');
 	await ui.see('The uninstall did not finish');
 	ui.press('uninstall');
-	await ui.see('STOP', 'finalizer-may-hang');
+	await ui.see('STOP', 'has finalizer');
 	await capture('plan-uninstall');
 	ui.press('back');
 	await ui.see('1 Triage');
@@ -312,7 +312,7 @@ export const visitAllScreens = async (ui: Driver, clock: ManualClock, capture: C
 	await clock.pass(200);
 	await capture('releases');
 	ui.press('changes');
-	await ui.see('in the last 1h', 'payments/api@2');
+	await ui.see('in the last 1h', 'payments/api rev 2');
 	await capture('changes');
 	ui.press('back');
 	await ui.see('q quit');

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
+import {renderDiffRow} from '../../../source/tui/components/diff.ts';
 import {highlightYaml} from '../../../source/tui/components/yaml.ts';
 
 const mark = (line: string, rows = [line], isScrolled = false): string =>
@@ -17,6 +18,21 @@ describe('highlightYaml', () => {
 		['', ''],
 	])('highlights %j', (line, expected) => {
 		expect(mark(line)).toBe(expected);
+	});
+
+	it('colors both sides of an unchanged line in a comparison', () => {
+		const text = 'port: 80' as SafeText;
+		const position = {beforeNumber: null, afterNumber: null, numberWidth: 0};
+		const diff = {
+			kind: 'line',
+			before: text,
+			after: text,
+			isChanged: false,
+			isIgnored: false,
+			...position,
+		} as const;
+		const [row] = renderDiffRow({text, tone: 'plain', diff}, 140, true);
+		expect(row!.filter(({tone}) => tone === 'progress').map(part => part.text)).toEqual(['port: ', 'port: ']);
 	});
 
 	it('keeps the tones of wrapped and scrolled text', () => {

@@ -4,7 +4,7 @@ import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
 describe('pod actions in the UI', () => {
-	it('asks for a pod, lists the choices after a typo and deletes only the confirmed pod', async () => {
+	it('lets the user select a pod, and deletes only the confirmed one', async () => {
 		const {session, memory} = await demoSession();
 		const listPods = () =>
 			memory.live
@@ -15,13 +15,10 @@ describe('pod actions in the UI', () => {
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/catalog');
 		await ui.see('Nothing to do');
+		await ui.frame();
 		ui.type('P');
-		await ui.see('Which pod of', 'pod:');
-		ui.type('typo\r');
-		await ui.see('The release has no pod "typo".', `Pod/${pod!}`);
-		ui.press('back');
-		await ui.see('1 Triage');
-		ui.type(`P${pod!}\r`);
+		await ui.see('Select a pod and press P again.', `▸✔ ├ ${pod!}`);
+		ui.type('P');
 		await ui.see('GO', 'delete pods', pod!);
 		ui.press('run');
 		await ui.see('Type the release name');
@@ -31,7 +28,7 @@ describe('pod actions in the UI', () => {
 		expect(listPods()).toEqual(others);
 	});
 
-	it('asks for a workload, cancels on Escape and restarts only after confirmation', async () => {
+	it('lets the user select a workload, and restarts only after confirmation', async () => {
 		const {session, memory} = await demoSession();
 		const readDeployment = () =>
 			JSON.stringify(
@@ -41,10 +38,8 @@ describe('pod actions in the UI', () => {
 		await openRelease(ui, 'shop/catalog');
 		await ui.see('Nothing to do');
 		ui.type('T');
-		await ui.see('Which workload of', 'workload:');
-		ui.key('escape');
-		await ui.gone('Which workload of');
-		ui.type('Tdeployment/catalog\r');
+		await ui.see('Select a workload and press T again.', '▸✔ Deployment/catalog');
+		ui.type('T');
 		await ui.see('GO', 'restart workloads', 'Deployment/catalog');
 		ui.press('run');
 		await ui.see('Type the release name');

@@ -115,7 +115,7 @@ function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['
 			.slice(top, top + getPageSize(context))
 			.map((item, index) => ({
 				time: formatUtcTime(item.time),
-				release: `${getReleaseBreadcrumbs(item).join('/')}@${item.revision ?? '?'}`,
+				release: `${getReleaseBreadcrumbs(item).join('/')} rev ${item.revision ?? '?'}`,
 				outcome: item.outcome,
 				tone: item.outcome === 'succeeded' ? 'fine' : item.outcome === 'failed' ? 'bad' : 'attention',
 				writer: `by ${item.writer ?? 'unknown'}`,

@@ -1,4 +1,5 @@
 import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../../shared/text-layout.ts';
+import {fitChanges} from '../../components/changes.ts';
 import {renderCursor} from '../../components/lines.tsx';
 import {gap, line, piece, type LineSpec, type SafeModel} from '../../components/span.ts';
 import {createListView} from '../../components/text-pane.tsx';
@@ -29,7 +30,7 @@ function renderChanges(
 					piece(row.writer, 'quiet'),
 				],
 			},
-			line(gap(5), piece(row.changes, 'plain')),
+			line(gap(5), piece(fitChanges(row.changes, columns - 6))),
 		]),
 	];
 }

@@ -67,10 +67,8 @@ const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext
 		return {kind: 'object', body: createLoadingNotice(state.text, 'Formatting the resource')};
 	}
 
-	return {
-		kind: 'object',
-		body: selectTextScreen(state, context, formatResourceTitle(state), formatYamlLegend(state)),
-	};
+	const body = selectTextScreen(state, context, formatResourceTitle(state), formatYamlLegend(state));
+	return {kind: 'object', body: {...body, pane: {...body.pane, isYaml: true}}};
 };
 
 export const resourceScreen: Screen<

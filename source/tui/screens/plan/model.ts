@@ -269,7 +269,9 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	}
 
 	const rows = getPlanRows(state);
-	const {blocker, details = []} = rows[state.cursor] ?? {};
+	const {blocker, details = [], section, cells = []} = rows[state.cursor] ?? {};
+	// What holds for one step must not be read as holding for the plan.
+	const subject = section === 'steps' && cells.length > 0 ? `Step ${cells[0]}: ` : '';
 	const keys = new Set(
 		getPreviewBindings(state).flatMap(({verb, unavailable}) => (unavailable === null ? [verb] : [])),
 	);
@@ -284,9 +286,7 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		rows: rows.map(row => toRowModel(row, withKeys)),
 		cursor: state.cursor,
 		detail:
-			blocker === undefined
-				? details.map(text => withKeys(text))
-				: [`Blocker ${blocker.code}. ${describeBlocker(state, blocker)}`],
+			blocker === undefined ? details.map(text => subject + withKeys(text)) : [describeBlocker(state, blocker)],
 	};
 }
 

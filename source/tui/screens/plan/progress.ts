@@ -14,6 +14,7 @@ import {
 import type {History, Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {formatDuration} from '../../../shared/time.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
 import {estimateServerTime, type ScreenContext} from '../../state/environment.ts';
 import {tonesByGlyph, withTone, type Glyph, type TonedText} from '../../state/model.ts';
 import {buildTable, type TableModel} from '../../state/table.ts';
@@ -23,6 +24,7 @@ import {toLogModel, type LogModel} from '../release/live/select.ts';
 import {findFailingPod, getSelectedPod, listRunPods} from './pods.ts';
 import {
 	getReleaseOutcome,
+	getUndoBackupId,
 	isRunSuccessful,
 	runsHelm,
 	type FlowState,
@@ -223,7 +225,10 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 		phases,
 		statuses: problem === null ? selectHealth(outcome) : [],
 		factsTitle: neverStarted ? 'Cause' : 'Result',
-		facts: facts.length === 0 && problem !== null ? problem.message.split('\n') : facts,
+		facts:
+			facts.length === 0 && problem !== null
+				? problem.message.split('\n')
+				: facts.map(fact => (getUndoBackupId(state) === null ? fact : nameKeys(fact))),
 		histories: outcome === null ? [] : compareHistories(outcome),
 		foot: outcome !== null && isWatching(outcome) ? describeWatch(outcome) : warning,
 	};

@@ -100,12 +100,14 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 	const {rows, cursor, glyph} = model;
 	const sections = Map.groupBy(rows, ({kind}) => kind);
 	const widths = new Map(sections.entries().map(([kind, members]) => [kind, measureCells(members, columns)]));
-	const middle = rows.flatMap((row, index) => {
+	const blocks = rows.map((row, index) => {
 		const heading = row.kind === rows[index - 1]?.kind ? undefined : headings[row.kind];
 		const lines = renderRow(row, widths.get(row.kind)!, index === cursor, layout);
 		const counts = row.kind === 'resources' ? [gap(3), piece(model.counts, 'quiet')] : [];
-		return heading === undefined ? lines : [line(...renderHeading(heading).pieces, ...counts), ...lines];
+		return heading === undefined ? lines : [blankLine, line(...renderHeading(heading).pieces, ...counts), ...lines];
 	});
+	// Sections are set apart only if the whole plan fits.
+	const middle = blocks.flat().filter((spec, _, all) => spec !== blankLine || all.length + 6 <= height);
 	const indent = gap(glyphs.statusWidth + 2);
 	const top = [
 		justifyLine(

@@ -1,6 +1,6 @@
 import {parsePositionals} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
-import type {KeyCommand} from '../../keys/table.ts';
+import {keyTable, type KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
@@ -19,7 +19,7 @@ import {searchPane} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
 import {getSelectedSection, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/update.ts';
-import {applyLiveEffect} from './live/load.ts';
+import {applyLiveEffect, getFocusedPod, withLive} from './live/load.ts';
 import {filterLive, handleLiveCommand} from './live/update.ts';
 import {
 	goToRevision,
@@ -84,6 +84,15 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 		return withIntents(state, openPlan(state, request));
 	}
 
+	if (opens.kind === 'row') {
+		const selected = (opens.target === 'pod' ? getFocusedPod(state)?.id : undefined) ?? state.live.selected;
+		const text = `Select a ${opens.target} and press ${keyTable[verb].keys[0]} again.`;
+		return {
+			...openTab(withLive(state, {selected, filter: ''}), 'live'),
+			intents: [{kind: 'flash', tone: 'said', text}],
+		};
+	}
+
 	if (opens.kind === 'form') {
 		return withIntents(state, {kind: opens.form, release});
 	}
@@ -94,12 +103,7 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 				question: {
 					id: verb,
 					title: opens.title(release.name),
-					lines: [
-						opens.help,
-						...(verb === 'restart' || verb === 'delete-pod'
-							? ['Or press Escape and 3 to select it on the Live tab.']
-							: []),
-					],
+					lines: [opens.help],
 					steps: [{prompt: opens.prompt, expected: null}],
 				},
 			})

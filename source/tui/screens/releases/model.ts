@@ -202,7 +202,7 @@ const selectListSummary = (state: ReleasesState, {kinds}: ReleaseListCounts): re
 				...formatSummaryCount(kinds.running ?? 0, 'in progress', 'progress'),
 				...formatSummaryCount(healthyCount, 'healthy', 'fine'),
 				...formatSummaryCount(isListOffline(state) ? 0 : ready, 'not triaged', 'plain'),
-				...formatSummaryCount(unchecked + (isListOffline(state) ? fine + ready : 0), 'not checked', 'plain'),
+				...formatSummaryCount(unchecked + (isListOffline(state) ? fine + ready : 0), 'unknown', 'plain'),
 				...formatSummaryCount(kinds.empty ?? 0, 'without workloads', 'plain'),
 				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
 				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
@@ -286,7 +286,10 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 		empty: selectEmptyNotice(state, context),
 		preview:
 			isWideLayout(size) && selected !== undefined
-				? selectPreview(selected.row, selected.status, getResult(state, selected.row), formatAgeOf)
+				? selectPreview(selected.row, selected.status, getResult(state, selected.row), {
+						formatAgeOf,
+						elapsedMs: clock.floor ? 0 : now - (findDiagnosis(state, selected.row)?.at ?? now),
+					})
 				: null,
 	};
 };

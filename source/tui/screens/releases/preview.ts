@@ -2,6 +2,7 @@ import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {formatChartWithVersion} from '../../../release/history/revisions.ts';
 import {capitalize} from '../../../shared/format.ts';
 import type {Result} from '../../../shared/result.ts';
+import {advanceAges} from '../../state/ages.ts';
 import type {Diagnosis} from '../../state/diagnosis.ts';
 import {withGlyphTone, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
 import {buildTable, type TableModel} from '../../state/table.ts';
@@ -29,7 +30,7 @@ export function selectPreview(
 	row: RowWithHealth,
 	status: ReleaseRowStatus,
 	result: Result<Diagnosis> | undefined,
-	formatAgeOf: (time: string | null) => string,
+	{formatAgeOf, elapsedMs}: {readonly formatAgeOf: (time: string | null) => string; readonly elapsedMs: number},
 ): PreviewModel {
 	const diagnosis = result?.ok === true ? result.value : null;
 	const pending =
@@ -41,15 +42,18 @@ export function selectPreview(
 	const {option = null, avoid = null} = diagnosis ?? {};
 	return {
 		...withGlyphTone(status.glyph),
-		title: diagnosis?.title ?? capitalize(status.what === '' ? status.status : status.what),
-		impact: diagnosis?.impact.map(text => withTone(text)) ?? [
+		title: advanceAges(
+			diagnosis?.title ?? capitalize(status.what === '' ? status.status : status.what),
+			diagnosis === null ? 0 : elapsedMs,
+		),
+		impact: diagnosis?.impact.map(text => withTone(advanceAges(text, elapsedMs))) ?? [
 			withTone(pending, result === undefined ? 'quiet' : 'attention'),
 		],
 		revisions: buildTable<Diagnosis['revisions'][number]>(
 			[
 				{title: 'REV', kind: 'number', cell: ({revision}) => String(revision ?? '·')},
 				{title: 'AGE', kind: 'number', cell: ({created}) => withTone(formatAgeOf(created), 'quiet')},
-				{title: 'CHANGES', min: 8, cell: ({changes}) => changes},
+				{title: 'CHANGES', kind: 'changes', min: 8, cell: ({changes}) => changes},
 			],
 			diagnosis?.revisions ?? [],
 			({glyph}) => withGlyphTone(glyph),

@@ -1,6 +1,7 @@
 import {getTeamNoteLines, type TeamNotes} from '../../../config/types.ts';
 import {runbookRules} from '../../../explain/catalog/runbook.ts';
 import type {Rule} from '../../../explain/catalog/types.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone} from '../../state/model.ts';
@@ -88,17 +89,22 @@ function selectRules({query, rules, position}: RulesState, context: ScreenContex
 			[
 				{title: 'SEVERITY', width: 8, cell: ({severity}) => withTone(severity, severityTones[severity])},
 				{
+					title: 'SITUATION',
+					min: 10,
+					width: Math.max(0, ...rules.map(({title}) => title.length)),
+					cell: ({title}) => title,
+				},
+				{
 					title: 'RULE',
 					isOptional: true,
 					width: Math.max(0, ...rules.map(({id}) => id.length)),
 					cell: ({id}) => withTone(id, 'quiet'),
 				},
-				{title: 'SITUATION', min: 10, reserved: 30, cell: ({title}) => title},
 			],
 			rules.slice(top, top + getPageSize(context)),
 			(_, index) => ({selected: top + index === cursor}),
 		),
-		advice: page === undefined ? null : {safe: page.safe, dangerous: page.dangerous},
+		advice: page === undefined ? null : {safe: nameKeys(page.safe), dangerous: page.dangerous},
 	};
 }
 

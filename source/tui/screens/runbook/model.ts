@@ -5,6 +5,7 @@ import {capitalize} from '../../../shared/format.ts';
 import {describeOption, listFindingSections, listOptions} from '../../../triage/render/view.ts';
 import type {Finding} from '../../../triage/types.ts';
 import {clampToReadableWidth} from '../../components/span.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
@@ -14,16 +15,15 @@ import type {TextPane} from '../../state/text-rows.ts';
 import {selectTextScreen, updatePane} from '../../state/text-screen.ts';
 
 const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] =>
-	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
+	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(nameKeys(text)))];
 
 const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedText[] => {
 	const rule = getRule(id);
 	return [
-		withTone(rule.id, 'quiet'),
 		...(note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note))),
 		...listRuleSections(rule).flatMap(section => buildRunbookSection(...section)),
 		...buildRunbookSection('Sources', ...rule.page.sources),
-	];
+	].slice(1);
 };
 
 /** Everything about a finding, including what the Triage tab has no room for. */
@@ -56,15 +56,19 @@ type RunbookState = {
 };
 
 const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null): RunbookState => {
-	const lines =
+	const content =
 		finding === undefined
 			? buildRunbookLines(row, note).flatMap(({text, tone}) => text.split('\n').map(part => withTone(part, tone)))
 			: buildFindingLines(finding, note);
+	const lines = [
+		...content,
+		withTone(''),
+		withTone(`In the config file and in JSON output, this rule is ${row}.`, 'quiet'),
+	];
 	return {
 		kind: 'page',
 		name: finding === undefined ? 'runbook' : 'finding',
-		title:
-			finding === undefined ? getRule(row).title : `${capitalize(finding.severity)} finding, runbook rule ${row}`,
+		title: finding === undefined ? getRule(row).title : `${capitalize(finding.severity)} finding`,
 		lines,
 		pane: setPaneLines(
 			{...emptyPane, wrap: true},

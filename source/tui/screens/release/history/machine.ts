@@ -23,6 +23,11 @@ function listExits(state: ReleaseState, {triage, history}: LoadedRelease): reado
 		return [{verb: 'client-dead', label: 'client has stopped', result: 'stale lock'}];
 	}
 
+	// Helm cannot write the next revision while a record that it cannot read has that number.
+	if (history.revisions[0]?.record.decoded?.release === null && findSuggestedAction(state, 'unlock') !== null) {
+		return [{verb: 'unlock', label: 'delete the record', result: 'previous revision'}];
+	}
+
 	const canUpgrade = history.revisions[0]?.decodeError === null && (status === 'deployed' || status === 'failed');
 	const exits: ReadonlyArray<Exit | false> = [
 		target !== null && {verb: 'rollback', label: 'roll back', result: `${next}, as ${target}`},

@@ -30,7 +30,7 @@ const historyColumns: ReadonlyArray<Column<HistoryRow>> = [
 		isOptional: true,
 		cell: (row: HistoryRow) => withTone(row[key] ?? '', 'quiet'),
 	})),
-	{title: 'CHANGES', min: 8, comfortable: 20, reserved: 48, cell: ({changes = ''}) => changes},
+	{title: 'CHANGES', kind: 'changes', min: 8, comfortable: 28, reserved: 48, cell: ({changes = ''}) => changes},
 ];
 
 const parseTimestampMs = (time: string | null): number | null => {
@@ -124,8 +124,12 @@ const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Re
 function describeResult(revision: Revision, {triage, history}: LoadedRelease): TonedText {
 	const {status, reason} = getRevisionVerdict(revision, revision === history.revisions[0] ? triage.observed : null);
 	if (status !== 'unknown') {
+		// A sentence would be cut off before it says anything, and the details have all of it.
 		return status === 'failing'
-			? withTone(`✖ ${reason === '' ? status : reason}`, 'bad')
+			? withTone(
+					`✖ ${/OOMKilled|\w+(?:BackOff|Error)\b/u.exec(reason)?.[0] ?? (/^.{1,18}$/u.test(reason) ? reason : status)}`,
+					'bad',
+				)
 			: withTone('✔ working', 'fine');
 	}
 
@@ -166,15 +170,14 @@ const findRevisionGap = (upper: number | null, lower: number | null): HistoryRow
 };
 
 const formatRevisionDetails = (
-	{revision, description, decodeError, completed, chart, chartVersion, appVersion, writer}: Revision,
+	{revision, description, decodeError, completed, seenFailing, chart, chartVersion, appVersion, writer}: Revision,
 	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
-	changes = '',
 ): string => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
 	const message = decodeError === null ? (description ?? '') : decodeError.message;
 	const parts = [
-		changes,
 		message.replaceAll(/\s+/gu, ' ').trim(),
+		...(seenFailing === undefined || skipReason !== null ? [] : [`seen failing: ${seenFailing}`]),
 		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
 		...(completed === null && skipReason === null && decodeError === null && message !== ''
 			? ['unknown whether it completed']
@@ -250,15 +253,7 @@ export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenCo
 			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
 			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
-		detail:
-			current === undefined
-				? ''
-				: formatRevisionDetails(
-						current,
-						loadedRelease.triage.target.passedOver,
-						// The table cuts these off, and a pane below it has room for only the start of the diff.
-						isWideLayout(size) ? '' : state.changes.value?.get(current.revision ?? -1),
-					),
+		detail: current === undefined ? '' : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
 		diff: selectDiff(state, height),
 		machine:
 			current === undefined

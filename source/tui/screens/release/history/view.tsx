@@ -40,7 +40,8 @@ function renderRevisions(
 
 function renderDetails({detail, diff}: Model, columns: number, height: number): LineSpec[] {
 	const description = clipLines(renderParagraph(detail, columns), height > 12 ? 8 : 3);
-	const changes = diff === null ? [] : [renderHeading(diff.title), ...renderDiffRows(diff.rows, columns)];
+	const rows = diff?.rows.filter(row => height > 12 || row.text !== '' || row.diff !== undefined) ?? [];
+	const changes = diff === null ? [] : [renderHeading(diff.title), ...renderDiffRows(rows, columns)];
 	return clipLines([...description, ...(height > 12 ? [blankLine] : []), ...changes], height);
 }
 

@@ -63,6 +63,10 @@ export function selectLive(state: ReleaseState, context: ScreenContext): LiveMod
 	const visible = rows.slice(from, cursor + context.height + 1);
 	const now = getTreeTime(state, context);
 	const selected = rows[cursor];
+	const isRemoved = ({node}: LiveRow): boolean =>
+		node.live === null &&
+		node.label === 'missing' &&
+		state.opened.value?.history.revisions[0]?.status === 'uninstalled';
 	return {
 		kind: 'live',
 		notices: [
@@ -78,7 +82,11 @@ export function selectLive(state: ReleaseState, context: ScreenContext): LiveMod
 		],
 		table: buildTable<ResourceRow & LiveRow>(
 			resourceColumns,
-			visible.map(row => ({...row, now})),
+			visible.map(row => ({
+				...row,
+				now,
+				...(isRemoved(row) && {node: {...row.node, status: 'unknown', label: 'uninstalled'}}),
+			})),
 			({node, summary, id}) => ({
 				...getResourceIcon(node),
 				...(isActive && {selected: id === selected?.id}),

@@ -74,11 +74,12 @@ export const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	];
 };
 
-/** Until the user moves it, the cursor is on the recommended option, or on the first line if there is none. */
+/** Until the user moves it, the cursor is on the recommended option, or else on the first option or line. */
 export const getTriageCursor = (state: ReleaseState): number => {
 	const lines = listTriageLines(state);
 	const recommendedIndex = lines.findIndex(line => line.kind === 'option' && (line.best || isLockQuestion(state)));
-	return Math.min(state.line ?? Math.max(recommendedIndex, 0), Math.max(lines.length - 1, 0));
+	const start = recommendedIndex === -1 ? lines.findIndex(({kind}) => kind === 'option') : recommendedIndex;
+	return Math.min(state.line ?? Math.max(start, 0), Math.max(lines.length - 1, 0));
 };
 
 export const getSelectedTriageLine = (state: ReleaseState): TriageLine | null =>

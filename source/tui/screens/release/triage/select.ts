@@ -11,6 +11,7 @@ import {
 } from '../../../../triage/render/view.ts';
 import type {Evidence} from '../../../../triage/types.ts';
 import {nameKeys} from '../../../keys/name-keys.ts';
+import {advanceAges} from '../../../state/ages.ts';
 import {getFindingGlyph} from '../../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import {getServerAgeSeconds, type ScreenContext} from '../../../state/environment.ts';
@@ -191,8 +192,7 @@ function selectOptions(state: ReleaseState): Pick<TriageModel, 'options' | 'deta
 	};
 }
 
-/** Returns null until the release has loaded. */
-export function selectTriage(state: ReleaseState, context: ScreenContext): TriageModel | null {
+function selectFinding(state: ReleaseState, context: ScreenContext): TriageModel | null {
 	const release = state.opened.value;
 	const finding = getSelectedFinding(state);
 	if (release === null || finding === null) {
@@ -234,5 +234,25 @@ export function selectTriage(state: ReleaseState, context: ScreenContext): Triag
 			changes: healthy.changes,
 			impact: [...healthy.impact, `Note: ${finding.title}`],
 		}),
+	};
+}
+
+/** Returns null until the release has loaded. */
+export function selectTriage(state: ReleaseState, context: ScreenContext): TriageModel | null {
+	const model = selectFinding(state, context);
+	const {value, at} = state.opened;
+	if (model === null || at === null || value?.serverTimeIsFloor !== false) {
+		return model;
+	}
+
+	const advance = (text: string): string => advanceAges(text, context.now - at);
+	const advanceItem = (item: ItemModel): ItemModel => ({...item, text: advance(item.text)});
+	return {
+		...model,
+		title: advance(model.title),
+		impact: model.impact.map(text => advance(text)),
+		changes: model.changes.map(text => advance(text)),
+		evidence: model.evidence.map(item => advanceItem(item)),
+		also: model.also.map(item => advanceItem(item)),
 	};
 }
