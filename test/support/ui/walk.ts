@@ -284,7 +284,7 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 	await openRelease(ui, 'preview/web-pr-1482');
 	await ui.see('The uninstall did not finish');
 	ui.press('uninstall');
-	await ui.see('STOP', 'has finalizer');
+	await ui.see('STOP', 'finalizer-may-hang');
 	await capture('plan-uninstall');
 	ui.press('back');
 	await ui.see('1 Triage');

@@ -12,7 +12,7 @@ describe('changes screen', () => {
 		ui.key('c');
 		await ui.see('in the last 1h');
 		ui.press('next');
-		await ui.see('2 changes in the last 6h', 'payments/api@2', 'failed', 'by Helm', 'first install');
+		await ui.see('2 changes in the last 6h', 'payments/api rev 2', 'failed', 'by Helm', 'first install');
 		ui.press('changes');
 		await ui.see('before revision 2 of payments/api failed');
 		ui.press('open');
@@ -28,6 +28,6 @@ describe('changes screen', () => {
 		ui.press('back');
 		await ui.see('RELEASE', '2/2');
 		ui.press('changes');
-		await ui.see('payments/api@2');
+		await ui.see('payments/api rev 2');
 	});
 });

@@ -116,7 +116,7 @@ describe('release screen', () => {
 		release.press('down');
 		await release.see('▸ Mark revision 2 failed');
 		release.press('runbook');
-		await release.see('Meaning', 'stale-upgrade-lock');
+		await release.see('Meaning', 'Upgrade interrupted');
 		release.press('last');
 		await release.see('Avoid', 'Sources');
 		release.press('back');

@@ -271,7 +271,10 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	const rows = getPlanRows(state);
 	const {blocker, details = [], section, cells = []} = rows[state.cursor] ?? {};
 	// What holds for one step must not be read as holding for the plan.
-	const subject = section === 'steps' && cells.length > 0 ? `Step ${cells[0]}: ` : '';
+	const texts =
+		section === 'steps' && cells.length > 0 && details.length > 0
+			? [`Step ${cells[0]}: ${details.join('; ')}`]
+			: details;
 	const keys = new Set(
 		getPreviewBindings(state).flatMap(({verb, unavailable}) => (unavailable === null ? [verb] : [])),
 	);
@@ -286,7 +289,9 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		rows: rows.map(row => toRowModel(row, withKeys)),
 		cursor: state.cursor,
 		detail:
-			blocker === undefined ? details.map(text => subject + withKeys(text)) : [describeBlocker(state, blocker)],
+			blocker === undefined
+				? texts.map(text => withKeys(text))
+				: [`${describeBlocker(state, blocker)} (Blocker ${blocker.code})`],
 	};
 }
 

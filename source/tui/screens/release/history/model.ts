@@ -124,7 +124,7 @@ const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Re
 function describeResult(revision: Revision, {triage, history}: LoadedRelease): TonedText {
 	const {status, reason} = getRevisionVerdict(revision, revision === history.revisions[0] ? triage.observed : null);
 	if (status !== 'unknown') {
-		// A sentence would be cut off before it says anything, and the details have all of it.
+		// A sentence would be cut off before it says anything.
 		return status === 'failing'
 			? withTone(
 					`✖ ${/OOMKilled|\w+(?:BackOff|Error)\b/u.exec(reason)?.[0] ?? (/^.{1,18}$/u.test(reason) ? reason : status)}`,
