@@ -126,12 +126,22 @@ const runInTerminal = async <T>(
 export const measureFirstRows = async (command: Command, context: BenchmarkContext): Promise<ProcessUsage> =>
 	runInTerminal(command, /rel-\d/v, context, async ({usage}) => usage);
 
-export type WatchUsage = {readonly secondsToLive: number; readonly idleCpuPercent: number; readonly memory: number};
+export type WatchUsage = {
+	readonly secondsToLive: number;
+	/** The background triage of one screen of releases. */
+	readonly triage: {readonly seconds: number; readonly cpu: number};
+	readonly idleCpuPercent: number;
+	readonly memory: number;
+};
+
+/** Less than one release record, and more than the bookmarks of the watches. */
+const quietBytes = 15_000;
+const maxTriageSeconds = 180;
 
 /** Long enough for every watch to be renewed once. */
 const idleSeconds = 30;
 
-/** Waits until the UI shows health and is live, pages down five times, and then leaves it idle. */
+/** Waits until the UI shows health and is live, pages down five times, lets it triage that screen, and then leaves it idle. */
 export const measureWatching = async (command: Command, context: BenchmarkContext): Promise<WatchUsage> =>
 	runInTerminal(command, /● live/v, context, async ({pid, type, usage}) => {
 		for (let page = 0; page < 5; page++) {
@@ -139,7 +149,13 @@ export const measureWatching = async (command: Command, context: BenchmarkContex
 			type('\u{4}');
 		}
 
-		await wait(10_000);
+		const paged = readProcessTreeUsage(pid);
+		let seconds = 0;
+		do {
+			await wait(5000);
+			seconds += 5;
+		} while (context.takeBytes() > quietBytes && seconds < maxTriageSeconds);
+
 		const before = readProcessTreeUsage(pid);
 		await wait(idleSeconds * 1000);
 		const {cpu, memory} = readProcessTreeUsage(pid);
@@ -147,5 +163,10 @@ export const measureWatching = async (command: Command, context: BenchmarkContex
 			throw new Error('The UI exited while it was watching.');
 		}
 
-		return {secondsToLive: usage.wall, idleCpuPercent: (100 * (cpu - before.cpu)) / idleSeconds, memory};
+		return {
+			secondsToLive: usage.wall,
+			triage: {seconds, cpu: before.cpu - paged.cpu},
+			idleCpuPercent: (100 * (cpu - before.cpu)) / idleSeconds,
+			memory,
+		};
 	});

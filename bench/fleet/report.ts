@@ -28,7 +28,11 @@ const formatRatio = (name: string, ratio: number, target: number): string =>
 	formatTarget(`${name}: ${ratio.toFixed(1)}× (target ${target}×)`, ratio >= target);
 
 /** Prints each performance target next to the measured result. Ratios are against the better Helm major. */
-export const printTargets = ({list, rows, watching: {idleCpuPercent, memory, secondsToLive}}: FleetResults): void => {
+export const printTargets = ({
+	list,
+	rows,
+	watching: {idleCpuPercent, memory, secondsToLive, triage},
+}: FleetResults): void => {
 	const [withHealth, withoutHealth] = list.values();
 	const [firstRows, k9s] = rows.values();
 	const getHelm = (key: keyof ProcessUsage): number =>
@@ -49,5 +53,6 @@ export const printTargets = ({list, rows, watching: {idleCpuPercent, memory, sec
 		formatTarget(`peak memory of the UI under 200 MiB: ${memory.toFixed(0)} MiB`, memory < 200),
 	];
 	process.stdout.write(`\nhealth shown and live after ${secondsToLive.toFixed(2)} s\n`);
+	process.stdout.write(`one screen triaged within ${triage.seconds} s, using ${triage.cpu.toFixed(1)} s of CPU\n`);
 	process.stdout.write(`\ntargets (set for 2,000 releases × 10 revisions)\n${lines.join('\n')}\n`);
 };

@@ -77,19 +77,28 @@ export const setSortedRows = (
 	};
 };
 
-/** Moves releases with a finding up to the others that need attention. */
+/**
+ * Moves releases with a finding up to the others that need attention. A row that would leave the screen stays, or
+ * another would take its place, be triaged and leave in turn, through the whole cluster.
+ */
 const raiseFindings = (
 	state: ReleasesState,
 	rows: readonly RowWithHealth[],
 	clock: LockClock,
+	height: number,
 ): readonly RowWithHealth[] => {
 	if (state.sort !== 'worst first' || !state.diagnoses.values().some(entry => hasProblem(entry))) {
 		return rows;
 	}
 
-	const end = rows.findIndex(row => categorizeRelease(row, clock) !== 'needs');
+	const isUrgent = (row: RowWithHealth): boolean => categorizeRelease(row, clock) === 'needs';
+	const hasFinding = (row: RowWithHealth): boolean => hasProblem(findDiagnosis(state, row));
+	const {top} = state.position;
+	const isScrolledPast = state.rows.slice(0, top).some(row => !isUrgent(row) && !hasFinding(row));
+	const kept = new Set(isScrolledPast ? state.rows.slice(top, top + height).map(row => getReleaseRowKey(row)) : []);
+	const end = rows.findIndex(row => !isUrgent(row));
 	const rest = end === -1 ? [] : rows.slice(end);
-	const raised = new Set(rest.filter(row => hasProblem(findDiagnosis(state, row))));
+	const raised = new Set(rest.filter(row => hasFinding(row) && !kept.has(getReleaseRowKey(row))));
 	return [...rows.slice(0, rows.length - rest.length), ...raised, ...rest.filter(row => !raised.has(row))];
 };
 
@@ -102,7 +111,12 @@ export const sortAndSetRows = (
 	const clock = getListingLockClock(state, context);
 	return setSortedRows(
 		state,
-		raiseFindings(state, sortReleaseRows(rows, state.sort, clock), clock),
+		raiseFindings(
+			state,
+			sortReleaseRows(rows, state.sort, clock),
+			clock,
+			getReleaseListHeight(state, context.height),
+		),
 		context.height,
 		followsTop,
 	);

@@ -1,0 +1,62 @@
+import {expect, it} from 'vitest';
+import {fail, ok} from '../../../source/shared/result.ts';
+import {initialReleases, type ReleasesState} from '../../../source/tui/screens/releases/state.ts';
+import {updateReleases} from '../../../source/tui/screens/releases/update.ts';
+import type {Diagnosis} from '../../../source/tui/state/diagnosis.ts';
+import type {EffectEvent} from '../../../source/tui/state/effect.ts';
+import type {ScreenContext} from '../../../source/tui/state/environment.ts';
+import {createReleaseList, createReleaseRow} from '../root/rows.ts';
+
+const context: ScreenContext = {
+	backend: 'cluster',
+	location: {context: 'prod-eu', server: null, namespace: 'payments', allNamespaces: true, mark: null, helmFlags: []},
+	readOnly: false,
+	staleAfter: 900,
+	notes: new Map(),
+	size: {columns: 80, rows: 24},
+	height: 20,
+	now: 0,
+	helm: {found: null, problem: null},
+};
+
+const drifted: Diagnosis = {
+	glyph: 'attention',
+	problem: 'drift',
+	title: 'drift',
+	impact: [],
+	revisions: [],
+	option: null,
+	avoid: null,
+	requests: 10,
+	isProvisional: false,
+};
+
+const send = (state: ReleasesState, event: EffectEvent): ReleasesState =>
+	updateReleases(state, {kind: 'effect', event}, context).state;
+
+const listVisible = ({rows, position: {top}}: ReleasesState): string[] =>
+	rows.slice(top, top + 17).map(({name}) => name);
+
+it.each(['first', 'last'] as const)('triages the %s screen once, and its rows stay in place', verb => {
+	const rows = Array.from({length: 200}, (_, index) => createReleaseRow(`web-${100 + index}`));
+	let state = send(initialReleases, {
+		use: 'list-releases',
+		key: 'list',
+		report: {kind: 'ended', result: ok(createReleaseList(rows))},
+	});
+	({state} = updateReleases(state, {kind: 'verb', verb}, context));
+	state = send(state, {
+		use: 'watch-health',
+		key: 'health',
+		report: {kind: 'ended', result: fail('forbidden', 'No pods.')},
+	});
+	const visible = listVisible(state);
+	const triaged: string[] = [];
+	while (state.triaging !== null && triaged.length < rows.length) {
+		triaged.push(state.triaging.name);
+		state = send(state, {use: 'summarize-release', key: 'summary', report: {kind: 'ended', result: ok(drifted)}});
+	}
+
+	expect(triaged).toEqual(visible);
+	expect(listVisible(state)).toEqual(visible);
+});
