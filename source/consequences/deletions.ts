@@ -1,6 +1,7 @@
 /** Follows deletions through the garbage collector and the StatefulSet and namespace controllers. */
+import {findOwner} from '../graph/owners.ts';
 import {listDirectDependents} from '../graph/queries.ts';
-import {getAnnotations, getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
+import {getAnnotations, getName, getNamespace, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
 import {formatCount} from '../shared/format.ts';
@@ -76,7 +77,7 @@ export function listGarbage(
 	candidates: readonly ApiObject[],
 	lookup: RelatedLookup,
 ): readonly Deletion[] {
-	const owned = candidates.filter(object => listAt(object, 'metadata.ownerReferences').length > 0);
+	const owned = candidates.filter(object => findOwner(object) !== undefined);
 	const graph = buildOwnerGraph([...deleted, ...owned], lookup);
 	const roots = new Map(deleted.map(object => [getAddress(object), {object, root: object}]));
 	const garbage: Deletion[] = [];

@@ -1,8 +1,8 @@
 import {buildGraph} from '../graph/graph.ts';
+import {isControlledBy} from '../graph/owners.ts';
 import type {Edge, NodeName, ReferenceType, ResourceGraph} from '../graph/types.ts';
 import {getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
-import {isControlledBy} from '../kubernetes/workloads.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {Consequence, RelatedLookup, RelatedQuery} from './types.ts';

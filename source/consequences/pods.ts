@@ -1,4 +1,5 @@
 /** What is lost with pods: their local storage, the terminating claims that they hold, and availability. */
+import {findOwner, isOwnedByKind} from '../graph/owners.ts';
 import {stableRunMs} from '../health/containers.ts';
 import {
 	getContainerStatuses,
@@ -145,15 +146,11 @@ const isRunningMember = (pod: ApiObject): boolean =>
 
 const checkStatefulSetMembers = (pods: readonly ApiObject[]): readonly Consequence[] => {
 	const members = Map.groupBy(
-		pods.filter(pod => isRunningMember(pod)),
-		pod =>
-			textAt(
-				listAt(pod, 'metadata.ownerReferences').find(({kind}) => kind === 'StatefulSet'),
-				'name',
-			),
+		pods.filter(pod => isOwnedByKind(pod, 'StatefulSet') && isRunningMember(pod)),
+		pod => findOwner(pod)!.to.name,
 	);
 	return [...members]
-		.filter(([name, running]) => name !== null && running.length > 1)
+		.filter(([, running]) => running.length > 1)
 		.map(([name, running]) =>
 			describeEffect(
 				{apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: {name, namespace: getNamespace(running[0]!)}},

@@ -1,4 +1,4 @@
-import {listAt} from '../kubernetes/fields.ts';
+import {findOwner} from '../graph/owners.ts';
 import {triageFieldManager} from '../kubernetes/object-metadata.ts';
 import {getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
@@ -150,9 +150,7 @@ export const findUnlistedResources = (
 		.filter(object => isMapping(object))
 		.flatMap(object => {
 			const identity = getLiveObjectName(object);
-			const hasController = listAt(object, 'metadata.ownerReferences').some(
-				({controller}) => controller === true,
-			);
+			const hasController = findOwner(object)?.source['controller'] === true;
 			const address = formatResourceAddress(identity);
 			return storedAddresses.has(address) || hasController ? [] : [{...identity, address, live: object}];
 		});

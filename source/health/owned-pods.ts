@@ -1,7 +1,8 @@
 import {buildGraph} from '../graph/graph.ts';
+import {isOwnedByKind} from '../graph/owners.ts';
 import {findOwnerEdge, listDependents, listOwners} from '../graph/queries.ts';
 import type {ResourceGraph} from '../graph/types.ts';
-import {getLabels, getName, getNamespace, getUid, isPodActive, listAt, objectAt, textAt} from '../kubernetes/fields.ts';
+import {getLabels, getName, getNamespace, getUid, isPodActive, objectAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField} from '../kubernetes/object-fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {matchesWorkloadSelector} from '../kubernetes/selectors.ts';
@@ -54,10 +55,7 @@ function isLikelyOwnedPod(graph: ResourceGraph, owner: ApiObject, pod: ApiObject
 
 /** An operator's past Jobs, such as backups, say nothing about its resource now. */
 const isFinishedTask = (owner: ApiObject, pod: ApiObject): boolean =>
-	owner['kind'] !== 'Job' &&
-	owner['kind'] !== 'CronJob' &&
-	!isPodActive(pod) &&
-	listAt(pod, 'metadata.ownerReferences').some(({kind}) => kind === 'Job');
+	owner['kind'] !== 'Job' && owner['kind'] !== 'CronJob' && !isPodActive(pod) && isOwnedByKind(pod, 'Job');
 
 /**
  * If owner references lead to no pods, the lookup falls back to the selector. That covers dumps without owner

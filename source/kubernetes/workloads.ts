@@ -1,17 +1,7 @@
-import {
-	getObjectField,
-	getStringField,
-	getStringMapField,
-	isMapping,
-	type ApiObject,
-	type Mapping,
-} from '../shared/json.ts';
-import {ok, type Result} from '../shared/result.ts';
+import {getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
 import {getLabels, getName} from './fields.ts';
-import {getIntegerField, getObjectList, getResourceStatus, getSpec} from './object-fields.ts';
+import {getIntegerField, getResourceStatus, getSpec} from './object-fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
-import {buildListQuery} from './selectors.ts';
-import type {Cluster} from './types.ts';
 
 /** Whether the kind has a controller that recreates deleted pods and rolls out template changes. */
 export const isRolloutKind = ({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): boolean =>
@@ -83,28 +73,4 @@ export const countRolledOutPods = (workload: ApiObject): number => {
 	const outdated =
 		findRolloutObstacle(workload) === null ? Math.max(current - updated - getPartition(workload), 0) : 0;
 	return isObserved(workload) ? Math.min(Math.max(ready - outdated, 0), getDesiredPods(workload)) : 0;
-};
-
-/** A Deployment names each ReplicaSet after itself and the template hash, so ReplicaSets need not be readable. */
-export const isControlledBy = (pod: ApiObject, workload: ApiObject): boolean => {
-	const {kind, name} = getLiveObjectName(workload);
-	const metadata = getObjectField(pod, 'metadata');
-	const hash = getStringMapField(metadata, 'labels')['pod-template-hash'] ?? '';
-	return getObjectList(metadata, 'ownerReferences').some(owner =>
-		kind === 'Deployment'
-			? owner['kind'] === 'ReplicaSet' && owner['name'] === `${name}-${hash}`
-			: owner['kind'] === kind && owner['name'] === name,
-	);
-};
-
-export const listWorkloadPods = async (
-	cluster: Cluster,
-	workload: ApiObject,
-	signal: AbortSignal,
-): Promise<Result<readonly Mapping[]>> => {
-	const labels = Object.entries(getStringMapField(getObjectField(getSpec(workload), 'selector'), 'matchLabels'));
-	const labelSelector = labels.length === 0 ? null : labels.map(label => label.join('=')).join(',');
-	const {namespace} = getLiveObjectName(workload);
-	const pods = await cluster.list(buildListQuery('v1', 'Pod', namespace, {labelSelector}), signal);
-	return pods.ok ? ok(pods.value.filter(pod => isMapping(pod)).filter(pod => isControlledBy(pod, workload))) : pods;
 };

@@ -1,4 +1,4 @@
-import {isRolloutKind, listWorkloadPods} from '../../kubernetes/workloads.ts';
+import {isRolloutKind} from '../../kubernetes/workloads.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
@@ -18,6 +18,7 @@ import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
 import {buildWritePlan, type WritePlanContext} from '../writes/plan.ts';
 import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
+import {listWorkloadPods} from './workload-pods.ts';
 
 type PodRequest<Kind = 'delete-pod' | 'restart'> = {readonly kind: Kind; readonly targets: readonly string[]};
 

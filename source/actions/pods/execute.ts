@@ -1,13 +1,8 @@
-import {getUid, isPodReady, isTerminating, listAt} from '../../kubernetes/fields.ts';
+import {findOwner} from '../../graph/owners.ts';
+import {getUid, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
-import {
-	countRolledOutPods,
-	getDesiredPods,
-	isObserved,
-	isPodOutdated,
-	listWorkloadPods,
-} from '../../kubernetes/workloads.ts';
+import {countRolledOutPods, getDesiredPods, isObserved, isPodOutdated} from '../../kubernetes/workloads.ts';
 import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
@@ -18,6 +13,7 @@ import type {PodProgress} from '../recovery/types.ts';
 import {isPodStuck, listPodInputs} from '../rollback/pods.ts';
 import {writeResource} from '../writes/apply.ts';
 import {isPodDeletion} from './steps.ts';
+import {listWorkloadPods} from './workload-pods.ts';
 
 const readLive = async (
 	{cluster}: Session,
@@ -105,8 +101,8 @@ const attemptStep = async (
 	}
 
 	const isDeletion = isPodDeletion(patch);
-	const uids = isDeletion ? listAt(live, 'metadata.ownerReferences').map(({uid}) => uid) : [patch.target.uid];
-	const planned = plan.objects.find(({uid}) => uids.includes(uid));
+	const workloadUid = isDeletion ? findOwner(live)?.source['uid'] : patch.target.uid;
+	const planned = plan.objects.find(({uid}) => uid === workloadUid);
 	const workload = planned === undefined ? null : await readRestoredWorkload(session, plan, planned, signal);
 	if (workload === null) {
 		return ok(null);

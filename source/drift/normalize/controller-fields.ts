@@ -1,3 +1,4 @@
+import {isOwnedByKind} from '../../graph/owners.ts';
 import {findFieldController, listControllers} from '../../graph/queries.ts';
 import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
@@ -46,7 +47,7 @@ function mayScaleToZero(controller: ApiObject): boolean {
 	return (
 		controller['kind'] !== 'HorizontalPodAutoscaler' ||
 		findConditionWithStatus(controller, 'ScaledToZero', 'True') !== null ||
-		listAt(controller, 'metadata.ownerReferences').some(({kind}) => kind === 'ScaledObject')
+		isOwnedByKind(controller, 'ScaledObject')
 	);
 }
 

@@ -1,4 +1,5 @@
 /** Reduces workloads and pods to what the release list needs, so that a whole cluster fits in memory. */
+import {isOwnedByKind} from '../../graph/owners.ts';
 import {
 	getAnnotations,
 	getLabels,
@@ -159,7 +160,7 @@ export function summarizePod(pod: ApiObject): PodSummary | null {
 	return {
 		...summarizeResource(pod),
 		labels: getLabels(pod),
-		isJobPod: listAt(pod, 'metadata.ownerReferences').some(({kind}) => kind === 'Job'),
+		isJobPod: isOwnedByKind(pod, 'Job'),
 		live: {...pod, kind: 'Pod', metadata: {...objectAt(pod, 'metadata'), managedFields: null, annotations: null}},
 	};
 }

@@ -1,7 +1,8 @@
 import {readHelmOwnership, releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
 import type {ExpectedOwner} from '../../drift/object-state.ts';
+import {findOwner} from '../../graph/owners.ts';
 import {objectAt} from '../../kubernetes/fields.ts';
-import {getObjectList, getStringList} from '../../kubernetes/object-fields.ts';
+import {getStringList} from '../../kubernetes/object-fields.ts';
 import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
@@ -9,7 +10,6 @@ import {helmSdkFieldManagers} from '../../release/history/writers.ts';
 import {
 	getNonEmptyStringField,
 	getObjectField,
-	getStringField,
 	getStringMapField,
 	isMapping,
 	type ApiObject,
@@ -197,11 +197,8 @@ export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>>
 
 /** Returns the controlling owner reference, or else the first one, as `KIND/NAME`. */
 const findOwnerReference = (metadata: ApiObject): string | null => {
-	const references = getObjectList(metadata, 'ownerReferences');
-	const reference = references.find(({controller}) => controller === true) ?? references[0];
-	return reference === undefined
-		? null
-		: `${getStringField(reference, 'kind') ?? 'object'}/${getStringField(reference, 'name') ?? '?'}`;
+	const owner = findOwner({metadata})?.to;
+	return owner === undefined ? null : `${owner.kind}/${owner.name}`;
 };
 
 /**
