@@ -97,8 +97,8 @@ describe.each<[string, number, Run]>([
 ])('%s takes at most %i sequential round trips and repeats no request', (name, limit, run) => {
 	it.each(scenarios)('%s', async scenario => {
 		const rounds = await recordRounds(scenario, run);
-		// Triage plans the repair that it recommends here: the Job's pods, their logs and two permission reviews.
-		const planned = name === 'triage' && scenario.includes('hook-leftover') ? 4 : 0;
+		// Triage plans the repair that it recommends here, and looks for what the Job's deletion would take with it.
+		const planned = name === 'triage' && scenario.includes('hook-leftover') ? 1 : 0;
 		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(
 			limit + planned,
 		);

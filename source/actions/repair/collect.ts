@@ -1,9 +1,10 @@
 import {commonChartKinds} from '../../drift/related-objects.ts';
-import {LogReader} from '../../health/logs/reader.ts';
+import {isControlledBy} from '../../graph/owners.ts';
+import {logLimits, LogReader} from '../../health/logs/reader.ts';
 import {getName, listAt, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
-import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
+import type {Cluster, LogQuery, ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, resolveResourceArgument} from '../../manifest/address.ts';
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import {getTargetNamespace, isMisplacedRecord} from '../../release/history/identity.ts';
@@ -38,7 +39,7 @@ export async function* listRepairs(
 	return read.ok ? ok({release: read.value.history.release, offers: suggestRepairs(read.value.facts)}) : read;
 }
 
-type LogTailLimits = {readonly lines: number; readonly bytes: number};
+type LogTailLimits = Pick<LogQuery, 'lines' | 'bytes' | 'timestamps'>;
 
 type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
 
@@ -53,42 +54,35 @@ const listPodContainerNames = (pod: JsonValue): readonly string[] =>
 /**
  * Reads the log tail of every container in a Job's pods. Containers that never ran, or whose logs the node discarded,
  * are omitted.
- * Selects pods by `job-name`, which the Job controller still sets alongside the prefixed label added in Kubernetes
- * 1.27.
  */
 export const readJobLogs = async (
 	session: Pick<Session, 'redactor'> & {readonly cluster: Cluster},
-	{namespace, name}: ObjectName,
-	{lines, bytes}: LogTailLimits,
+	{kind, namespace, name}: ObjectName,
+	limits: LogTailLimits,
 	signal: AbortSignal,
 ): Promise<JobLogs> => {
-	const pods = await session.cluster.list(
-		buildListQuery('v1', 'Pod', namespace, {labelSelector: `job-name=${name}`}),
-		signal,
-	);
+	// Triage lists all pods of the namespace too, so a plan finds this list in the cache.
+	const pods = await session.cluster.list(buildListQuery('v1', 'Pod', namespace), signal);
 	if (!pods.ok) {
 		return {logs: [], isUnreadable: pods.problem.code !== 'not-found'};
 	}
 
 	const reader = new LogReader(session);
-	const logs: JobLog[] = [];
-	let hasReadError = false;
-	for (const pod of pods.value.filter(item => isApiObject(item))) {
-		const podName = getName(pod);
-		for (const container of listPodContainerNames(pod)) {
-			const read = await reader.readUnredacted(
-				{namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes, live: pod},
-				signal,
-			);
-			if (!read.ok) {
-				hasReadError = true;
-			} else if (read.value.lines !== null && read.value.lines.length > 0) {
-				logs.push({pod: podName, container, text: `${read.value.lines.join('\n')}\n`});
-			}
-		}
-	}
-
-	return {logs, isUnreadable: hasReadError};
+	const sources = pods.value
+		.filter(item => isApiObject(item))
+		.filter(pod => isControlledBy(pod, {kind, metadata: {name}}))
+		.flatMap(live => listPodContainerNames(live).map(container => ({live, pod: getName(live), container})));
+	const reads = await Promise.all(
+		sources.map(async source =>
+			reader.readUnredacted({...source, ...limits, namespace: namespace ?? '', previous: false}, signal),
+		),
+	);
+	const logs = sources.flatMap(({pod, container}, index) => {
+		const read = reads[index]!;
+		const lines = read.ok ? (read.value.lines ?? []) : [];
+		return lines.length === 0 ? [] : [{pod, container, text: `${lines.join('\n')}\n`}];
+	});
+	return {logs, isUnreadable: reads.some(read => !read.ok)};
 };
 
 /** The cluster state needed to repair live resources. Empty for repairs that edit only release records. */
@@ -140,8 +134,8 @@ export const findFinalizerController = async (
 	};
 };
 
-/** A single line is enough to know whether there is a log. */
-const logProbeLimits = {lines: 1, bytes: 1024};
+/** The same request as triage makes, so that a log it has read is not read again. */
+const logProbeLimits = {...logLimits, timestamps: true} as const;
 
 const checkJobLogAvailability = async (
 	session: Parameters<typeof readJobLogs>[0],

@@ -55,10 +55,14 @@ const readPermissions = async (
 		...parseGroupResource(permission.resource),
 		namespace: permission.namespace,
 	}));
-	// The preflight of a rollback that replaces stuck pods then finds these answers in the cache.
+	// A plan that replaces stuck pods or deletes hook Jobs then finds these answers in the cache.
 	const podVerbs = kinds.some(({kind}) => kind === 'StatefulSet' || kind === 'DaemonSet') ? ['delete', 'get'] : [];
 	const podQueries = podVerbs.map(verb => ({verb, group: '', resource: 'pods', namespace}));
-	const results = await cluster.checkAccess([...queries, ...podQueries], signal);
+	const hasHookJobs = history.revisions.some(({record}) =>
+		record.decoded?.release?.hooks.some(({kind}) => kind === 'Job'),
+	);
+	const jobQueries = hasHookJobs ? [{verb: 'delete', group: 'batch', resource: 'jobs', namespace}] : [];
+	const results = await cluster.checkAccess([...queries, ...podQueries, ...jobQueries], signal);
 	return results.ok
 		? toKnown(required.map((permission, index) => ({...permission, allowed: results.value[index] ?? null})))
 		: toUnknown(results.problem, 'create selfsubjectrulesreviews.authorization.k8s.io');

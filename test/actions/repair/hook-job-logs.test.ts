@@ -1,6 +1,7 @@
 /** Deleting a hook Job also deletes its pods and their logs, so the logs are backed up first. */
 import {describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
+import {logLimits} from '../../../source/health/logs/reader.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {buildStoredHook} from '../plan/release.ts';
@@ -96,7 +97,8 @@ describe('logs of a leftover hook Job', () => {
 		const cluster: Session['cluster'] = {
 			...memory.cluster,
 			async log(query, signal) {
-				return query.lines === 1
+				// Planning reads the same tail as triage, and the backup reads more.
+				return query.lines === logLimits.lines
 					? memory.cluster.log(query, signal)
 					: fail('forbidden', 'You may not read logs.');
 			},
