@@ -1,4 +1,5 @@
-/** Triage for the front ends: an action is recommended only after its own preflight. */
+/** Triage for the front ends: an action is offered only after its own preflight. */
+import type {Cluster} from '../kubernetes/types.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
@@ -16,38 +17,90 @@ import type {Option, Triage} from '../triage/types.ts';
 import type {DiagnosedSession} from './plan/facts.ts';
 import {rememberDiagnosis} from './recovery/remember.ts';
 
-/** Each blocked option makes way for another, and planning an upgrade takes seconds. */
-const maxPlannedOptions = 3;
+/** Planning an upgrade runs Helm three times. The recommended option is planned even beyond these limits. */
+const maxPlanned = {upgrade: 2, other: 12};
 
-/** An option that waits for the user is expected to be blocked, and triage fetches no chart dependencies. */
-const canPlan = ({backend}: Session, {request, command, needs, id}: Option): boolean =>
+/** `recommended` is for a caller that shows nothing else, or that has little time. */
+type PlanScope = 'recommended' | 'all';
+
+const isQuick = ({request}: Option): boolean => request?.action !== 'upgrade';
+
+/** Files allow only a rollback to be planned. Any other option without a command already says what it needs. */
+const canPlan = ({backend}: Session, {request, command}: Option): boolean =>
 	request !== undefined &&
 	request.release === undefined &&
-	(request.action === 'rollback' ||
-		(backend !== 'folder' &&
-			command !== null &&
-			(needs === null || id !== 'upgrade') &&
-			!request.arguments.includes('--dependency-update')));
+	(request.action === 'rollback' || (backend !== 'folder' && command !== null));
 
-/** Plans the recommended option. If the result changes the recommendation, plans the new one too. */
+/** The recommended option comes first. */
+function listOptions({recommended, findings}: Triage, scope: PlanScope): readonly Option[] {
+	const options =
+		scope === 'all'
+			? [recommended, ...findings.flatMap(finding => finding.options)]
+			: [recommended?.id === 'upgrade' && recommended.needs !== null ? null : recommended];
+	return options.filter(option => option !== null);
+}
+
+/** Says why an option is not planned, given the keys of those that are. */
+function findObstacle(option: Option, isRecommended: boolean, earlier: readonly string[]): string | null {
+	if (option.request!.arguments.includes('--dependency-update')) {
+		return 'triage does not fetch chart dependencies; run the command with --dry-run first';
+	}
+
+	const alike = earlier.filter(key => key.startsWith('upgrade') !== isQuick(option));
+	return !isRecommended && alike.length >= maxPlanned[isQuick(option) ? 'other' : 'upgrade']
+		? 'not every option was planned; run a command with --dry-run first'
+		: null;
+}
+
+type OptionCheck = {
+	readonly scope: PlanScope;
+	readonly isWanted: (option: Option) => boolean;
+	/** The diagnosis with the options planned so far, which saves evaluating it again. */
+	readonly known?: Triage;
+};
+
+/** Plans the options concurrently, and then any that the results bring up. */
 async function checkOptions(
 	session: DiagnosedSession,
 	planned: Preflight,
-	isWanted: (option: Option) => boolean,
+	{known, ...check}: OptionCheck,
 	signal: AbortSignal,
 ): Promise<{readonly diagnosis: Triage; readonly preflight: Preflight}> {
-	const diagnosis = triage(session.diagnosed.facts, planned);
-	const option = diagnosis.recommended;
-	const key = option && canPlan(session, option) && isWanted(option) ? getRequestKey(option.request!) : null;
-	if (key === null || planned.has(key) || planned.size === maxPlannedOptions) {
+	const diagnosis = known ?? triage(session.diagnosed.facts, planned);
+	const options = listOptions(diagnosis, check.scope).filter(
+		option => canPlan(session, option) && check.isWanted(option),
+	);
+	const pending = [...Map.groupBy(options, ({request}) => getRequestKey(request!))].filter(
+		([key]) => !planned.has(key),
+	);
+	if (pending.length === 0) {
 		return {diagnosis, preflight: planned};
 	}
 
 	const {planOption} = await import('./preflight/options.ts');
-	const plan = await planOption(session, option!, signal);
-	return plan === null
-		? {diagnosis, preflight: planned}
-		: checkOptions(session, new Map([...planned, [key, plan]]), isWanted, signal);
+	const keys = [...planned.keys(), ...pending.map(([key]) => key)];
+	const plans = await Promise.all(
+		pending.map(async ([key, [option]]) => {
+			const unchecked = findObstacle(option!, option === diagnosis.recommended, keys.slice(0, keys.indexOf(key)));
+			const plan = unchecked === null ? await planOption(session, option!, signal) : null;
+			return [key, plan ?? {blockers: [], unchecked, goesBeyondHelm: false}] as const;
+		}),
+	);
+	return checkOptions(session, new Map([...planned, ...plans]), check, signal);
+}
+
+/** Several options often apply the same resource. */
+function shareDryRuns(session: CachedSession): CachedSession {
+	const {cluster} = session;
+	const results = new Map<string, ReturnType<Cluster['dryRunApply']>>();
+	const dryRunApply: Cluster['dryRunApply'] = async (query, signal) => {
+		const key = JSON.stringify(query);
+		const result = results.get(key) ?? cluster!.dryRunApply(query, signal);
+		results.set(key, result);
+		return result;
+	};
+
+	return {...session, cluster: cluster && {...cluster, dryRunApply}};
 }
 
 /**
@@ -58,18 +111,35 @@ export async function* diagnoseFacts(
 	session: CachedSession,
 	read: ReleaseFacts,
 	signal: AbortSignal,
+	scope: PlanScope = 'all',
 ): AsyncTask<Triage> {
-	const isQuick = ({request}: Option): boolean => request?.action !== 'upgrade';
-	const initial = await checkOptions({...session, diagnosed: read}, new Map(), isQuick, signal);
+	const shared = shareDryRuns(session);
+	const first = triage(read.facts);
+	const planUpgrades = async (): Promise<readonly [DiagnosedSession, Preflight]> => {
+		const refined = await refineFacts(session, read.facts, first, signal);
+		const hasNews = Object.values(refined).some(Boolean);
+		const diagnosed = {...shared, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
+		const check = {scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
+		const {preflight} = await checkOptions(diagnosed, new Map(), check, signal);
+		return [diagnosed, preflight];
+	};
+
+	const quick = checkOptions(
+		{...shared, diagnosed: read},
+		new Map(),
+		{scope, isWanted: isQuick, known: first},
+		signal,
+	);
+	const slow = planUpgrades();
+	const initial = await quick;
 	yield {kind: 'partial', value: initial.diagnosis};
-	const refined = await refineFacts(session, read.facts, initial.diagnosis, signal);
-	const isFinal =
-		!Object.values(refined).some(Boolean) &&
-		(initial.diagnosis.recommended === null || isQuick(initial.diagnosis.recommended));
-	const diagnosed = {...read, facts: {...read.facts, ...refined}};
-	const {diagnosis} = isFinal
-		? initial
-		: await checkOptions({...session, diagnosed}, initial.preflight, () => true, signal);
+	const [refinedSession, upgrades] = await slow;
+	const check = {
+		scope,
+		isWanted: () => true,
+		...(refinedSession.diagnosed === read && upgrades.size === 0 && {known: initial.diagnosis}),
+	};
+	const {diagnosis} = await checkOptions(refinedSession, new Map([...initial.preflight, ...upgrades]), check, signal);
 	if (signal.aborted) {
 		return fail('interrupted', `Triage of ${read.history.release.name} was interrupted.`);
 	}
@@ -77,10 +147,10 @@ export async function* diagnoseFacts(
 	return ok(diagnosis);
 }
 
-/** Like `triageRelease`, with preflight for the recommended action. */
+/** Like `triageRelease`, with preflight for the options. */
 export async function* diagnoseRelease(
 	session: Session,
-	query: TriageQuery,
+	query: TriageQuery & {readonly plans?: PlanScope},
 	signal: AbortSignal,
 ): AsyncTask<TriagedRelease> {
 	const cachedSession = createCachedSession(session);
@@ -95,7 +165,7 @@ export async function* diagnoseRelease(
 	}
 
 	const {facts, ...loaded} = read.value;
-	const diagnosis = yield* mapPartials(diagnoseFacts(cachedSession, read.value, signal), partial => ({
+	const diagnosis = yield* mapPartials(diagnoseFacts(cachedSession, read.value, signal, query.plans), partial => ({
 		...loaded,
 		triage: partial,
 	}));

@@ -93,7 +93,9 @@ export async function concludeWatch(
 	signal: AbortSignal,
 ): Promise<Conclusion> {
 	const {release, added, hasSeenOperation, hookLogs} = follower;
-	const diagnosed = await drainSteps(diagnoseRelease(session, {...release, live: true}, signal));
+	const diagnosed = await drainSteps(
+		diagnoseRelease(session, {...release, live: true, plans: 'recommended'}, signal),
+	);
 	// Triage would look for the release in other namespaces, but this one was just uninstalled.
 	const isUninstalled = hasSeenOperation && diagnosed.ok && diagnosed.value.history.revisions.length === 0;
 	const read = isUninstalled ? fail('not-found', `Release ${release.name} not found.`) : diagnosed;

@@ -12,6 +12,7 @@ async function diagnose(
 	scenario: string,
 	rejection: Pick<Rejection, 'code' | 'verb'> | null,
 	backend: Session['backend'] = 'cluster',
+	plans: 'all' | 'recommended' = 'all',
 ) {
 	const {session} = await demoSession({}, undefined, scenario);
 	const dryRunApply = vi.fn<Cluster['dryRunApply']>(async ({object}) =>
@@ -24,7 +25,7 @@ async function diagnose(
 	const {triage} = await valueOf(
 		diagnoseRelease(
 			{...session, backend, cluster: {...session.cluster!, dryRunApply}},
-			{namespace: 'payments', name: 'api', live: true},
+			{namespace: 'payments', name: 'api', live: true, plans},
 			new AbortController().signal,
 		),
 	);
@@ -67,8 +68,17 @@ describe('preflight of a recommended rollback', () => {
 		expect(unchecked).toContain(reason);
 	});
 
-	it('makes no dry run for another recommendation', async () => {
-		const {recommended, dryRunApply} = await diagnose('hook-timed-out-helm4', null);
+	it('says that a rollback is blocked although it is not recommended', async () => {
+		const {recommended, findings} = await diagnose('post-upgrade-hook-failed-helm4', {
+			code: 'forbidden',
+			verb: null,
+		});
+		expect(recommended?.id).not.toBe('rollback');
+		expect(findings[0]?.options.find(({id}) => id === 'rollback')?.effect).toMatch(/^Blocked by preflight/v);
+	});
+
+	it('makes no dry run for other options if only the recommendation is wanted', async () => {
+		const {recommended, dryRunApply} = await diagnose('hook-timed-out-helm4', null, 'cluster', 'recommended');
 		expect(recommended?.id).toBe('upgrade');
 		expect(dryRunApply).not.toHaveBeenCalled();
 	});

@@ -88,7 +88,7 @@ const scenarios = [
 ].map(name => `scenarios/${name}-helm4`);
 
 describe.each<[string, number, Run]>([
-	['triage', 5, (session, release) => diagnoseRelease(session, {...release, live: true}, signal)],
+	['triage', 6, (session, release) => diagnoseRelease(session, {...release, live: true}, signal)],
 	[
 		'a rollback plan',
 		7,
@@ -97,10 +97,10 @@ describe.each<[string, number, Run]>([
 ])('%s takes at most %i sequential round trips and repeats no request', (name, limit, run) => {
 	it.each(scenarios)('%s', async scenario => {
 		const rounds = await recordRounds(scenario, run);
-		// Triage plans the repair that it recommends here, and looks for what the Job's deletion would take with it.
-		const planned = name === 'triage' && scenario.includes('hook-leftover') ? 1 : 0;
+		// A healthy release has no option to plan.
+		const unplanned = name === 'triage' && scenario.includes('healthy') ? 1 : 0;
 		expect(rounds.length, rounds.map(round => round[0]!.slice(0, 70)).join(' → ')).toBeLessThanOrEqual(
-			limit + planned,
+			limit - unplanned,
 		);
 		expect(rounds.flat().filter((request, index, all) => all.indexOf(request) < index)).toEqual([]);
 	});

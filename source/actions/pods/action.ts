@@ -6,7 +6,7 @@ import type {History} from '../../release/history/types.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {isMapping} from '../../shared/json.ts';
+import {isMapping, type Mapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action, PlanTarget} from '../action.ts';
@@ -43,7 +43,7 @@ const readWorkloads = async (
 		resolveManifestObjects(manifest, namespace, listKnownKinds(manifest, null)),
 	);
 	const unique = new Map(objects.filter(object => isRolloutKind(object)).map(object => [object.address, object]));
-	const workloads: LiveWorkload[] = [];
+	const owned: Mapping[] = [];
 	for (const response of await cluster.read(unique.values().toArray(), signal)) {
 		if (!response.ok) {
 			return response;
@@ -55,16 +55,18 @@ const readWorkloads = async (
 			[null, `${namespace}/${history.release.name}`].includes(getOwningRelease(live, {namespace}))
 		) {
 			redactor.learnJson(live);
-			const pods = await listWorkloadPods(cluster, live, signal);
-			if (!pods.ok) {
-				return pods;
-			}
-
-			workloads.push({live, pods: pods.value});
+			owned.push(live);
 		}
 	}
 
-	return ok(workloads);
+	// Triage has listed all pods of the namespace already.
+	const lists = await Promise.all(
+		owned.map(async live => listWorkloadPods(cluster, live, signal, {usesSelector: !isDiagnosed(session)})),
+	);
+	return (
+		lists.find(pods => !pods.ok) ??
+		ok(lists.map((pods, index) => ({live: owned[index]!, pods: pods.ok ? pods.value : []})))
+	);
 };
 
 /** A lock does not block these actions: a running Helm may be waiting for the very pod that is stuck. */

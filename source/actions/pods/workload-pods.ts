@@ -9,9 +9,10 @@ export async function listWorkloadPods(
 	cluster: Cluster,
 	workload: ApiObject,
 	signal: AbortSignal,
+	{usesSelector = true} = {},
 ): Promise<Result<readonly Mapping[]>> {
 	const labels = Object.entries(mapAt(workload, 'spec.selector.matchLabels'));
-	const labelSelector = labels.length === 0 ? null : labels.map(label => label.join('=')).join(',');
+	const labelSelector = labels.length === 0 || !usesSelector ? null : labels.map(label => label.join('=')).join(',');
 	const pods = await cluster.list(buildListQuery('v1', 'Pod', getNamespace(workload), {labelSelector}), signal);
 	return pods.ok ? ok(pods.value.filter(pod => isMapping(pod)).filter(pod => isControlledBy(pod, workload))) : pods;
 }

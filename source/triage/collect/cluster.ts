@@ -5,7 +5,7 @@ import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, Discovery, ListQuery, Permission, ServedKind} from '../../kubernetes/types.ts';
-import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import {hasLiveKeepPolicy, scanManifestKinds} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
@@ -62,7 +62,21 @@ const readPermissions = async (
 		record.decoded?.release?.hooks.some(({kind}) => kind === 'Job'),
 	);
 	const jobQueries = hasHookJobs ? [{verb: 'delete', group: 'batch', resource: 'jobs', namespace}] : [];
-	const results = await cluster.checkAccess([...queries, ...podQueries, ...jobQueries], signal);
+	// So does a rollback that brings back a kind which the last upgrade removed.
+	const removed = scanManifestKinds(history.revisions[1]?.record.decoded?.release?.manifest ?? '')
+		.filter(({kind}) => kinds.every(other => other.kind !== kind))
+		.flatMap(old =>
+			(discovery.ok ? discovery.value.kinds : []).filter(
+				({apiVersion, kind}) => apiVersion === old.apiVersion && kind === old.kind,
+			),
+		);
+	const creations = removed.map(({apiVersion, plural, namespaced}) => ({
+		verb: 'create',
+		group: getApiGroup(apiVersion),
+		resource: plural,
+		namespace: namespaced ? namespace : null,
+	}));
+	const results = await cluster.checkAccess([...queries, ...podQueries, ...jobQueries, ...creations], signal);
 	return results.ok
 		? toKnown(required.map((permission, index) => ({...permission, allowed: results.value[index] ?? null})))
 		: toUnknown(results.problem, 'create selfsubjectrulesreviews.authorization.k8s.io');

@@ -56,21 +56,20 @@ const toFlags = (blockers: readonly PreflightBlocker[]): readonly string[] => [
 function postpone({command, needs, request}: OptionCommand, first: string): OptionCommand {
 	return {
 		command: null,
-		needs: `${first}; ${command === null ? needs : `then run: ${command}`}`,
+		needs: (command === null ? [first, needs] : [needs, first, `then run: ${command}`]).filter(Boolean).join('; '),
 		...(request && {request}),
 	};
 }
 
-export function checkPreflight(facts: Facts, {request}: Option, preflight?: Preflight): Objection {
+export function checkPreflight(facts: Facts, {request, needs}: Option, preflight?: Preflight): Objection {
 	const plan = request && preflight?.get(getRequestKey(request));
 	if (request === undefined || plan === undefined) {
 		return {};
 	}
 
 	const {permission = [], routine = [], harm = [], failure = []} = Object.groupBy(plan.blockers, ({kind}) => kind);
-	const command = buildTriageCommand(facts, request.action, [
-		...new Set([...request.arguments, ...toFlags(routine)]),
-	]);
+	const built = buildTriageCommand(facts, request.action, [...new Set([...request.arguments, ...toFlags(routine)])]);
+	const command = {...built, needs: built.needs ?? needs};
 	const serious = [...harm, ...failure];
 	if (harm.length > 0 || (failure.length > 0 && request.action === 'rollback')) {
 		const canAccept = serious.every(({canAcknowledge}) => canAcknowledge);

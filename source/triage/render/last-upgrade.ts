@@ -3,7 +3,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {listRiskyChanges} from '../blame/risk.ts';
 import {createReleaseCause} from '../causes/cause.ts';
 import {createProblem} from '../link/roots.ts';
-import {offerLastGoodRevision, warnAboutHooks} from '../options/options.ts';
+import {buildTriageCommand, offerLastGoodRevision, warnAboutHooks} from '../options/options.ts';
 import {recommend} from '../recommend/recommend.ts';
 import {isRollback} from '../revisions.ts';
 import type {Facts, Option, Triage} from '../types.ts';
@@ -18,7 +18,14 @@ function offerRollback(facts: Facts): Option | null {
 		evidence: [],
 		fixes: [offerLastGoodRevision(facts, warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']))],
 	});
-	return recommend(facts, createProblem(cause), null).options.find(({id}) => id === 'rollback') ?? null;
+	const option = recommend(facts, createProblem(cause), null).options.find(({id}) => id === 'rollback') ?? null;
+	// Triage of a working release sends no dry runs, so the command shows the plan instead of running it.
+	return option?.request === undefined || option.command === null
+		? option
+		: {
+				...option,
+				command: buildTriageCommand(facts, 'rollback', [...option.request.arguments, '--dry-run']).command,
+			};
 }
 
 /** A rollback is left out, because undoing it would restore the revision that someone has just abandoned. */
