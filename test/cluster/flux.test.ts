@@ -1,4 +1,5 @@
 /** Follows each recommendation against the real helm-controller, and checks that it holds for two reconciliations. */
+import {readdir} from 'node:fs/promises';
 import path from 'node:path';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {textAt} from '../../source/kubernetes/fields.ts';
@@ -6,18 +7,41 @@ import type {Mapping} from '../../source/shared/json.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {record} from './flux/record.ts';
 import {installFlux, startFlux} from './harness/flux.ts';
+import {expectOptionsToPass, runPrinted} from './harness/follow.ts';
 import {createCommandLine} from './harness/in-process.ts';
 import {inTrial, isFullRun} from './harness/start-trial.ts';
 import {apply, chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
+import {defineWidgets, getWidgetGroup, removeBeta} from './incidents/setup.ts';
 
 const bad = {values: {tag: 'missing'}, upgrade: {timeout: '8s'}};
 
-async function openFlux(trial: Trial, major: Major = 4) {
+const settings = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'settings'}, data: {mode: 'blue'}};
+
+const statefulSet = (podManagementPolicy: string) => ({
+	apiVersion: 'apps/v1',
+	kind: 'StatefulSet',
+	metadata: {name: 'db'},
+	spec: {
+		podManagementPolicy,
+		selector: {matchLabels: {app: 'db'}},
+		template: {
+			metadata: {labels: {app: 'db'}},
+			spec: {containers: [{name: 'db', image: 'registry.example.test/db:1'}]},
+		},
+	},
+});
+
+async function listBackedUp({home}: Trial, backup: string): Promise<string> {
+	const files = await readdir(path.join(home, 'helm-triage/backups', backup, 'objects'));
+	return files.join(' ');
+}
+
+async function openFlux(trial: Trial, major: Major = 4, chartName = 'tagged') {
 	const flux = await startFlux(trial);
 	trial.atEnd(flux.stop);
 	const cli = createCommandLine(trial, major);
-	await trial.helm(major, ['package', chart('tagged'), `--destination=${trial.home}`]);
-	const publish = async (name: string) => flux.publishChart(name, path.join(trial.home, 'tagged-1.0.0.tgz'));
+	await trial.helm(major, ['package', chart(chartName), `--destination=${trial.home}`]);
+	const publish = async (name: string) => flux.publishChart(name, path.join(trial.home, `${chartName}-1.0.0.tgz`));
 	const triage = async (...line: string[]) => cli.json<Triage>('triage', ...line);
 	return {
 		...flux,
@@ -36,8 +60,7 @@ async function openFlux(trial: Trial, major: Major = 4) {
 		async follow(expected: RegExp) {
 			const {recommended} = await triage('web');
 			expect(recommended?.command).toMatch(expected);
-			const line = recommended!.command!.split(' ').slice(1);
-			return cli.act(...line.filter(argument => !/^--(?:namespace|helm)=/v.test(argument)));
+			return runPrinted(trial, major, cli, recommended!.command!);
 		},
 		async expectToHold(tag: string, namespace = trial.namespace) {
 			await flux.reconcile('web');
@@ -97,6 +120,70 @@ describe('Flux', () => {
 			await setTag('2.0');
 			await flux.follow(/^helm-triage flux web resume/v);
 			await flux.expectToHold('2.0');
+		})(),
+	);
+
+	it.runIf(isFullRun()).for([
+		{retries: 1, isInterrupted: false},
+		{retries: 0, isInterrupted: true},
+	])('recreates a StatefulSet in one plan, after $retries retries', async ({retries, isInterrupted}) =>
+		inTrial(async trial => {
+			const flux = await openFlux(trial, 4, 'raw');
+			const spec = (policy: string) => ({
+				upgrade: {remediation: {retries}},
+				values: {objects: [settings, statefulSet(policy)]},
+			});
+			await flux.install(spec('OrderedReady'));
+			const pod = textAt(await flux.get('pod/db-0'), 'metadata.uid');
+			await flux.change(spec('Parallel'), /^Stalled=True/v);
+			if (isInterrupted) {
+				await flux.act('flux', 'web', 'suspend');
+				await trial.kubectl(['delete', 'statefulset/db', '--cascade=orphan']);
+			}
+
+			const triage = await flux.triage('web');
+			await expectOptionsToPass(flux, triage);
+			const option = triage.findings
+				.flatMap(({options}) => options)
+				.find(({title}) => title.startsWith('Keep the change'));
+			expect(option?.command, JSON.stringify(triage.findings)).toContain(
+				'flux web reset --recreate=statefulset/db',
+			);
+			await runPrinted(trial, 4, flux, option!.command!);
+			await flux.waitFor('web', /^Ready=True/v);
+			expect(textAt(await flux.get('statefulset/db'), 'spec.podManagementPolicy')).toBe('Parallel');
+			expect(textAt(await flux.get('pod/db-0'), 'metadata.uid')).toBe(pod);
+			expect(await listBackedUp(trial, await flux.lastBackup())).toContain('ConfigMap');
+		})(),
+	);
+
+	it.runIf(isFullRun()).for([false, true])('repairs a removed API (already suspended: %s)', async isSuspended =>
+		inTrial(async trial => {
+			const flux = await openFlux(trial, 4, 'raw');
+			await defineWidgets(trial);
+			const spec = (version: string) => {
+				const widget = {
+					apiVersion: `${getWidgetGroup(trial)}/${version}`,
+					kind: 'Widget',
+					metadata: {name: 'one'},
+				};
+				return {values: {objects: [settings, widget]}};
+			};
+
+			await flux.install(spec('v1beta1'));
+			await removeBeta(trial);
+			await flux.change(spec('v1'), /UpgradeFailed/v);
+			if (isSuspended) {
+				await flux.act('flux', 'web', 'suspend');
+				await flux.follow(/^helm-triage repair web --fix=apis --(?!suspend)/v);
+				await flux.act('flux', 'web', 'resume');
+			} else {
+				await flux.follow(/^helm-triage repair web --fix=apis --suspend/v);
+			}
+
+			await flux.waitFor('web', /^Ready=True/v);
+			expect(await listBackedUp(trial, await flux.lastBackup())).toContain('ConfigMap');
+			expect(await flux.run('triage', 'web')).toMatchObject({code: 0});
 		})(),
 	);
 

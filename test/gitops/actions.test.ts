@@ -115,12 +115,45 @@ describe('flux', () => {
 		expect(await run(`flux web resume --confirm=web --digest=${digest}`)).toMatchObject({code: 7});
 	});
 
+	it.each([
+		['failed-upgrade', ['suspend', 'delete', 'resume']],
+		['suspended', ['delete', 'resume']],
+	])('%s: deletes a resource only while Flux is suspended', async (name, verbs) => {
+		const {steps, verdict} = await preview(name, 'flux web reset --recreate=deployment/web');
+		expect(verdict).toBe('go');
+		expect(steps.filter(({id}) => id === 'write').map(({title}) => title.split(' ', 1)[0])).toEqual(verbs);
+	});
+
+	it.each([
+		['retry-loop', 'deployment/web', 'lock-not-stale'],
+		['no-revision', 'deployment/web', 'not-upgradable'],
+		['failed-upgrade', 'deployment/other', 'object-missing'],
+	])('%s: blocks the recreation of %s with %s', async (name, resource, code) => {
+		const {reasons} = await preview(name, `flux web reset --recreate=${resource}`);
+		expect(reasons.map(reason => reason.code)).toContain(code);
+	});
+
+	it('suspends for a repair and resumes, with a warning if that deploys a failed change', async () => {
+		const line = 'repair web --fix=keep --object=Deployment.apps/shop/web';
+		expect(await preview('retries-exhausted', line)).toMatchObject({
+			reasons: [{code: 'owned-elsewhere', message: expect.stringContaining('Add --suspend') as string}],
+		});
+		const {steps, verdict, warnings} = await preview('retries-exhausted', `${line} --suspend`);
+		expect([verdict, steps[1]?.title, steps.at(-2)?.title]).toEqual([
+			'go',
+			'suspend HelmRelease shop/web',
+			'resume HelmRelease shop/web',
+		]);
+		expect(warnings?.join(' ')).toContain('Flux would deploy it again');
+	});
+
 	it('plans for a HelmRelease without records', async () => {
 		expect(await preview('no-revision', 'flux cart reset')).toMatchObject({verdict: 'go'});
 	});
 
 	it.each([
 		['flux resume web', 'after the release name'],
+		['flux web resume --recreate=deployment/web', 'only to reset'],
 		['flux web suspend', 'already suspended'],
 		['flux other reset', 'No Flux HelmRelease manages shop/other'],
 	])('rejects "%s"', async (line, message) => {

@@ -1,4 +1,4 @@
-/** Runs the writes that a plan makes before Helm starts: suspending Flux, and deleting resources to recreate. */
+/** Runs the writes that a plan makes before Helm starts: suspending Flux, CRDs, adoptions and deletions. */
 import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {Session} from '../../session/types.ts';
@@ -7,37 +7,14 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import {readWriteTargets, verifyWriteTargets, writeResource} from '../writes/apply.ts';
 import {stripVolatileFields} from '../writes/plan.ts';
+import {waitForPrerequisite} from '../writes/wait.ts';
 import {writeWithJournal} from './audit.ts';
 import {failStalePlan, verifyPlanIsCurrent} from './verify.ts';
-
-const maxDeletionWaitSeconds = 60;
 
 const readTarget = async (session: Session, step: PlanStep, signal: AbortSignal): Promise<Result<JsonValue>> => {
 	const targets = await readWriteTargets(session, {steps: [step]}, signal);
 	return targets.ok ? ok(targets.value.get(step.patch!.object) ?? null) : targets;
 };
-
-/** Helm would patch a resource that is still terminating instead of creating it. */
-async function waitUntilDeleted(
-	session: Session,
-	step: PlanStep,
-	{object, target}: ObjectPatch,
-): Promise<Result<null>> {
-	const {signal} = new AbortController();
-	for (let second = 0; second < maxDeletionWaitSeconds; second++) {
-		const live = await readTarget(session, step, signal);
-		if (live.ok && getUid(live.value) !== target.uid) {
-			return ok(null);
-		}
-
-		await session.clock.sleep(1000, signal);
-	}
-
-	return fail(
-		'timed-out',
-		`${object} was not seen to be gone after ${maxDeletionWaitSeconds} s. Check its finalizers.`,
-	);
-}
 
 /** A deletion tolerates status updates since the backup, which has `saved`. */
 async function runStep(session: Session, plan: Plan, step: PlanStep, saved: JsonValue): Promise<Result<unknown>> {
@@ -84,7 +61,7 @@ export async function prepareForHelm(
 		result = result.ok ? await runStep(session, plan, step, targets.get(patch.object) ?? null) : result;
 		if (result.ok) {
 			completed.push(step.title);
-			result = patch.operation === 'delete' ? await waitUntilDeleted(session, step, patch) : result;
+			result = await waitForPrerequisite(session, step);
 			result = result.ok ? await verifyPlanIsCurrent(session, plan, signal) : result;
 		}
 	}

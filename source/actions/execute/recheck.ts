@@ -9,6 +9,7 @@ import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
 import type {ActionOutcome, ActionRequest} from '../action.ts';
 import {diagnoseRelease} from '../diagnose.ts';
+import {resumesFlux} from '../flux/steps.ts';
 import {completeCommands} from '../plan/commands.ts';
 import type {Plan} from '../plan/types.ts';
 import {hasControllers, readPodProgress} from '../pods/execute.ts';
@@ -62,7 +63,7 @@ async function findNextCommand(
 		? await drainSteps(
 				diagnoseRelease(
 					{...session, readOnly: true},
-					{namespace, name, live: true},
+					{namespace, name, live: true, plans: 'recommended'},
 					new AbortController().signal,
 				),
 			)
@@ -123,7 +124,7 @@ async function* observeRecovery<T extends BaseOutcome>(
 		symptoms,
 		action: plan.action,
 		from: plan.from,
-		revision: plan.action === 'flux' ? null : (after?.helmView.last ?? null),
+		revision: plan.action === 'flux' || resumesFlux(plan) ? null : (after?.helmView.last ?? null),
 		settleSeconds: backend === 'cluster' ? Math.min(settleSeconds, Math.floor(limit / 2)) : null,
 	};
 	// Edits of records and metadata cannot heal a workload, so they only wait to confirm one that looks healthy.

@@ -1,34 +1,29 @@
-import {isConfig} from '../../consequences/config-data.ts';
 import {readGitOps} from '../../gitops/collect.ts';
-import {formatHelmRelease, parseHelmRelease} from '../../gitops/helm-release.ts';
+import {formatHelmRelease} from '../../gitops/helm-release.ts';
 import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
-import {textAt} from '../../kubernetes/fields.ts';
-import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
-import {getTargetNamespace} from '../../release/history/identity.ts';
-import {getLastRevision} from '../../release/history/revisions.ts';
-import type {History} from '../../release/history/types.ts';
-import {createCachedSession} from '../../session/cache.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {capitalize} from '../../shared/format.ts';
-import {isMapping, type Mapping} from '../../shared/json.ts';
-import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import {isLockedByFlux, remediatesByUninstalling} from '../../triage/detect/gitops/attempt.ts';
 import {checkRedeployment, type SpecFacts} from '../../triage/detect/gitops/spec-changes.ts';
 import type {Action, PlanTarget} from '../action.ts';
-import {createCheckStep, createHistoryBackupStep, createPlannedResource, hashJson} from '../plan/build.ts';
-import type {Plan, PlannedObject} from '../plan/types.ts';
-import {readResourcesByAddress} from '../preflight/collect.ts';
-import {readWriteTargets} from '../writes/apply.ts';
+import {createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
+import {isDiagnosed, openPlanningSession} from '../plan/facts.ts';
+import type {Plan} from '../plan/types.ts';
 import {planWrites} from '../writes/collect.ts';
 import {createWriteExecutor} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
 import {buildWritePlan} from '../writes/plan.ts';
-import {createFluxStep, fluxOperations, type FluxOperation} from './steps.ts';
+import {recreateFlag} from '../writes/recreate.ts';
+import {readConfigsToBackUp} from './backup.ts';
+import {planFluxRecreation} from './recreate.ts';
+import {createFluxStep, fluxOperations, whileSuspended, type FluxOperation} from './steps.ts';
+import {thenWaitForFlux} from './wait.ts';
 
-type FluxRequest = {readonly kind: 'flux'; readonly operation: FluxOperation};
+type FluxRequest = {readonly kind: 'flux'; readonly operation: FluxOperation; readonly recreate?: readonly string[]};
 
 const verbForms = {
 	suspend: {running: 'Suspending', done: 'suspended', pointless: 'is already suspended'},
@@ -49,47 +44,23 @@ function listWarnings(facts: SpecFacts, flux: FluxFacts, operation: FluxOperatio
 	return [...checkSuspensionHolds(flux, true), ...(isLockedByFlux(facts) ? [runningAttempt] : [])];
 }
 
-/** What Flux deploys cannot be previewed, so it may change any Secret or ConfigMap of the release. */
-async function readConfigsToBackUp(
-	session: Session,
-	history: History,
-	signal: AbortSignal,
-): Promise<readonly PlannedObject[]> {
-	const {cluster, redactor, location} = session;
-	const release = getLastRevision(history)?.record.decoded?.release;
-	const documents = [
-		...(await readManifestDocuments(release?.manifest ?? '', signal)),
-		...(await readHookDocuments(release?.hooks ?? [], signal)),
-	];
-	const namespace = getTargetNamespace(history.release) ?? location.namespace;
-	const configs = resolveManifestObjects(documents, namespace, null).filter(object => isConfig(object));
-	const live = cluster === null ? null : await readResourcesByAddress(configs, cluster, redactor, signal);
-	return configs.flatMap(object => {
-		const found = live?.get(object.address);
-		return found?.known === true && found.value !== null
-			? [createPlannedResource(object, {change: 'unknown', why: 'Flux may change it', live: found.value})]
-			: [];
-	});
-}
-
 async function* planFluxOperation(
 	session: Session,
-	{operation, name, acknowledge, ...target}: FluxRequest & PlanTarget,
+	{operation, name, acknowledge, recreate = [], ...target}: FluxRequest & PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<Plan> {
 	const {redactor, location, driver} = session;
 	const namespace = target.namespace ?? location.namespace;
-	const loaded = yield* loadHistoryOrEmpty(
-		session,
-		{namespace, name, revision: null, driver: driver ?? 'secret'},
-		signal,
-	);
+	const cachedSession = openPlanningSession(session);
+	const loaded = isDiagnosed(session)
+		? ok(session.diagnosed.history)
+		: yield* loadHistoryOrEmpty(session, {namespace, name, revision: null, driver: driver ?? 'secret'}, signal);
 	if (!loaded.ok) {
 		return loaded;
 	}
 
 	const history = loaded.value;
-	const {flux, notChecked} = await readGitOps(createCachedSession(session), history, signal);
+	const {flux, notChecked} = await readGitOps(cachedSession, history, signal);
 	if (flux === null) {
 		const [failure] = notChecked;
 		return failure === undefined
@@ -102,36 +73,50 @@ async function* planFluxOperation(
 	}
 
 	const {helmRelease, valuesFrom} = flux;
-	if ((helmRelease.state === 'suspended') !== (operation === 'resume')) {
+	if (recreate.length === 0 && (helmRelease.state === 'suspended') !== (operation === 'resume')) {
 		const message = `${formatHelmRelease(helmRelease)} ${verbForms[operation].pointless}.`;
 		return fail('plan-stopped', message, `Run \`helm-triage triage ${namespace}/${name}\` for next steps.`);
 	}
 
+	const recreation =
+		recreate.length === 0
+			? null
+			: await planFluxRecreation(cachedSession, {history, flux, names: recreate}, signal);
 	const steps = [
 		createHistoryBackupStep(history),
-		createFluxStep(helmRelease, operation),
+		...(recreation === null
+			? [createFluxStep(helmRelease, operation)]
+			: whileSuspended(helmRelease, recreation.steps, 'reset')),
 		createCheckStep(
 			operation === 'suspend' ? 'triage again' : 'wait for Flux, then triage again',
 			'the write has completed',
 		),
 	];
 	const checksums = {'HelmRelease spec and values': hashJson([helmRelease.live['spec'] ?? null, valuesFrom])};
-	const warnings = listWarnings({history, redactor}, flux, operation);
+	// The change that failed is the one that a recreation is meant to get through.
+	const warnings =
+		recreation === null
+			? listWarnings({history, redactor}, flux, operation)
+			: [...recreation.warnings, ...checkSuspensionHolds(flux, false)];
 	const objects = operation === 'suspend' ? [] : await readConfigsToBackUp(session, history, signal);
 	const notes = notChecked.map(({what}) => `Not checked: ${what}`);
 	return planWrites(
 		session,
 		{history, acknowledge},
 		context => ({
-			...buildWritePlan('flux', context, {
-				from: history.helmView.last,
-				steps,
-				blockers: [],
-				notes,
-				checksums,
-				warnings,
-				objects,
-			}),
+			...buildWritePlan(
+				'flux',
+				{...context, ...(recreation && {consequences: recreation.consequences})},
+				{
+					from: history.helmView.last,
+					steps,
+					blockers: recreation?.blockers ?? [],
+					notes,
+					checksums,
+					warnings,
+					objects,
+				},
+			),
 			// With `rollouts`, the records that Flux then writes do not count as a conflict.
 			rollouts: [],
 		}),
@@ -139,53 +124,25 @@ async function* planFluxOperation(
 	);
 }
 
-const defaultWaitSeconds = 330;
-
-function hasSettled(live: Mapping, before: Mapping, operation: FluxOperation): boolean {
-	const isWaitingForReset =
-		operation === 'reset' &&
-		textAt(live, 'status.lastHandledReconcileAt') === textAt(before, 'status.lastHandledReconcileAt');
-	return !isWaitingForReset && !['unobserved', 'progressing'].includes(parseHelmRelease(live).state);
-}
-
-async function* executeFluxOperation(
+const executeFluxOperation = (
 	session: Session,
-	{plan, ...request}: FluxRequest & {readonly plan: Plan},
+	input: FluxRequest & {readonly plan: Plan},
 	signal: AbortSignal,
-): AsyncTask<WriteOutcome> {
-	const {clock, backend, watchFor} = session;
-	const result = yield* createWriteExecutor<FluxRequest>(planFluxOperation)(session, {...request, plan}, signal);
-	if (!result.ok || backend !== 'cluster') {
-		return result;
-	}
-
-	const [before] = result.value.targets.values();
-	const deadline = clock.now() + (watchFor ?? defaultWaitSeconds) * 1000;
-	while (clock.now() < deadline && !signal.aborted) {
-		const read = await readWriteTargets(session, plan, signal);
-		const [live] = read.ok ? read.value.values() : [];
-		if (!isMapping(live) || !isMapping(before) || hasSettled(live, before, request.operation)) {
-			break;
-		}
-
-		yield createProgressStep('waiting for Flux');
-		await clock.sleep(1000, signal);
-	}
-
-	return result;
-}
+): AsyncTask<WriteOutcome> =>
+	thenWaitForFlux(session, createWriteExecutor<FluxRequest>(planFluxOperation)(session, input, signal), signal);
 
 export const flux: Action<FluxRequest> = {
 	name: 'flux',
 	summary: "Suspend, resume or reset a release's Flux HelmRelease",
-	usage: ['flux NAME suspend|resume|reset'],
+	usage: ['flux NAME suspend|resume|reset', 'flux NAME reset --recreate KIND/NAME'],
 	examples: ['flux shop/web resume --dry-run'],
 	notes: [
 		'reset clears the failure counts, so that Flux tries again. resume and reset warn if the spec still has ' +
 			'the change that failed. To suspend and roll back in one plan, use `rollback --suspend`.',
+		'To get past an immutable field, `reset --recreate` suspends the HelmRelease, deletes the resource, and resumes.',
 		'Waits for the result of the reconciliation, then runs triage again. --watch-for DURATION limits the wait.',
 	],
-	flags: [],
+	flags: [recreateFlag],
 	maxPositionals: 1,
 	key: {
 		key: 'Y',
@@ -198,15 +155,23 @@ export const flux: Action<FluxRequest> = {
 			prompt: 'operation:',
 		},
 	},
-	parse({positionals}) {
+	parse({positionals, flags}) {
 		const operation = fluxOperations.find(name => name === positionals.join(' '));
+		if (flags.given('recreate') && operation !== 'reset') {
+			return fail(
+				'usage',
+				'--recreate applies only to reset.',
+				'Example: helm-triage flux shop/db reset --recreate statefulset/db',
+			);
+		}
+
 		return operation === undefined
 			? fail(
 					'usage',
 					'flux needs suspend, resume or reset after the release name.',
 					'Example: helm-triage flux shop/web resume',
 				)
-			: ok({kind: 'flux', operation});
+			: ok({kind: 'flux', operation, ...(flags.given('recreate') && {recreate: flags.list('recreate')})});
 	},
 	plan: planFluxOperation,
 	execute: executeFluxOperation,
@@ -219,7 +184,7 @@ export const flux: Action<FluxRequest> = {
 		};
 	},
 	describePlan({steps}) {
-		const {title} = steps.find(({id}) => id === 'write')!;
+		const title = `${steps.some(({patch}) => patch?.operation === 'delete') ? 'recreate resources, ' : ''}${steps.findLast(({id}) => id === 'write')!.title}`;
 		return {title: capitalize(title), confirm: title};
 	},
 };

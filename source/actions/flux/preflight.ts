@@ -3,8 +3,10 @@ import type {FluxFacts} from '../../gitops/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {isWithinFluxTimeout} from '../../triage/detect/gitops/attempt.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Plan} from '../plan/types.ts';
+import type {Plan, PlanBlocker} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
+
+export const isFluxBlocker = ({code, object}: PlanBlocker): boolean => code === 'owned-elsewhere' && object === 'flux';
 
 /** The Helm CLI has one namespace for records and resources, so it would apply the manifest next to the records. */
 export const checkTargetNamespace = ({history: {release}}: {readonly history: History}): readonly Blocker[] =>

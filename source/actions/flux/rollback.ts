@@ -9,15 +9,13 @@ import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {buildTriageCommand} from '../../triage/options/options.ts';
 import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
-import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
+import type {RollbackPlan} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
-import {checkRunningAttempt} from './preflight.ts';
+import {checkRunningAttempt, isFluxBlocker} from './preflight.ts';
 import {createFluxStep} from './steps.ts';
 
 export const suspendFlag = defineBooleanFlag('suspend', "suspend the release's Flux HelmRelease first");
-
-const isFluxBlocker = ({code, object}: PlanBlocker): boolean => code === 'owned-elsewhere' && object === 'flux';
 
 type FluxRollbackInput = {
 	readonly plan: RollbackPlan;
@@ -31,7 +29,7 @@ export async function addFluxSteps(
 	session: Session,
 	{plan, context, facts, suspend}: FluxRollbackInput,
 	signal: AbortSignal,
-): Promise<RollbackPlan & {readonly suspend?: boolean; readonly followUp?: readonly string[]}> {
+): Promise<RollbackPlan> {
 	const flux = facts.gitops?.flux;
 	if (!flux) {
 		return plan;
@@ -72,7 +70,6 @@ export async function addFluxSteps(
 	return {
 		...checked,
 		steps,
-		suspend,
 		followUp,
 		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),
 		warnings: [...(plan.warnings ?? []), ...warnings],

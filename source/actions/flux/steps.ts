@@ -2,9 +2,10 @@ import {formatHelmRelease} from '../../gitops/helm-release.ts';
 import type {LiveHelmRelease} from '../../gitops/types.ts';
 import {getAnnotations, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import type {JsonValue, Mapping} from '../../shared/json.ts';
+import {replaceValue} from '../../values/paths.ts';
 import {hashJson} from '../plan/build.ts';
-import type {PlanStep} from '../plan/types.ts';
+import type {Plan, PlanStep} from '../plan/types.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep} from '../writes/plan.ts';
 
 export const fluxOperations = ['suspend', 'resume', 'reset'] as const;
@@ -23,17 +24,18 @@ const descriptions = {
 	},
 };
 
-function listEdits({live}: LiveHelmRelease, operation: FluxOperation): ReadonlyArray<[string[], JsonValue]> {
+function listEdits({live, state}: LiveHelmRelease, operation: FluxOperation): ReadonlyArray<[string[], JsonValue]> {
 	if (operation !== 'reset') {
 		return [[['spec', 'suspend'], operation === 'suspend' ? true : null]];
 	}
 
 	// Flux needs the same new token in all three annotations. A timestamp would give each preview another digest.
 	const token = hashJson([getAnnotations(live), textAt(live, 'status.lastHandledResetAt')]).slice(0, 16);
-	return ['requestedAt', 'resetAt', 'forceAt'].map(key => [
+	const requests = ['requestedAt', 'resetAt', 'forceAt'].map((key): [string[], JsonValue] => [
 		['metadata', 'annotations', `reconcile.fluxcd.io/${key}`],
 		token,
 	]);
+	return state === 'suspended' ? [[['spec', 'suspend'], null], ...requests] : requests;
 }
 
 export function createFluxStep(helmRelease: LiveHelmRelease, operation: FluxOperation): PlanStep {
@@ -41,8 +43,31 @@ export function createFluxStep(helmRelease: LiveHelmRelease, operation: FluxOper
 	const target = {...getLiveObjectName(live), uid: textAt(live, 'metadata.uid') ?? '', resourceVersion: version};
 	const changes = listEdits(helmRelease, operation).flatMap(([keys, to]) => buildFieldChange(live, keys, to) ?? []);
 	return createWriteStep(buildResourcePatch(target, changes), {
-		title: `${operation} ${formatHelmRelease(helmRelease)}`,
+		title: `${operation === 'reset' && helmRelease.state === 'suspended' ? 'resume and reset' : operation} ${formatHelmRelease(helmRelease)}`,
 		precondition: 'the HelmRelease still has the planned UID',
 		...descriptions[operation],
 	});
 }
+
+/** An interrupted run leaves the HelmRelease suspended, and the same command then continues from there. */
+export function whileSuspended(
+	helmRelease: LiveHelmRelease,
+	writes: readonly PlanStep[],
+	last: 'resume' | 'reset',
+): readonly PlanStep[] {
+	const live = replaceValue(helmRelease.live, ['spec', 'suspend'], true) as Mapping;
+	return [
+		...(helmRelease.state === 'suspended' ? [] : [createFluxStep(helmRelease, 'suspend')]),
+		...writes,
+		createFluxStep({...helmRelease, live, state: 'suspended'}, last),
+	];
+}
+
+/** After such a plan's last write, Flux may change the release records at any time. */
+export const resumesFlux = ({steps}: Pick<Plan, 'steps'>): boolean =>
+	steps.some(
+		({patch}) =>
+			patch?.subject === 'object' &&
+			patch.target.kind === 'HelmRelease' &&
+			patch.changes.some(({pointer, to}) => pointer === '/spec/suspend' && to === null),
+	);

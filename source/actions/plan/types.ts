@@ -1,4 +1,4 @@
-import type {Policy} from '../../config/policy.ts';
+import type {Policy, PolicyFlags} from '../../config/policy.ts';
 import type {Consequence} from '../../consequences/types.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
@@ -20,6 +20,8 @@ export type PlanBlocker = {
 	readonly acknowledge: string | null;
 	/** An acknowledged blocker no longer prevents execution. */
 	readonly acknowledged: boolean;
+	/** Tells apart the causes that share a released code: a missing RBAC permission, or a requested `--recreate`. */
+	readonly subcode?: 'permission' | 'recreation';
 };
 
 /** The name of a plan in output and in the journal, usually the name of its action. */
@@ -36,6 +38,8 @@ export type PlanStep = {
 	readonly effect: string;
 	readonly precondition: string;
 	readonly reverse: string;
+	/** Set if the next step starts only once the deleted resource is gone, or the CRD is served. */
+	readonly isPrerequisite?: boolean;
 };
 
 /** The predicted change to one field of a live resource. Values are unredacted. */
@@ -161,15 +165,33 @@ export type Plan = {
 	readonly unavailable: PlanBlocker | null;
 };
 
+/** The options that rollbacks and upgrades share. Planning passes the request on whole. */
+export type ApplyOptions = {
+	/** Overrides for the default Helm flags. */
+	readonly flags?: PolicyFlags;
+	/** Adds `--force-conflicts` from the plan screen. */
+	readonly force?: boolean;
+	/** Leaves pod deletions and restarts out of the plan. */
+	readonly keepPods?: boolean;
+	/** The resources to delete before Helm runs, as the user named them. */
+	readonly recreate?: readonly string[];
+};
+
+export type RollbackOptions = ApplyOptions & {
+	/** Null selects the recommended revision. */
+	readonly to: number | null;
+	/** Suspends the release's Flux HelmRelease first. */
+	readonly suspend?: boolean;
+};
+
 export type RollbackPlan = Plan & {
 	readonly action: 'rollback';
 	readonly to: number;
 	readonly policy: Policy;
-	readonly keepPods?: boolean;
-	readonly recreate?: readonly string[];
+	/** Rebuilds this plan. */
+	readonly resolvedRequest: RollbackOptions;
 	/** Notes about resources that had no server-side dry run. */
 	readonly skippedDryRuns?: readonly string[];
-	readonly suspend?: boolean;
 	/** What the user still has to do. */
 	readonly followUp?: readonly string[];
 };

@@ -62,7 +62,10 @@ export const isDenied = ({denied}: HelmFacts, verb: DeniedPermission['verb'], ad
 	denied.some(permission => permission.verb === verb && permission.address === address);
 
 /** Returns `NAMESPACE/NAME` as the ownership annotations of the release's resources give it. */
-export const getOwnerName = ({cluster, release}: HelmContext): string =>
+export const getOwnerName = ({
+	cluster,
+	release,
+}: Pick<HelmContext, 'release'> & {readonly cluster: Pick<ClusterIdentity, 'namespace'>}): string =>
 	`${release.targetNamespace ?? cluster.namespace}/${release.name}`;
 
 export const resolveResources = (

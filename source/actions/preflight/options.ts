@@ -23,10 +23,10 @@ const inconclusiveCodes: ReadonlySet<string> = new Set<BlockerCode>([
 const harmPattern = /^(?:deletes-|loses-|prunes-fields|reduces-availability|takes-over|only-copy|still-needed)/u;
 
 function classifyBlocker(
-	{code, object, message}: PlanBlocker,
+	{code, object, subcode}: PlanBlocker,
 	{id}: Option,
 ): PreflightBlocker['kind'] | 'inconclusive' {
-	if (code.startsWith('may-not-') || message.includes('You lack permission')) {
+	if (code.startsWith('may-not-') || subcode === 'permission') {
 		return 'permission';
 	}
 
@@ -34,7 +34,9 @@ function classifyBlocker(
 	const isRoutine =
 		(id === 'fix' && ['same-manifest', 'target-not-completed'].includes(code)) ||
 		(code === 'loses-values' && object?.startsWith('ConfigMap/') === true) ||
-		(code === 'reduces-availability' && message.includes('--recreate')) ||
+		// Adoption is offered without a release only after its install has failed.
+		(id === 'adopt' && code === 'release-missing') ||
+		subcode === 'recreation' ||
 		code === 'helm3-drops-apply-method';
 	if (isRoutine) {
 		return 'routine';

@@ -74,7 +74,7 @@ export const findMissingHelmPermissions = async (
 
 const buildPatchQueries = (
 	patch: PlannedPatch,
-	plan: Plan,
+	plan: Pick<Plan, 'release' | 'cluster'>,
 	kinds: readonly ServedKind[],
 ): readonly PermissionQuery[] => {
 	if (patch.subject === 'record') {
@@ -90,7 +90,7 @@ const buildPatchQueries = (
 /** Skipped for a dump, which has no user to check. */
 export const findWritePermissionBlockers = async (
 	{cluster, backend}: Pick<Session, 'cluster' | 'backend'>,
-	plan: Plan,
+	plan: Pick<Plan, 'release' | 'cluster' | 'steps'>,
 	signal: AbortSignal,
 ): Promise<readonly Blocker[]> => {
 	if (cluster === null || backend === 'folder') {

@@ -4,12 +4,16 @@ import type {History} from '../../release/history/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../../shared/flags.ts';
-import type {AsyncTask} from '../../shared/progress.ts';
+import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
-import type {Action} from '../action.ts';
+import type {Action, PlanTarget} from '../action.ts';
 import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
 import type {Replan} from '../execute/verify.ts';
+import {resumesFlux} from '../flux/steps.ts';
+import {addSuspension} from '../flux/suspension.ts';
+import {thenWaitForFlux} from '../flux/wait.ts';
+import {collectFactsForPlan, openPlanningSession, type DiagnosedSession} from '../plan/facts.ts';
 import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
 import {createPatchWriteSource, type WriteSource} from '../writes/apply.ts';
 import {executeWrites} from '../writes/execute.ts';
@@ -101,12 +105,32 @@ const collectJobLogBackups = async (
 	return ok(files);
 };
 
+type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions; readonly suspend?: boolean};
+
+async function* planRepairUnderFlux(
+	session: Session,
+	input: Omit<RepairRequest, 'kind'> & PlanTarget,
+	signal: AbortSignal,
+): AsyncTask<Plan> {
+	const {namespace, name, acknowledge, suspend = false} = input;
+	const cachedSession = openPlanningSession(session);
+	const read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
+	if (!read.ok) {
+		return read;
+	}
+
+	const diagnosed: DiagnosedSession = {...cachedSession, diagnosed: read.value};
+	const plan = yield* forwardProgress(planRepair(diagnosed, input, signal));
+	const {facts} = read.value;
+	return plan.ok ? ok(await addSuspension(diagnosed, plan.value, {facts, suspend, acknowledge}, signal)) : plan;
+}
+
 /** A confirmed repair plan and the options needed to rebuild it. */
-type RepairExecution = {readonly plan: Plan; readonly choice: RepairOptions};
+type RepairExecution = Omit<RepairRequest, 'kind'> & {readonly plan: Plan};
 
 export async function* executeRepair(
 	session: Session,
-	{plan, choice}: RepairExecution,
+	{plan, ...request}: RepairExecution,
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
 	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
@@ -120,12 +144,11 @@ export async function* executeRepair(
 		now: session.clock.now(),
 		maxBytes: session.maxDecodedBytes,
 	});
-	const replan: Replan = (current, target) => planRepair(current, {...target, choice}, signal);
+	const replan: Replan = (current, target) => planRepairUnderFlux(current, {...request, ...target}, signal);
 	const beside: ExtraBackupFiles = async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal);
-	return yield* executeWrites(session, {plan, replan, source, beside}, signal);
+	const run = executeWrites(session, {plan, replan, source, beside}, signal);
+	return yield* resumesFlux(plan) ? thenWaitForFlux(session, run, signal) : run;
 }
-
-type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions};
 
 const repairLabels: Readonly<Record<FixCode, string>> = {
 	labels: 'sync labels',
@@ -155,6 +178,7 @@ const repairFlags: readonly Flag[] = [
 	defineValueFlag('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
 	defineBooleanFlag('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
 	defineValueFlag('keep N', 'text', 'number of revisions to keep, for --fix prune'),
+	defineBooleanFlag('suspend', "suspend the release's Flux HelmRelease first, and resume it afterward"),
 ];
 
 const flagsByFix: Readonly<Record<FixCode, readonly string[]>> = {
@@ -264,9 +288,15 @@ export const repair: Action<RepairRequest> = {
 	},
 	parse({flags}): Result<RepairRequest | null> {
 		const parsed = parseRepairChoice(flags);
-		return parsed.ok ? ok(parsed.value === null ? null : {kind: 'repair', choice: parsed.value}) : parsed;
+		return parsed.ok
+			? ok(
+					parsed.value === null
+						? null
+						: {kind: 'repair', choice: parsed.value, ...(flags.isSet('suspend') && {suspend: true})},
+				)
+			: parsed;
 	},
-	plan: planRepair,
+	plan: planRepairUnderFlux,
 	execute: executeRepair,
 	describe: ({choice: {fix}}, {name}) => ({
 		label: `repair: ${repairLabels[fix]}`,
@@ -274,7 +304,7 @@ export const repair: Action<RepairRequest> = {
 		done: `${fix === 'drift' ? 'Reverted edits in' : 'Repaired the records of'} ${name}`,
 	}),
 	describePlan({from, steps}) {
-		const isLive = steps.some(({patch}) => patch?.subject === 'object');
+		const isLive = steps.every(({patch}) => patch?.subject !== 'record') && steps.length > 0;
 		return {
 			title: `Repair ${isLive ? 'live resources' : 'release records'}${from === null ? '' : `, revision ${from}`}`,
 			confirm: isLive ? 'update the resources' : 'update the records',

@@ -1,4 +1,3 @@
-import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/flags.ts';
@@ -15,10 +14,10 @@ import {
 import {executeHelm} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
 import {suspendFlag} from '../flux/rollback.ts';
-import type {PlanBlocker, RollbackPlan} from '../plan/types.ts';
+import type {PlanBlocker, RollbackOptions, RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {recreateFlag} from '../writes/recreate.ts';
 import {planRollback} from './collect.ts';
-import {recreateFlag} from './recreate.ts';
 
 /** A rollback succeeded if the revision it created is the latest and is deployed. */
 export const didRollbackSucceed = ({plan, after}: RollbackOutcome): boolean => {
@@ -79,36 +78,19 @@ const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
 type RollbackExecution = {readonly plan: RollbackPlan};
 
 /**
- * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same target, acknowledgements and
- * flags.
+ * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same request and
+ * acknowledgements.
  */
 export async function* executeRollback(
 	session: Session,
 	{plan}: RollbackExecution,
 	signal: AbortSignal,
 ): AsyncTask<RollbackOutcome> {
-	const request = {
-		to: plan.to,
-		flags: getPolicyFlags(plan.policy),
-		keepPods: plan.keepPods ?? false,
-		suspend: plan.suspend ?? false,
-		recreate: plan.recreate ?? [],
-	};
-	const replan: Replan = (current, target) => planRollback(current, {...request, ...target}, signal);
+	const replan: Replan = (current, target) => planRollback(current, {...plan.resolvedRequest, ...target}, signal);
 	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
 
-export type RollbackRequest = {
-	readonly kind: 'rollback';
-	/** Null selects the recommended revision. */
-	readonly to: number | null;
-	readonly flags?: PolicyFlags;
-	/** Adds `--force-conflicts` from the plan screen. */
-	readonly force?: boolean;
-	readonly keepPods?: boolean;
-	readonly suspend?: boolean;
-	readonly recreate?: readonly string[];
-};
+export type RollbackRequest = RollbackOptions & {readonly kind: 'rollback'};
 
 export const toggleForceConflicts = <Request extends {readonly force?: boolean}>(
 	request: Request,
@@ -210,8 +192,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 				})
 			: policy;
 	},
-	plan: (session, {force = false, flags, ...input}, signal) =>
-		planRollback(session, {...input, flags: {...flags, ...(force && {forceConflicts: true})}}, signal),
+	plan: planRollback,
 	execute: executeRollback,
 	describe({force = false, ...request}, {name, to}) {
 		const revision = to ?? request.to;

@@ -1,4 +1,3 @@
-import type {PolicyFlags} from '../../config/policy.ts';
 import {collectRelated} from '../../consequences/collect.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
@@ -15,10 +14,11 @@ import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result
 import {type ReleaseFacts} from '../../triage/pipeline.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
+import type {PlanTarget} from '../action.ts';
 import {mayTakeFieldsFromFlux, takesOnlyFluxFields} from '../flux/preflight.ts';
 import {addFluxSteps} from '../flux/rollback.ts';
-import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
-import type {Plan, PlannedObject, RollbackPlan} from '../plan/types.ts';
+import {collectFactsForPlan, isDiagnosed, openPlanningSession} from '../plan/facts.ts';
+import type {Plan, PlannedObject, RollbackOptions, RollbackPlan} from '../plan/types.ts';
 import {
 	collectHelmContext,
 	dryRunResources,
@@ -31,6 +31,7 @@ import {
 import type {HelmContext} from '../preflight/facts.ts';
 import {addPermissionBlockers, findMissingHelmPermissions} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
+import {toDryRunCopy} from '../writes/recreate.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {
@@ -47,7 +48,6 @@ import {
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
-import {toDryRunCopy} from './recreate.ts';
 import {adaptWaitStrategy} from './wait.ts';
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
@@ -71,21 +71,7 @@ const readRunningImages = async (
 		: toUnknown(replicaSets.problem);
 };
 
-export type RollbackInput = {
-	/** Null means the current namespace. */
-	readonly namespace: string | null;
-	readonly name: string;
-	/** Null selects the recommended revision. */
-	readonly to: number | null;
-	/** Blocker codes that the user acknowledged. */
-	readonly acknowledge: readonly string[];
-	/** Overrides for the default Helm flags. */
-	readonly flags: PolicyFlags;
-	readonly keepPods?: boolean;
-	readonly recreate?: readonly string[];
-	/** Suspends the release's Flux HelmRelease first. */
-	readonly suspend?: boolean;
-};
+export type RollbackInput = RollbackOptions & PlanTarget;
 
 type RollbackManifests = Pick<ApplyFacts, 'current' | 'target' | 'hooks'>;
 
@@ -146,19 +132,18 @@ export async function* collectApplyFacts(
 		getOperation(facts),
 		signal,
 	);
-	const [live, hookObjects, autoscalers, running] = await Promise.all([
+	const [live, autoscalers, running] = await Promise.all([
 		readResourcesByAddress(objects, cluster, redactor, signal),
-		backend === 'folder'
-			? emptyRollbackClusterFacts.hookObjects
-			: readExistingHookResources(cluster, partialFacts, redactor, signal),
 		cluster.list(buildListQuery('autoscaling/v2', 'HorizontalPodAutoscaler', namespace), signal),
-		backend === 'folder' ? notRequested : readRunningImages(cluster, namespace, signal),
+		// Images only add a note, which triage does not show.
+		backend === 'folder' || isDiagnosed(cachedSession)
+			? notRequested
+			: readRunningImages(cluster, namespace, signal),
 	]);
 	return {
 		...partialFacts,
 		...emptyRollbackClusterFacts,
 		live,
-		hookObjects,
 		clusterContext: autoscalers.ok ? indexAutoscalers(autoscalers.value) : emptyDriftClusterContext,
 		running,
 	};
@@ -210,11 +195,18 @@ export async function* runPreflight<P extends Plan>(
 		{objects: predicted, records: ['create', 'update']},
 		signal,
 	);
+	const hookObjects = readExistingHookResources(cluster, facts, session.redactor, signal);
 	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
 	yield createProgressStep('checking permissions');
 	const verified = planRollbackResources({...facts, dryRunResult}, changes);
 	const preflightFacts = adaptWaitStrategy(
-		{...facts, related: await readRelated(verified), denied: await denied, dryRunResult},
+		{
+			...facts,
+			related: await readRelated(verified),
+			denied: await denied,
+			hookObjects: await hookObjects,
+			dryRunResult,
+		},
 		verified,
 	);
 	if (signal.aborted) {
@@ -240,9 +232,11 @@ export async function* runPreflight<P extends Plan>(
 export const collectBaseFacts = async (
 	session: CachedSession,
 	state: ReleaseState,
-	{flags, ...options}: Omit<BaseApplyFacts, keyof HelmContext> & Pick<RollbackInput, 'acknowledge' | 'flags'>,
+	options: Omit<BaseApplyFacts, keyof HelmContext> & Pick<PlanTarget, 'acknowledge'>,
 	signal: AbortSignal,
 ): Promise<Result<BaseApplyFacts>> => {
+	const {force = false} = options.request;
+	const flags = {...options.request.flags, ...(force && {forceConflicts: true})};
 	const context = await collectHelmContext(
 		session,
 		state,
@@ -264,7 +258,7 @@ export async function* planRollback(
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	const cachedSession = openPlanningSession(session);
-	if (cachedSession.cluster !== null) {
+	if (cachedSession.cluster !== null && !isDiagnosed(session)) {
 		// These do not depend on the diagnosis, so they start with it. The plan takes their results from the cache.
 		void cachedSession.cluster.identity(signal);
 		void readRunningImages(cachedSession.cluster, input.namespace ?? session.location.namespace, signal);
@@ -290,9 +284,10 @@ const withForcedConflicts = (facts: ApplyFacts): ApplyFacts => ({
 async function* planRollbackFromFacts(
 	session: CachedSession,
 	{history, serverTime, facts: triageFacts}: ReleaseFacts,
-	{name, to, acknowledge, flags, keepPods = false, suspend = false, recreate = []}: RollbackInput,
+	{namespace: _namespace, name, acknowledge, ...request}: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
+	const {to, suspend = false} = request;
 	if (history.revisions.length === 0) {
 		return failWithoutRecords(session, history, 'roll back');
 	}
@@ -314,7 +309,7 @@ async function* planRollbackFromFacts(
 	const base = await collectBaseFacts(
 		session,
 		{history, serverTime, facts: triageFacts},
-		{to: targetRevision, recommendation, keepPods, recreate, acknowledge, flags},
+		{to: targetRevision, recommendation, request, acknowledge},
 		signal,
 	);
 	if (!base.ok) {

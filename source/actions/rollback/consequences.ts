@@ -6,9 +6,10 @@ import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {resolveResources} from '../preflight/facts.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
+import {listRecreationChanges} from '../writes/recreate.ts';
 import type {ApplyFacts} from './facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
-import {listRecreationChanges} from './recreate.ts';
+import {listRecreations} from './recreate.ts';
 
 const toResourceChanges = (object: PlannedObject): readonly ResourceChange[] => {
 	const {change, live, wanted} = object;
@@ -41,7 +42,7 @@ export const predictApplyConsequences = (
 				kept,
 			),
 			...(policy.noHooks.value ? [] : listHookChanges(resolveResources(facts, hooks), related)),
-			...listRecreationChanges(facts, objects),
+			...listRecreationChanges(related, listRecreations(facts, objects)),
 			...listWriteChanges(planRollbackPods(facts, objects).steps, related),
 		],
 		related,

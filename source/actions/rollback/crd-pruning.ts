@@ -1,3 +1,4 @@
+import type {RelatedLookup} from '../../consequences/types.ts';
 import {limitItems} from '../../diff/condense.ts';
 import {objectAt} from '../../kubernetes/fields.ts';
 import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
@@ -111,13 +112,17 @@ const listNarrowedSchemas = ({kind, change, live, wanted}: PlannedObject): reado
 };
 
 /** The API server hides fields that the schema lacks, and drops them for good on the object's next write. */
-export const checkCrdPruning: ApplyCheck = ({related, to}, _changes, objects) =>
+export const findPruningBlockers = (
+	related: RelatedLookup,
+	source: string,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] =>
 	objects.flatMap(object =>
 		listNarrowedSchemas(object).flatMap(({apiVersion, kind, current, target}): Blocker[] => {
 			const block = (detail: string): Blocker[] => [
 				{
 					code: 'prunes-fields',
-					message: `Revision ${to} has a narrower schema for ${apiVersion} ${kind}. ${detail}`,
+					message: `${source} has a narrower schema for ${apiVersion} ${kind}. ${detail}`,
 					object: object.address,
 				},
 			];
@@ -143,3 +148,6 @@ export const checkCrdPruning: ApplyCheck = ({related, to}, _changes, objects) =>
 					);
 		}),
 	);
+
+export const checkCrdPruning: ApplyCheck = ({related, to}, _changes, objects) =>
+	findPruningBlockers(related, `Revision ${to}`, objects);

@@ -9,7 +9,7 @@ import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import type {PlannedImage} from '../plan/types.ts';
+import type {ApplyOptions, PlannedImage} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {HelmContext, HelmFacts} from '../preflight/facts.ts';
@@ -69,11 +69,8 @@ export type ApplyFacts = HelmFacts & {
 	readonly clusterContext: DriftClusterContext;
 	/** Container images in use in the release namespace. */
 	readonly running: MaybeKnown<RunningImages>;
-	/** Leaves pod deletions and restarts out of the plan. */
-	readonly keepPods?: boolean;
-	/** The resources to delete before Helm runs, as the user named them. */
-	readonly recreate?: readonly string[];
-	/** The addresses of pods and workloads that the user may not delete or restart. */
+	readonly request: ApplyOptions;
+	/** The addresses of the plan's own writes that the user lacks permission for. */
 	readonly deniedPodWrites?: ReadonlyArray<string | null>;
 };
 
@@ -139,5 +136,4 @@ export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHo
 	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);
 
 /** The facts that are known before any manifest is read. */
-export type BaseApplyFacts = HelmContext &
-	Pick<ApplyFacts, 'to' | 'rendered' | 'recommendation' | 'keepPods' | 'recreate'>;
+export type BaseApplyFacts = HelmContext & Pick<ApplyFacts, 'to' | 'rendered' | 'recommendation' | 'request'>;

@@ -24,8 +24,8 @@ import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
+import {isNamed} from '../writes/recreate.ts';
 import {findStoredRevision, getBaseRevision, getApplyMethod, type ApplyFacts} from './facts.ts';
-import {isRecreated} from './recreate.ts';
 
 /** A live resource and the write that Helm will make to it. */
 type FieldPredictionInput = {
@@ -304,7 +304,7 @@ function planTargetResource(
 		namespace: release.targetNamespace ?? cluster.namespace,
 		namespaced: object.namespace !== null,
 	});
-	if (live.value === null || isRecreated(facts, object)) {
+	if (live.value === null || isNamed(object, facts.request.recreate)) {
 		const whyMissing = previous === null ? `only in revision ${to}` : 'missing from the cluster';
 		return createPlannedResource(object, {
 			change: 'create',

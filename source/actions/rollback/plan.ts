@@ -1,3 +1,4 @@
+import {getPolicyFlags} from '../../config/policy.ts';
 import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
@@ -348,8 +349,7 @@ export function assembleRollbackPlan(
 			...toConsequenceWarnings(consequences),
 		],
 		rollouts: pods.rollouts,
-		keepPods: facts.keepPods ?? false,
-		recreate: facts.recreate ?? [],
+		resolvedRequest: {...facts.request, to, flags: getPolicyFlags(policy)},
 		chart: {from: formatChart(facts, history.helmView.last), to: formatChart(facts, to)},
 		from: history.helmView.last,
 		to,

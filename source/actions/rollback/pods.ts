@@ -97,8 +97,10 @@ const formatPods = (pods: readonly ApiObject[]): string =>
 		3,
 	).join(', ');
 
-const canWrite = ({keepPods, deniedPodWrites = []}: ApplyFacts, {steps = []}: Partial<PodChanges>): boolean =>
-	keepPods !== true && steps.every(({patch}) => !deniedPodWrites.includes(patch!.object));
+const canWrite = (
+	{request: {keepPods}, deniedPodWrites = []}: ApplyFacts,
+	{steps = []}: Partial<PodChanges>,
+): boolean => keepPods !== true && steps.every(({patch}) => !deniedPodWrites.includes(patch!.object));
 
 const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
 	const problem = `${formatWorkload(workload)} does not replace unready pods (${formatPods(pods)})`;
@@ -110,7 +112,7 @@ const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapp
 	}
 
 	const message = `${problem}. They must be deleted once the template is updated, or the rollout never finishes.`;
-	if (facts.keepPods === true) {
+	if (facts.request.keepPods === true) {
 		return {warnings: [message]};
 	}
 
@@ -118,7 +120,7 @@ const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapp
 	// The rollback itself fails only if Helm waits for these pods.
 	return facts.policy.wait.value === 'hookOnly' || getStrategyType(workload) === 'OnDelete'
 		? {warnings: [denial]}
-		: {blockers: [{code: 'pod-stuck', message: denial, object: formatWorkload(workload)}]};
+		: {blockers: [{code: 'pod-stuck', subcode: 'permission', message: denial, object: formatWorkload(workload)}]};
 };
 
 const planTemplateRollout = (workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {

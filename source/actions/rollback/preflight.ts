@@ -198,6 +198,7 @@ const checkRollbackResourcesReadable: ApplyCheck = ({live, backend}) =>
 						: [
 								{
 									code: 'object-unread',
+									...(found.why === 'forbidden' && {subcode: 'permission'}),
 									message:
 										found.why === 'forbidden'
 											? `You lack permission to ${found.verb ?? 'read this resource'}, so ` +

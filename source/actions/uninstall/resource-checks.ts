@@ -50,6 +50,7 @@ export const checkUninstallResourcesReadable = (
 				return [
 					{
 						code: 'object-unread',
+						...(found.why === 'forbidden' && {subcode: 'permission'}),
 						message:
 							`${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ` +
 							impact,

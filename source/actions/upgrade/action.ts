@@ -1,7 +1,7 @@
 import type {Action} from '../action.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision, type Flag, type FlagValues} from '../../shared/flags.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {recreateFlag} from '../rollback/recreate.ts';
+import {recreateFlag} from '../writes/recreate.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {executeUpgrade} from './execute.ts';
@@ -75,6 +75,8 @@ const parseUpgradeFlags = (flags: FlagValues): Result<UpgradeRequest> => {
 				install: flags.isSet('install'),
 				keepPods: flags.isSet('keep-pods'),
 				...(flags.given('recreate') && {recreate: flags.list('recreate')}),
+				...(flags.given('adopt') && {adopt: flags.list('adopt')}),
+				...(flags.isSet('apply-crds') && {applyCrds: true}),
 				flags: {...policy.value, ...(flags.given('skip-crds') && {skipCrds: flags.isSet('skip-crds')})},
 			})
 		: valuesFrom;
@@ -106,6 +108,8 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 		defineValueFlag('version VERSION', 'text', 'the exact chart version; required for a reference'),
 		defineBooleanFlag('install', 'install the release if it has no record; requires --chart'),
 		...definePolicyFlags('install').filter(({name}) => name === 'skip-crds'),
+		defineBooleanFlag('apply-crds', "create or update the CRDs in the chart's crds/ first"),
+		defineValueFlag('adopt KIND/NAME', 'list', 'take over this existing resource first (repeatable)'),
 		recreateFlag,
 		...groupFlags,
 	],

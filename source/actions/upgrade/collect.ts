@@ -1,4 +1,4 @@
-import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import type {History} from '../../release/history/types.ts';
 import type {PlanTarget} from '../action.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -11,6 +11,9 @@ import {createEmptyHistory} from '../../triage/pipeline.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
+import {findWritePermissionBlockers} from '../preflight/permissions.ts';
+import {planAdoption} from './adoption.ts';
+import {withPendingKinds} from './crds.ts';
 import {previewUpgrade} from './render.ts';
 
 type ReleaseState = Parameters<typeof collectBaseFacts>[1];
@@ -91,15 +94,7 @@ export async function* planUpgrade(
 	const base = await collectBaseFacts(
 		cachedSession,
 		read.value,
-		{
-			to: (read.value.history.helmView.last ?? 0) + 1,
-			rendered,
-			recommendation: null,
-			acknowledge,
-			keepPods: request.keepPods ?? false,
-			recreate: request.recreate ?? [],
-			flags: {...request.flags, ...(request.force === true && {forceConflicts: true})},
-		},
+		{to: (read.value.history.helmView.last ?? 0) + 1, rendered, recommendation: null, acknowledge, request},
 		signal,
 	);
 	if (!base.ok) {
@@ -113,14 +108,26 @@ export async function* planUpgrade(
 	}
 
 	// The user may have spent minutes in the editor since the cached reads.
-	const facts = yield* collectApplyFacts(
-		request.edit === true ? createCachedSession(session) : cachedSession,
-		{...base.value, rendered: {...rendered, release: preview.value.release}},
-		signal,
-	);
-	const context = {request, preview: preview.value, redactor: session.redactor};
+	const current = request.edit === true ? createCachedSession(session) : cachedSession;
+	const {crds, release} = preview.value;
+	const prepared = {...current, cluster: withPendingKinds(current.cluster!, crds.kinds)};
+	const facts = yield* collectApplyFacts(prepared, {...base.value, rendered: {...rendered, release}}, signal);
+	const adoption = yield* forwardProgress(planAdoption(prepared, facts, request.adopt ?? [], signal));
+	if (!adoption.ok) {
+		return adoption;
+	}
+
+	const {live, cluster} = adoption.value;
+	const denied = await findWritePermissionBlockers(current, {...base.value, steps: crds.steps}, signal);
+	const preparations = [{...crds, blockers: [...crds.blockers, ...denied]}, adoption.value];
+	const context = {request, preview: preview.value, preparations, redactor: session.redactor};
 	return finishPlanning(
-		yield* runPreflight(session, facts, (...parts) => assembleUpgradePlan(context, ...parts), signal),
+		yield* runPreflight(
+			{...prepared, cluster},
+			{...facts, live},
+			(...parts) => assembleUpgradePlan(context, ...parts),
+			signal,
+		),
 		signal,
 	);
 }

@@ -5,7 +5,7 @@ import type {Redactor} from '../../redact/types.ts';
 import type {Release} from '../../helm/types.ts';
 import {findImageUsage, findStoredRelease, getOperation, getApplyMethod, type ApplyFacts} from '../rollback/facts.ts';
 import {planRecreationSteps} from '../rollback/recreate.ts';
-import type {UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
+import type {Preparation, UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
 import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../rollback/plan.ts';
 import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
 import {buildHelmUpgradeCommand} from '../../helm/command.ts';
@@ -28,7 +28,12 @@ import {withoutLockFiles} from '../../values/chart.ts';
 import {predictApplyConsequences} from '../rollback/consequences.ts';
 import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 
-type UpgradeContext = {readonly request: UpgradeRequest; readonly preview: UpgradePreview; readonly redactor: Redactor};
+type UpgradeContext = {
+	readonly request: UpgradeRequest;
+	readonly preview: UpgradePreview;
+	readonly preparations: readonly Preparation[];
+	readonly redactor: Redactor;
+};
 
 /** Leaves out what differs between renders, so that a plan with an acknowledged unstable render can run. */
 const hashRenderedOutput = (repeated: readonly ObjectDiff[]): string =>
@@ -105,7 +110,7 @@ const listRecoveryWarnings = (facts: ApplyFacts, objects: readonly PlannedObject
 
 const listWarnings = (
 	facts: ApplyFacts,
-	{release, changes, inputs, ignored}: UpgradePreview,
+	{release, changes, inputs, ignored, crds: applied}: UpgradePreview,
 	objects: readonly PlannedObject[],
 ): readonly string[] => {
 	const {history, policy} = facts;
@@ -114,7 +119,10 @@ const listWarnings = (
 		items.length === 0 ? [] : [`${text}: ${limitItems(items, 4).join(', ')}.`];
 	if (release === null || stored === null || getOperation(facts) === 'install') {
 		const crds = Object.keys(inputs.chart).filter(name => /^(?:charts\/[^/]+\/)*crds\//u.test(name));
-		return warn('Helm first applies these CRD files, which are not previewed', policy.skipCrds.value ? [] : crds);
+		return warn(
+			'Helm first applies these CRD files, which are not previewed',
+			policy.skipCrds.value || applied.objects.length > 0 ? [] : crds,
+		);
 	}
 
 	const orphans = changes.filter(
@@ -139,9 +147,11 @@ const listWarnings = (
 			'The install never completed, and an upgrade does not run its hooks',
 			installHooks.map(({event, hook}) => formatHookLabel(event, hook)),
 		),
-		...(readChartCrds(stored) === readChartCrds(release)
+		...(applied.objects.length > 0 || readChartCrds(stored) === readChartCrds(release)
 			? []
-			: ["The chart's crds/ directory changed, but Helm does not upgrade CRDs. Apply them yourself."]),
+			: [
+					"The chart's crds/ directory changed, but Helm does not upgrade CRDs. Add --apply-crds to apply them first.",
+				]),
 	];
 };
 
@@ -181,7 +191,8 @@ export const assembleUpgradePlan = (
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): UpgradePlan => {
-	const {request, preview, redactor} = context;
+	const {request, preview, preparations, redactor} = context;
+	const listed = [...preparations.flatMap(part => part.objects), ...objects];
 	const {release, inputs, repeated} = preview;
 	const {history, to, policy} = facts;
 	const from = history.helmView.last;
@@ -206,6 +217,7 @@ export const assembleUpgradePlan = (
 			? []
 			: [
 					from === null ? createBackupStep('save the plan') : createHistoryBackupStep(history),
+					...preparations.flatMap(part => part.steps),
 					...planRecreationSteps(facts, objects),
 					buildRunStep(
 						facts,
@@ -218,7 +230,12 @@ export const assembleUpgradePlan = (
 						'Helm has exited',
 					),
 				];
-	const reasons = [...findUpgradeBlockers(facts, preview, changes, objects), ...pods.blockers].map(blocker =>
+	const prepared = preparations.flatMap(({blockers}) => blockers);
+	// A resource that cannot be adopted has a blocker that says why.
+	const blockers = findUpgradeBlockers(facts, preview, changes, objects).filter(
+		({code, object}) => code !== 'ownership-conflict' || prepared.every(other => other.object !== object),
+	);
+	const reasons = [...prepared, ...blockers, ...pods.blockers].map(blocker =>
 		toPlanBlocker(blocker, facts.acknowledge),
 	);
 	const randomlyNamed = new Set(repeated.filter(({state}) => state === 'added').map(({address}) => address));
@@ -231,9 +248,9 @@ export const assembleUpgradePlan = (
 			consequences,
 			steps,
 			checksums,
-			objects: objects.filter(({address}) => !randomlyNamed.has(address)),
+			objects: listed.filter(({address}) => !randomlyNamed.has(address)),
 		}),
-		objects,
+		objects: listed,
 		from,
 		to,
 		hooks,
@@ -245,7 +262,10 @@ export const assembleUpgradePlan = (
 		recovery,
 		resolvedRequest,
 		...(request.edit === true && release !== null && {request: resolvedRequest}),
-		expectedManifest: repeated.every(({state}) => state === 'equal') ? (release?.manifest ?? null) : null,
+		expectedManifest:
+			preview.crds.kinds.length === 0 && repeated.every(({state}) => state === 'equal')
+				? (release?.manifest ?? null)
+				: null,
 		values: listValueChanges(readStoredValues(stored), inputs.values, redactor).map(value =>
 			value.change !== 'removed' && (changesNothing || preview.ignored.includes(value.path))
 				? {...value, hasEffect: false}
@@ -257,6 +277,7 @@ export const assembleUpgradePlan = (
 		rollouts: pods.rollouts,
 		warnings: [
 			...preview.warnings,
+			...preparations.flatMap(({warnings}) => warnings),
 			...listWarnings(facts, preview, objects),
 			...listRecoveryWarnings(facts, objects),
 			...pods.warnings,
@@ -269,6 +290,7 @@ export const assembleUpgradePlan = (
 						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
 							'VALUES is a private file with ' +
 							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
+						...preparations.flatMap(({notes}) => notes),
 						...buildApplyNotes(facts, objects, images),
 						...toConsequenceNotes(consequences),
 					],

@@ -180,9 +180,7 @@ const checkOwnership: ApplyCheck = (facts, changes, objects) => {
 				(owner === null || owner === formatRelease(facts)
 					? 'lacks Helm ownership metadata'
 					: `belongs to release ${owner}`) +
-				', so Helm would stop. To take it over, run `' +
-				quoteCommand(['helm-triage', 'adopt', formatRelease(facts), stripControlCharacters(address, 'mark')]) +
-				'`.',
+				`, so Helm would stop. To take it over in this plan, add ${quoteCommand([`--adopt=${stripControlCharacters(address, 'mark')}`])}.`,
 			object: address,
 		})),
 		...checkOwnershipTakeover(

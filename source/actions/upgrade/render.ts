@@ -11,7 +11,9 @@ import type {Blocker} from '../preflight/blocker.ts';
 import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import type {RenderContext, UpgradePreview, UpgradeRequest} from './types.ts';
+import {noPreparation, type RenderContext, type UpgradePreview, type UpgradeRequest} from './types.ts';
+import {planCrds} from './crds.ts';
+import {deferKinds, restoreDeferredKinds} from './defer-kinds.ts';
 import {checkCanRender, checkStableRender, checkStoredManifest} from './preflight.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
 import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
@@ -40,7 +42,7 @@ import {nameMistypedValues, reviewValues} from './review-values.ts';
 type Rendered = {readonly release: Release; readonly flags: readonly string[]};
 
 const render = async (
-	{session, facts, signal}: RenderContext,
+	{session, facts, signal, pendingKinds = []}: RenderContext,
 	inputs: HelmInputs,
 	flags: readonly string[],
 ): Promise<Result<Rendered>> => {
@@ -50,6 +52,7 @@ const render = async (
 	const json = await session.helm!.render!(
 		{
 			...inputs,
+			chart: deferKinds(inputs.chart, pendingKinds),
 			operation: rendered!.operation,
 			release: facts.release.name,
 			namespace: cluster.namespace,
@@ -63,8 +66,8 @@ const render = async (
 		return fail(code, maskQuotedSecrets(message, session.redactor, inputs.values, previous), hint);
 	}
 
-	const release = parseReleaseJson(json.value);
-	if (release === null) {
+	const parsed = parseReleaseJson(json.value);
+	if (parsed === null) {
 		return fail(
 			'helm-unsupported',
 			"Helm's dry run did not print a release.",
@@ -72,6 +75,7 @@ const render = async (
 		);
 	}
 
+	const release = restoreDeferredKinds(parsed);
 	session.redactor.learnRelease(release);
 	return ok({release, flags});
 };
@@ -199,12 +203,14 @@ const verifyStoredChart = async (
 	);
 };
 
-const explainRenderError = (error: AppError, facts: BaseApplyFacts): Result<never> => {
+const explainRenderError = (error: AppError, facts: BaseApplyFacts, request: UpgradeRequest): Result<never> => {
 	const hint = error.message.includes('current release manifest')
 		? `Run \`helm-triage repair ${facts.cluster.namespace}/${facts.release.name}\` to fix the stored manifest.`
 		: error.message.includes('ensure CRDs are installed')
-			? 'A dry run needs every kind to be served. ' +
-				'Apply the CRDs first (`helm show crds CHART`), or correct the apiVersion.'
+			? (request.applyCrds === true
+					? 'Install the CRD of that kind first'
+					: 'If the chart has the CRD in crds/, add --apply-crds. Otherwise install it first') +
+				', or correct the apiVersion.'
 			: 'Correct the values or the chart and plan again.';
 	return fail(
 		error.code,
@@ -223,6 +229,7 @@ const createBlockedPreview = (stored: Release | null, blockers: readonly Blocker
 		ignored: [],
 		repeated: [],
 		changes: [],
+		crds: noPreparation,
 	});
 
 /** Renders the new revision twice, and a stored chart also with its stored values. The renders run concurrently. */
@@ -252,13 +259,13 @@ const renderPreview = async (
 	}
 
 	if (!first.ok) {
-		return explainRenderError(nameMistypedValues(first.problem, inputs, stored), facts);
+		return explainRenderError(nameMistypedValues(first.problem, inputs, stored), facts, request);
 	}
 
 	// A chart may reject the shifted clock, for example when it checks an expiry date.
 	const repeat = second.ok ? second : await render(context, inputs, first.value.flags);
 	if (!repeat.ok) {
-		return explainRenderError(repeat.problem, facts);
+		return explainRenderError(repeat.problem, facts, request);
 	}
 
 	const {release} = first.value;
@@ -280,6 +287,7 @@ const renderPreview = async (
 	const repeated = await compareReleases(context, repeat.value.release, release);
 	return ok({
 		...first.value,
+		crds: noPreparation,
 		inputs,
 		repeated,
 		...(await reviewValues(context, release, usesStoredChart ? undefined : inputs.chart)),
@@ -318,8 +326,22 @@ export const previewUpgrade = async (
 	}
 
 	const chart = await resolveChart(session, stored, request, signal);
-	const preview = chart.ok ? await renderPreview(context, request, {chart: chart.value, values}, missing) : chart;
+	if (!chart.ok) {
+		return chart;
+	}
+
+	const inputs = {chart: chart.value, values};
+	const crds = request.applyCrds === true ? await planCrds(context, inputs, missing) : ok(noPreparation);
+	if (!crds.ok || (crds.value.objects.length === 0 && crds.value.blockers.length > 0)) {
+		return crds.ok ? createBlockedPreview(stored, crds.value.blockers) : crds;
+	}
+
+	const preview = await renderPreview({...context, pendingKinds: crds.value.kinds}, request, inputs, missing);
 	return preview.ok
-		? ok({...preview.value, warnings: [...warnings, ...subcharts.warnings, ...preview.value.warnings]})
+		? ok({
+				...preview.value,
+				crds: crds.value,
+				warnings: [...warnings, ...subcharts.warnings, ...preview.value.warnings],
+			})
 		: preview;
 };

@@ -2,8 +2,9 @@ import type {Blocker} from '../preflight/blocker.ts';
 import type {HelmInputs, Release} from '../../helm/types.ts';
 import type {Mapping} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import type {Plan, PlannedValue} from '../plan/types.ts';
-import type {Policy, PolicyFlags} from '../../config/policy.ts';
+import type {ApplyOptions, Plan, PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
+import type {Policy} from '../../config/policy.ts';
+import type {ServedKind} from '../../kubernetes/types.ts';
 import type {CachedSession} from '../../session/types.ts';
 import type {BaseApplyFacts} from '../rollback/facts.ts';
 
@@ -11,9 +12,11 @@ export type RenderContext = {
 	readonly session: CachedSession;
 	readonly facts: BaseApplyFacts;
 	readonly signal: AbortSignal;
+	/** Kinds that Helm's dry run must not check, because the plan changes their CRD first. */
+	readonly pendingKinds?: readonly ServedKind[];
 };
 
-export type UpgradeRequest = {
+export type UpgradeRequest = ApplyOptions & {
 	readonly kind: 'upgrade';
 	readonly set?: readonly string[];
 	readonly setString?: readonly string[];
@@ -29,12 +32,24 @@ export type UpgradeRequest = {
 	readonly version?: string | null;
 	readonly dependencyUpdate?: boolean;
 	readonly install?: boolean;
-	readonly flags?: PolicyFlags;
-	/** Adds `--force-conflicts` from the plan screen. */
-	readonly force?: boolean;
-	readonly keepPods?: boolean;
-	readonly recreate?: readonly string[];
+	/** Applies the CRDs in the chart's `crds/` first. */
+	readonly applyCrds?: boolean;
+	/** The resources to adopt first, as the user named them. */
+	readonly adopt?: readonly string[];
 };
+
+/** Writes that precede Helm, with their part of the preview. */
+export type Preparation = {
+	readonly steps: readonly PlanStep[];
+	readonly objects: readonly PlannedObject[];
+	readonly blockers: readonly Blocker[];
+	readonly warnings: readonly string[];
+	readonly notes: readonly string[];
+	/** The kinds whose CRD these writes create or update. */
+	readonly kinds: readonly ServedKind[];
+};
+
+export const noPreparation: Preparation = {steps: [], objects: [], blockers: [], warnings: [], notes: [], kinds: []};
 
 /** What rendering the chart showed. */
 export type UpgradePreview = {
@@ -51,6 +66,7 @@ export type UpgradePreview = {
 	readonly repeated: readonly ObjectDiff[];
 	/** Compares the latest revision with the new one. */
 	readonly changes: readonly ObjectDiff[];
+	readonly crds: Preparation;
 };
 
 export type UpgradePlan = Plan & {
@@ -64,6 +80,6 @@ export type UpgradePlan = Plan & {
 	readonly resolvedRequest: UpgradeRequest;
 	/** The action to run if Helm fails. */
 	readonly recovery: {readonly kind: 'rollback'; readonly to: number} | {readonly kind: 'uninstall'} | null;
-	/** Null if the chart renders differently each time. */
+	/** Null if the chart renders differently each time, or may do so once its CRDs are applied. */
 	readonly expectedManifest: string | null;
 };

@@ -17,6 +17,7 @@ import type {PinnedRecord, Plan} from '../plan/types.ts';
 import {isPodDeletion} from '../pods/steps.ts';
 import type {WriteOutcome} from './outcome.ts';
 import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+import {waitForPrerequisite} from './wait.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
@@ -302,7 +303,8 @@ export async function* runWrites(
 	const {plan} = initialOutcome;
 	let outcome: WriteOutcome = {...initialOutcome, phase: 'write'};
 	let state: ExpectedWriteState = {pinned: plan.records, targets: initialOutcome.targets};
-	for (const {patch, title} of plan.steps) {
+	for (const step of plan.steps) {
+		const {patch, title} = step;
 		if (patch === null) {
 			continue;
 		}
@@ -315,6 +317,10 @@ export async function* runWrites(
 
 		state = written.value;
 		outcome = {...outcome, written: [...outcome.written, title]};
+		const ready = await waitForPrerequisite(context.session, step);
+		if (!ready.ok) {
+			return {outcome, pinned: state.pinned, problem: ready.problem};
+		}
 	}
 
 	return {outcome, pinned: state.pinned, problem: null};

@@ -7,6 +7,7 @@ import {formatErrorDetails, writeJournal} from '../execute/audit.ts';
 import {createInitialOutcome, finishRun, startRun, verifyRun, type ExtraBackupFiles} from '../execute/lifecycle.ts';
 import type {ConfirmedPlan, Replan} from '../execute/verify.ts';
 import {createLateWriteError, watchForLateWrites} from '../execute/watch.ts';
+import {resumesFlux} from '../flux/steps.ts';
 import {pinRecords} from '../plan/build.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
@@ -43,8 +44,9 @@ const addPartialWriteDetails = ({code, message, hint}: AppError, outcome: WriteO
 		: {
 				code: 'action-failed',
 				message: [message, ...describeInterruptedWrites(outcome)].join('\n'),
-				hint:
-					outcome.backupId === null || !canUndo(listCompletedSteps(outcome))
+				hint: resumesFlux(outcome.plan)
+					? 'The HelmRelease stays suspended. Run the same command again to finish, or resume it with the flux action.'
+					: outcome.backupId === null || !canUndo(listCompletedSteps(outcome))
 						? 'The completed steps stay in effect. Run triage, then plan the action again if it is still needed.'
 						: `Run \`helm-triage undo ${outcome.backupId}\` to revert the completed writes.`,
 			};

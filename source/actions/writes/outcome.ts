@@ -9,6 +9,7 @@ import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {BaseOutcome} from '../execute/helm-outcome.ts';
+import {resumesFlux} from '../flux/steps.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from './plan.ts';
 
@@ -67,7 +68,7 @@ export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): 
 	return last
 		.filter(patch =>
 			patch.subject === 'record'
-				? after !== null && !isRecordPatchApplied(patch, after)
+				? after !== null && !resumesFlux(plan) && !isRecordPatchApplied(patch, after)
 				: targetsAfter !== null && !isResourcePatchApplied(patch, targetsAfter.get(patch.object) ?? null),
 		)
 		.map(({object}) => object);

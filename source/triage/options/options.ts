@@ -7,6 +7,7 @@ import {
 	validateTriageCommandTarget,
 	type FixCode,
 } from '../../helm/command.ts';
+import {dataLossKinds} from '../../manifest/objects.ts';
 import {
 	findBlockingRecord,
 	findRecordToRemove,
@@ -342,6 +343,10 @@ type AdoptOptionInput = {
 	readonly needs?: string | null;
 };
 
+/** The adopt action requires a keep policy for the kinds that hold data. */
+const listKeepFlag = (addresses: readonly string[]): readonly string[] =>
+	addresses.some(address => dataLossKinds.has(address.split(/[./]/u, 1)[0]!)) ? ['--keep'] : [];
+
 /**
  * Offers to adopt live resources by address. The plan shows each owner and blocks resources that are owned elsewhere.
  * If `needs` is set, the option has no command.
@@ -353,7 +358,9 @@ export const buildAdoptOption = (
 	id: 'adopt',
 	title,
 	risk,
-	...(needs === null ? buildTriageCommand(facts, 'adopt', objects) : {command: null, needs}),
+	...(needs === null
+		? buildTriageCommand(facts, 'adopt', [...objects, ...listKeepFlag(objects)])
+		: {command: null, needs}),
 	effect,
 	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,

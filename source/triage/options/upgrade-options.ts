@@ -124,6 +124,20 @@ export function offerUpgrade(
 	};
 }
 
+/** An attempt that left no record did not store its chart and values either. */
+export const whyUnrecordedChart = 'the failed attempt left no record (pass new values with -f)';
+
+export const offerCrdUpgrade = (facts: Facts, input: Pick<UpgradeInput, 'whyChart'> = {}): Option => ({
+	...offerUpgrade(facts, {
+		...input,
+		title: "Apply the CRDs in the chart's crds/ and upgrade",
+		effect: 'Creates or updates the CRDs for the whole cluster, then runs Helm.',
+		flags: ['--apply-crds'],
+	}),
+	id: 'fix',
+	undo: 'A rollback does not revert CRDs. The backup has the earlier ones.',
+});
+
 /** Only a failed revision is worth repeating unchanged. */
 export const offerRetry = (facts: Facts, effect: string): Option =>
 	getLastRevision(facts.history)?.status === 'failed'

@@ -22,7 +22,7 @@ import {
 	describeDriftCorrection,
 } from '../detect/gitops/options.ts';
 import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from '../detect/gitops/remediation.ts';
-import {describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
+import {checkRedeployment, describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
 
 const addPrerequisite = (option: Option, first: string): Option => ({
 	...option,
@@ -48,6 +48,18 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 	};
 }
 
+function addSuspendFlag(facts: Facts, option: Option): Option {
+	const {action, arguments: given} = option.request!;
+	const {needs, ...command} = buildTriageCommand(facts, action, [...new Set([...given, '--suspend'])]);
+	return {
+		...option,
+		...command,
+		// An option that cannot run yet quotes its command in `needs`.
+		...(option.command === null && {command: null}),
+		needs: needs ?? option.needs?.replace(/then run: .*/u, () => `then run: ${command.command}`) ?? null,
+	};
+}
+
 function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
 	const {state} = flux.helmRelease;
 	if (option.revision === facts.history.helmView.last && state === 'ready') {
@@ -63,15 +75,8 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 		);
 	}
 
-	const {needs, ...command} = buildTriageCommand(facts, 'rollback', [
-		...new Set([...option.request!.arguments, '--suspend']),
-	]);
 	return {
-		...option,
-		...command,
-		// An option that cannot run yet quotes its command in `needs`.
-		...(option.command === null && {command: null}),
-		needs: needs ?? option.needs?.replace(/then run: .*/u, () => `then run: ${command.command}`) ?? null,
+		...addSuspendFlag(facts, option),
 		title: state === 'suspended' ? option.title : `Suspend Flux and roll back to revision ${option.revision}`,
 		effect: [option.effect, ...checkSuspensionHolds(flux, true), describeGitChange(flux, changes)].join(' '),
 	};
@@ -83,6 +88,11 @@ function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, reque
 		return verb === undefined ? [] : [`${verb} ${value}`];
 	});
 	const subject = formatHelmRelease(flux.helmRelease);
+	if (request?.arguments.includes('--apply-crds') === true) {
+		const instruction = `Set spec.upgrade.crds to CreateReplace in ${subject}. Flux then applies crds/ before each upgrade.`;
+		return buildGitOption(flux, 'Have Flux apply the CRDs of the chart', instruction);
+	}
+
 	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux, null, cause.changes);
 	if (changes.length > 0) {
 		return buildRevertOption(facts, flux, changes);
@@ -98,6 +108,11 @@ function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, reque
 /** Flux answers any change to the records with an upgrade or a new install. */
 const recordOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'complete', 'set-aside', 'repair', 'uninstall']);
 
+const needsSuspension = ({id, request}: Option): boolean =>
+	request?.release === undefined &&
+	request?.arguments.includes('--suspend') !== true &&
+	(recordOptionIds.has(id) || ['upgrade', 'adopt'].includes(request?.action ?? ''));
+
 function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
 	if (option.request?.release !== undefined) {
 		return option;
@@ -107,13 +122,21 @@ function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option
 		return adaptRollback(facts, flux, cause, option);
 	}
 
-	if (option.id === 'upgrade') {
+	if (option.id === 'upgrade' || option.request?.arguments.includes('--apply-crds') === true) {
 		return adaptUpgrade(facts, flux, cause, option);
 	}
 
-	return recordOptionIds.has(option.id) && flux.helmRelease.state !== 'suspended'
-		? addPrerequisite(option, 'the HelmRelease suspended first')
-		: option;
+	if (flux.helmRelease.state === 'suspended') {
+		return option;
+	}
+
+	// The repair resumes Flux, which must not bring back a change that has failed.
+	if (option.request?.action === 'repair' && checkRedeployment(facts, flux).length === 0) {
+		const effect = `${option.effect} Flux is suspended meanwhile, and then deploys the current spec.`;
+		return {...addSuspendFlag(facts, option), effect};
+	}
+
+	return needsSuspension(option) ? addPrerequisite(option, 'the HelmRelease suspended first') : option;
 }
 
 /** Returns a step that takes precedence over the one that would be recommended without Flux. */
@@ -140,7 +163,7 @@ function findFirstStep(facts: Facts, flux: FluxFacts, cause: Cause, preferred: O
 		return buildRevertOption(facts, flux, listSpecChanges(facts, flux));
 	}
 
-	return preferred !== undefined && recordOptionIds.has(preferred.id)
+	return preferred !== undefined && needsSuspension(preferred)
 		? buildFluxOption(facts, flux, 'suspend', `Keeps Flux from interfering with the next step: ${preferred.title}.`)
 		: undefined;
 }

@@ -218,6 +218,7 @@ export const buildApplyFacts = (history: History, to: number, changes: RollbackF
 		staleAfter: 900,
 		to,
 		recommendation: null,
+		request: {},
 		owners: [],
 		helm: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
 		helmProblem: null,

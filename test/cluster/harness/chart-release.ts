@@ -2,6 +2,7 @@ import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {expect} from 'vitest';
 import type {Option} from '../../../source/triage/types.ts';
+import {runPrinted} from './follow.ts';
 import {createCommandLine} from './in-process.ts';
 import type {Major, Trial} from './trial.ts';
 
@@ -16,12 +17,17 @@ export function openChartRelease(trial: Trial, major: Major) {
 		return stdout;
 	};
 
+	const directory = path.join(trial.home, 'chart');
 	return {
 		...cli,
 		trial,
 		get,
+		directory,
+		async write(name: string, text: string) {
+			await mkdir(path.dirname(path.join(directory, name)), {recursive: true});
+			await writeFile(path.join(directory, name), text);
+		},
 		async deploy(templates: readonly string[], ...flags: string[]) {
-			const directory = path.join(trial.home, 'chart');
 			await mkdir(path.join(directory, 'templates'), {recursive: true});
 			await writeFile(path.join(directory, 'Chart.yaml'), '{apiVersion: v2, name: web, version: 1.0.0}');
 			await writeFile(path.join(directory, 'templates/all.yaml'), [settings, ...templates].join('\n---\n'));
@@ -38,12 +44,7 @@ export function openChartRelease(trial: Trial, major: Major) {
 					? recommended
 					: findings.flatMap(({options}) => options).find(other => other.title === title);
 			expect(option?.command, JSON.stringify(findings)).toMatch(/^helm-triage /v);
-			await cli.act(
-				...option!
-					.command!.split(' ')
-					.slice(1)
-					.filter(word => !/^--(?:namespace|helm)=/v.test(word)),
-			);
+			await runPrinted(trial, major, cli, option!.command!);
 			return option!.command;
 		},
 	};

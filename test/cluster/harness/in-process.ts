@@ -3,8 +3,13 @@ import {expect} from 'vitest';
 import {runCli} from '../../cli/host.ts';
 import type {Major, Trial} from './trial.ts';
 
-/** Runs command lines for the release `web` in this process, which saves the start-up time of the bundle. */
-export const createCommandLine = (trial: Trial, major: Major, environment: Readonly<Record<string, string>> = {}) => {
+/** Runs command lines for one release in this process, which saves the start-up time of the bundle. */
+export const createCommandLine = (
+	trial: Trial,
+	major: Major,
+	environment: Readonly<Record<string, string>> = {},
+	release = 'web',
+) => {
 	const run = async (...line: string[]) =>
 		runCli([...line, `--namespace=${trial.namespace}`, `--helm=${trial.program(major)}`], {
 			environment: {
@@ -24,7 +29,7 @@ export const createCommandLine = (trial: Trial, major: Major, environment: Reado
 	/** Plans an action and returns the command line that confirms it. */
 	const plan = async (...line: string[]) => {
 		const printed = await json<{plan: {digest: string}}>(...line, '--dry-run');
-		return [...line, '--confirm=web', `--digest=${printed.plan.digest}`, '--watch-for=0'];
+		return [...line, `--confirm=${release}`, `--digest=${printed.plan.digest}`, '--watch-for=0'];
 	};
 
 	return {

@@ -173,7 +173,9 @@ export const admissionCauses: CauseEntries = {
 		meaning:
 			'Its CRD is missing or lacks this version. Helm installs crds/ only on the first install, and cannot use a ' +
 			'CRD from templates/ in the same operation.',
-		fix: 'Apply the CRDs first (helm show crds CHART | kubectl apply --server-side -f -), or turn the resource off in the values',
+		fix:
+			'If the chart has the CRD in crds/, run helm-triage upgrade with --apply-crds and --chart. Otherwise install the ' +
+			'chart that provides the CRD, or turn the resource off in the values',
 		check: ['kubectl', 'api-resources'],
 		rules: ['cluster-blocks'],
 		pattern:

@@ -133,7 +133,7 @@ export const errorCauses: CauseEntries = {
 		title: 'The installed CRD is probably older than the chart',
 		meaning: 'The CRD does not declare a field that the chart sets. Helm never upgrades the CRDs in crds/.',
 		fix:
-			'Apply the CRDs of the new chart version with kubectl apply --server-side; if they are current, check ' +
+			'Apply the CRDs of the new chart version, as helm-triage upgrade --apply-crds does; if they are current, check ' +
 			'the spelling of the field',
 		rules: ['object-invalid'],
 		pattern:

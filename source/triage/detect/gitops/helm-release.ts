@@ -10,7 +10,13 @@ import {buildInspection, createReleaseCause, type ReleaseCauseInput} from '../..
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {isWithinFluxTimeout} from './attempt.ts';
-import {buildControllerCheck, buildFluxOption, buildGitOption, buildRevertOption} from './options.ts';
+import {
+	buildControllerCheck,
+	buildFluxOption,
+	buildGitOption,
+	buildRevertOption,
+	offerFluxRecreation,
+} from './options.ts';
 import {checkRedeployment, findLastAttempt, listSpecChanges} from './spec-changes.ts';
 
 function quoteConditions({helmRelease}: FluxFacts): readonly Evidence[] {
@@ -64,7 +70,13 @@ function describeSuspension(facts: Facts, flux: FluxFacts): FluxCauseInput {
 		evidence: [createEvidence('spec.suspend is true', subject)],
 		...(redeployment === undefined
 			? {fixes: [resume], recommended: isRolledBack ? resume.id : null}
-			: {fixes: [buildRevertOption(facts, flux, listSpecChanges(facts, flux)), {...resume, risk: 'high'}]}),
+			: {
+					fixes: [
+						buildRevertOption(facts, flux, listSpecChanges(facts, flux)),
+						...offerFluxRecreation(facts),
+						{...resume, risk: 'high'},
+					],
+				}),
 	};
 }
 

@@ -11,8 +11,9 @@ import {compareReleaseManifests, getReleaseResources, toDecodedRevision} from '.
 import type {Change, Facts, Option} from '../../types.ts';
 import {buildFix, buildInspection, formatNames, formatResource, usesServerSideApply} from '../../causes/cause.ts';
 import {getMatchScore} from '../live-state.ts';
+import {offerRecreation} from '../operations/recreate.ts';
 import type {Cause} from '../../causes/types.ts';
-import {describeGitChange, listSpecChanges, type SpecChange} from './spec-changes.ts';
+import {describeGitChange, findLastAttempt, listSpecChanges, type SpecChange} from './spec-changes.ts';
 import {getDriftDetectionMode} from '../../../drift/flux-ignore.ts';
 
 export const buildFluxOption = (
@@ -71,6 +72,13 @@ export const buildRevertOption = (facts: Facts, flux: FluxFacts, changes: readon
 		changes.length === 0 ? 'Fix the release in Git' : 'Revert the change in Git',
 		describeGitChange(flux, changes) + describeLeftoverFields(facts),
 	);
+
+/** The alternative to a revert, if Flux's last attempt failed on an immutable field. */
+export function offerFluxRecreation(facts: Facts): readonly Option[] {
+	const {attempt} = findLastAttempt(facts.history);
+	const option = attempt?.completed === false ? offerRecreation(facts, attempt) : null;
+	return option === null ? [] : [option];
+}
 
 /**
  * Stands in for a rollback that the Helm CLI cannot run. A stalled HelmRelease does not correct drift. The previous

@@ -12,7 +12,7 @@ import {getMatchScore} from '../live-state.ts';
 import type {Cause} from '../../causes/types.ts';
 import {isWithinFluxTimeout, remediatesByUninstalling, retriesOnFailure} from './attempt.ts';
 import {createFluxCause, shortenFluxError} from './helm-release.ts';
-import {buildFluxOption, buildRevertOption} from './options.ts';
+import {buildFluxOption, buildRevertOption, offerFluxRecreation} from './options.ts';
 import {formatSpecChanges, listSpecChanges} from './spec-changes.ts';
 
 /** Whether only Helm's wait failed, and the resources have become ready since. */
@@ -45,7 +45,7 @@ function listFixes(facts: Facts, flux: FluxFacts, revert: Option, isFailing: boo
 		const effect = 'Flux deploys the same spec again. This helps only if you have fixed a cause outside the spec.';
 		return !isFailing && hasRecoveredSinceTimeout(facts)
 			? [offerResetAfterTimeout(facts, flux)]
-			: [revert, {...buildFluxOption(facts, flux, 'reset', effect), risk: 'high'}];
+			: [revert, ...offerFluxRecreation(facts), {...buildFluxOption(facts, flux, 'reset', effect), risk: 'high'}];
 	}
 
 	const undone = checkSuspensionHolds(flux, true);

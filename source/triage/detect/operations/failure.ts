@@ -4,7 +4,7 @@ import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
 import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../options/options.ts';
-import {offerUpgrade} from '../../options/upgrade-options.ts';
+import {offerCrdUpgrade, offerUpgrade, whyUnrecordedChart} from '../../options/upgrade-options.ts';
 import {formatOperation} from '../../revisions.ts';
 import type {Evidence, Facts, LogFacts, Option, OptionId} from '../../types.ts';
 import {createReleaseCause} from '../../causes/cause.ts';
@@ -290,6 +290,10 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 		hooks ?? 'This reverts the changes that were applied.',
 		hooks === null ? 'medium' : 'high',
 	);
+	const lacksCrd =
+		revision === null &&
+		getLastRevision(facts.history) !== null &&
+		['kind-not-served', 'crd-outdated'].includes(known?.code ?? '');
 	const canRollBack =
 		details.isRollbackIneffective !== true &&
 		revision !== null &&
@@ -309,6 +313,7 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 		fixes: [
 			...first,
 			details.upgrade ?? offerUpgradeAfterFailure(facts, failure, details),
+			...(lacksCrd ? [offerCrdUpgrade(facts, {whyChart: whyUnrecordedChart})] : []),
 			...(canRollBack ? [rollback] : []),
 		],
 		recommended: confidence === 'cannot-tell' ? null : recommended,

@@ -3,12 +3,13 @@ import {getLabels, getName, listAt, objectAt, textAt} from '../../../kubernetes/
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import {isRolloutKind} from '../../../kubernetes/workloads.ts';
 import type {Revision} from '../../../release/history/types.ts';
-import {buildFix, formatKubectlTarget, formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import {asMapping} from '../../../shared/json.ts';
+import {buildFix, formatNames, formatResource, toReference} from '../../causes/cause.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
-import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import {listManifestResources, listReleaseResources, listStored, type ReleaseResource} from '../../resources/lookup.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Option, ResourceReference} from '../../types.ts';
-import {buildKubectlCommand} from '../../options/options.ts';
+import {buildTriageCommand} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
@@ -42,16 +43,31 @@ function planDeletion(resource: ReleaseResource): Deletion | undefined {
 	}
 
 	if (labelSelectorMatches(objectAt(desired, 'spec.selector'), getLabels(objectAt(live, 'spec.template')))) {
-		const volumes = claims.size > 0 ? ' Existing PVCs keep their size and class.' : '';
+		const volumes =
+			claims.size > 0
+				? ' New volumeClaimTemplates apply only to new PVCs: existing ones keep their size and class.'
+				: '';
 		return {
 			risk: 'medium',
-			effect: `The pods keep running and the new ${kind} adopts them.${volumes}`,
+			effect: `The pods are orphaned and keep running, and the new ${kind} adopts them.${volumes}`,
 			shouldOrphan: true,
 		};
 	}
 
 	return textAt(live, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete' ? undefined : downtime;
 }
+
+const toRecreateFlags = (resources: readonly ResourceReference[]): readonly string[] =>
+	resources.map(({kind, name}) => `--recreate=${kind.toLowerCase()}/${name}`);
+
+/** Under Flux, the controller must run the upgrade. */
+const offerThroughFlux = (facts: Facts, resources: readonly ResourceReference[], effect: string): Option =>
+	buildFix(
+		`Keep the change: have Flux recreate ${formatNames(resources.map(item => formatResource(item)))}`,
+		buildTriageCommand(facts, 'flux', ['reset', ...toRecreateFlags(resources)]),
+		`Suspends the HelmRelease for the deletion, then resumes and resets it. ${effect}`,
+		'Revert the change in Git, and run the same command.',
+	);
 
 /** Offers an upgrade that recreates the rejected resources, or a plain one if they are already gone. */
 export function offerRecreation(facts: Facts, failed: Revision): Option | null {
@@ -68,11 +84,19 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 
 	const rejected = listManifestResources(facts).filter(item => isRejected(item));
 	if (rejected.length > 0 && rejected.every(({state}) => state === 'missing')) {
-		return offerUpgrade(facts, {effect: `Recreates ${formatNames(rejected.map(item => formatResource(item)))}.`});
+		const effect = `Recreates ${formatNames(rejected.map(item => formatResource(item)))}.`;
+		return facts.gitops?.flux ? offerThroughFlux(facts, rejected, effect) : offerUpgrade(facts, {effect});
 	}
 
+	// After a rollback, the latest revision is no longer the one that wants the change.
+	const attempted = listStored(facts, failed);
 	// Deleting some resources is only harmful if another one still blocks the upgrade.
-	const remaining = listReleaseResources(facts).filter(item => isRejected(item));
+	const remaining = listReleaseResources(facts)
+		.filter(item => isRejected(item))
+		.map(item => {
+			const stored = attempted.find(({kind, name}) => kind === item.kind && name === item.name);
+			return stored === undefined ? item : {...item, desired: asMapping(stored.document.value)};
+		});
 	const plans = remaining.flatMap(item => planDeletion(item) ?? []);
 	if (plans.length === 0 || plans.length < remaining.length) {
 		return null;
@@ -80,24 +104,14 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 
 	const names = formatNames(remaining.map(item => formatResource(item)));
 	const effect = [...new Set(plans.map(plan => plan.effect))].join(' ');
-	const shouldOrphan = plans.every(plan => plan.shouldOrphan);
-	const targets = remaining.map(item => formatKubectlTarget(item));
-	// Under Flux, the controller must run the upgrade.
+	// An upgrade that needs the chart is not planned, so the outage that the effect states is acknowledged here.
+	const accepted = plans.includes(downtime) ? ['--acknowledge=reduces-availability'] : [];
 	const option = facts.gitops?.flux
-		? buildFix(
-				`Delete ${names}${shouldOrphan ? ' but not the pods' : ''}, then reset the HelmRelease`,
-				buildKubectlCommand(
-					facts,
-					['delete', ...targets, ...(shouldOrphan ? ['--cascade=orphan'] : [])],
-					remaining[0]!.namespace,
-				),
-				`${effect} Run helm-triage flux ${facts.release.name} reset right afterward.`,
-				'A rollback recreates the earlier version.',
-			)
+		? offerThroughFlux(facts, remaining, effect)
 		: offerUpgrade(facts, {
 				title: `Recreate ${names} and upgrade`,
 				effect,
-				flags: remaining.map(({kind, name}) => `--recreate=${kind.toLowerCase()}/${name}`),
+				flags: [...toRecreateFlags(remaining), ...accepted],
 			});
 	return {
 		...option,

@@ -7,6 +7,7 @@ import {
 } from '../operations/failure.ts';
 import {formatResourceOwner} from '../foreign-resources.ts';
 import {buildAdoptOption, buildUpgradeOption} from '../../options/options.ts';
+import {offerUpgrade, whyUnrecordedChart} from '../../options/upgrade-options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
@@ -46,6 +47,21 @@ const buildAdoptConflictOption = (facts: Facts, object: string, address: string 
 			'Afterward, upgrades overwrite the resource and an uninstall deletes it.',
 		needs: address === null ? 'the name of the resource, which the error does not include' : null,
 	});
+
+const offerAdoptingUpgrade = (facts: Facts, object: string, address: string | null): readonly Option[] =>
+	address === null || facts.history.revisions.length === 0
+		? []
+		: [
+				{
+					...offerUpgrade(facts, {
+						title: `Adopt ${object} and upgrade, in one plan`,
+						effect: 'The plan shows what the chart changes in the resource, and names any other that must be adopted.',
+						flags: [`--adopt=${address}`],
+						whyChart: whyUnrecordedChart,
+					}),
+					id: 'fix',
+				},
+			];
 
 const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
 	another: "The resource has another release's ownership metadata. Adopting it would take it from that release.",
@@ -128,7 +144,13 @@ export const detectOwnershipConflict: Detector = facts => {
 				'controller owns',
 			effect: 'Helm creates or adopts the resource and continues.',
 			notChecked: 'the owners of the live resource, and whether another release includes it',
-			first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
+			first:
+				reportedOwner === 'nobody'
+					? [
+							buildAdoptConflictOption(facts, object, failure.parsed.object),
+							...offerAdoptingUpgrade(facts, object, failure.parsed.object),
+						]
+					: [],
 			recommended: reportedOwner === 'nobody' ? 'adopt' : null,
 			avoid: [
 				...(live?.owner.kind === 'controller'

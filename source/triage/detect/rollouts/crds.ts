@@ -6,6 +6,7 @@ import {isApiObject, type ApiObject} from '../../../shared/json.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {buildKubectlCommand, type OptionCommand, buildTriageCommand} from '../../options/options.ts';
+import {canUpgradeFromRecord, offerCrdUpgrade} from '../../options/upgrade-options.ts';
 import {listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources} from '../../resources/lookup.ts';
 import type {CrdPair} from '../../resources/types.ts';
@@ -121,6 +122,10 @@ function buildApplyFix(facts: Facts, affected: readonly AffectedResource[]): Opt
 			`Applying them removes ${formatNames(removed)}, also from existing resources. ` +
 				'If nothing needs that data, run the command again with apply instead of diff.',
 		);
+	}
+
+	if (last?.status === 'failed' && canUpgradeFromRecord(facts)) {
+		return offerCrdUpgrade(facts);
 	}
 
 	// Helm 3 patches custom resources with the difference between two manifests, so it never resends a pruned field.

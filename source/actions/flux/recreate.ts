@@ -1,0 +1,116 @@
+/** Plans `flux NAME reset --recreate`. Flux renders the chart itself, so its last attempt shows what it will create. */
+import {collectRelated} from '../../consequences/collect.ts';
+import {predictConsequences} from '../../consequences/predict.ts';
+import type {Consequence, RelatedLookup} from '../../consequences/types.ts';
+import {buildDesiredObject} from '../../drift/desired.ts';
+import type {FluxFacts} from '../../gitops/types.ts';
+import {resolveManifestObjects} from '../../manifest/objects.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
+import type {History} from '../../release/history/types.ts';
+import type {CachedSession} from '../../session/types.ts';
+import {asMapping, isMapping} from '../../shared/json.ts';
+import {drainSteps} from '../../shared/progress.ts';
+import {isLockedByFlux} from '../../triage/detect/gitops/attempt.ts';
+import {checkRedeployment, findLastAttempt} from '../../triage/detect/gitops/spec-changes.ts';
+import type {PlanStep} from '../plan/types.ts';
+import type {Blocker} from '../preflight/blocker.ts';
+import {dryRunResources, readResourcesByAddress} from '../preflight/collect.ts';
+import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
+import {
+	checkNamedResources,
+	checkRecreation,
+	createRecreationStep,
+	isNamed,
+	listRecreationChanges,
+	planRecreation,
+	toDryRunCopy,
+} from '../writes/recreate.ts';
+
+export type FluxRecreation = {
+	readonly steps: readonly PlanStep[];
+	readonly blockers: readonly Blocker[];
+	readonly consequences: readonly Consequence[];
+	readonly warnings: readonly string[];
+};
+
+type RecreationInput = {readonly history: History; readonly flux: FluxFacts; readonly names: readonly string[]};
+
+/** A deletion is safe only if Flux is idle, and able to deploy afterward. */
+function checkFluxCanRecreate({history, flux: {helmRelease, failing}}: RecreationInput): readonly Blocker[] {
+	if (isLockedByFlux({history})) {
+		const message = 'The latest revision is pending. Suspend the HelmRelease, and wait for that attempt to end.';
+		return [{code: 'lock-not-stale', message, object: null}];
+	}
+
+	const message =
+		'Flux cannot deploy this release now, so the resource would stay deleted. Run triage for the reason.';
+	return failing.length > 0 || helmRelease.isRemote || ['blocked', 'unobserved'].includes(helmRelease.state)
+		? [{code: 'not-upgradable', message, object: null}]
+		: [];
+}
+
+export async function planFluxRecreation(
+	session: CachedSession,
+	input: RecreationInput,
+	signal: AbortSignal,
+): Promise<FluxRecreation> {
+	const {history, flux, names} = input;
+	const {redactor, location} = session;
+	const cluster = session.cluster!;
+	const {release} = history;
+	const {attempt, baseline, isRolledBack} = findLastAttempt(history);
+	const isReverted =
+		(isRolledBack || attempt?.completed === false) && checkRedeployment({history, redactor}, flux).length === 0;
+	const expected = (isReverted ? baseline : null) ?? attempt;
+	const revision = expected?.revision ?? null;
+	const namespace = getTargetNamespace(release) ?? location.namespace;
+	const discovery = await cluster.discover(signal);
+	const documents = await session.documents(expected?.record.decoded?.release?.manifest ?? '', signal);
+	const resources = resolveManifestObjects(documents, namespace, discovery.ok ? discovery.value.kinds : null);
+	const named = resources.filter(resource => isNamed(resource, names));
+	const found = await readResourcesByAddress(named, cluster, redactor, signal);
+	// A resource that is already gone, as after an interrupted run, is simply created.
+	const existing = named.flatMap(({address, document, namespace: own}) => {
+		const live = found.get(address)!;
+		const wanted = buildDesiredObject(document.value, {release: release.name, namespace, namespaced: own !== null});
+		return live.known && isMapping(live.value) ? [{address, live: live.value, wanted: asMapping(wanted)}] : [];
+	});
+	const predict = (related: RelatedLookup): Omit<FluxRecreation, 'warnings'> => {
+		const recreations = existing.map(({live, wanted}) => planRecreation(related, live, wanted));
+		const context = {release, related, cluster: {namespace}};
+		return {
+			steps: recreations.map(recreation => createRecreationStep(recreation)),
+			blockers: recreations.flatMap(recreation => checkRecreation(context, recreation)),
+			consequences: predictConsequences(listRecreationChanges(related, recreations), related, history),
+		};
+	};
+
+	const copies = existing
+		.map(({address, wanted}) => ({address, wanted: toDryRunCopy(wanted)}))
+		.filter(({wanted}) => wanted !== null && session.backend !== 'folder');
+	const [related, dryRuns] = await Promise.all([
+		collectRelated(cluster, predict, signal),
+		drainSteps(dryRunResources(cluster, copies, signal)),
+	]);
+	const planned = predict(related);
+	return {
+		...planned,
+		blockers: [
+			...checkFluxCanRecreate(input),
+			...checkNamedResources(resources, names, {flag: '--recreate', revision}),
+			...[...found].flatMap(([object, {known}]): Blocker[] =>
+				known
+					? []
+					: [{code: 'object-unread', message: 'The resource could not be read.', object, isFatal: true}],
+			),
+			...[...dryRuns].flatMap(([object, result]): Blocker[] => {
+				const rejection = inferRejectionFromDryRun(result, 'csa', false);
+				return rejection === null ? [] : [{...rejection, object}];
+			}),
+			...planned.blockers,
+		],
+		warnings: [
+			`Flux renders the chart itself. This plan assumes that it creates the resources as in revision ${revision}.`,
+		],
+	};
+}
