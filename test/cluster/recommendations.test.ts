@@ -111,6 +111,17 @@ describe.each(majors)('recommendations with Helm %i', major => {
 			}),
 		);
 
+		it(
+			'gets an immutable change through after --atomic has rolled it back',
+			withRelease(async ({deploy, follow, get}) => {
+				await deploy([job('', '1')]);
+				await expect(deploy([job('', '2')], '--atomic', '--timeout=2m')).rejects.toThrow('rolled back');
+				await follow('Recreate Job/setup and apply revision 2 again');
+				expect(await get('job/setup', '-o=jsonpath={..image}')).toBe('registry.test/apps:2');
+				await deploy([job('', '2')]);
+			}),
+		);
+
 		it.runIf(major === 4)(
 			'takes a field from a controller',
 			withRelease(async ({trial, deploy, follow, get}) => {

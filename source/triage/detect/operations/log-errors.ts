@@ -1,7 +1,8 @@
 import {getRule} from '../../../explain/catalog/runbook.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import type {ExplainFinding} from '../../../explain/types.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
+import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
+import {isRollback} from '../../revisions.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
 import {
@@ -12,7 +13,14 @@ import {
 } from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
 import {describeError} from './error-cause.ts';
-import {formatLogLocation, lowercaseFirst, mayStillApply, parseRevisionError} from './failure.ts';
+import {
+	formatLogLocation,
+	formatResourceForTitle,
+	lowercaseFirst,
+	mayStillApply,
+	parseRevisionError,
+} from './failure.ts';
+import {offerRecreation} from './recreate.ts';
 
 type LogFindingSummary = Pick<ReleaseCauseInput, 'severity' | 'confidence' | 'summary' | 'meaning'>;
 
@@ -50,10 +58,30 @@ const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSu
 			};
 };
 
+/** The release works again after `--atomic`, but whoever brings that log still has to get the change through. */
+function describeUndoneFailure(facts: Facts, logError: ExplainFinding): Partial<ReleaseCauseInput> {
+	const [last, failed] = getRevisionsVisibleToHelm(facts.history);
+	const isUndone =
+		last?.status === 'deployed' &&
+		isRollback(last) &&
+		failed !== undefined &&
+		parseRevisionError(failed)?.row === logError.row;
+	const recreation = isUndone && logError.row === 'immutable-field' ? offerRecreation(facts, failed) : null;
+	return recreation === null
+		? {}
+		: {
+				severity: 'warning',
+				summary: `Upgrade to revision ${failed!.revision} failed on an immutable field of ${formatResourceForTitle(logError.object, 'a resource')} and was rolled back`,
+				meaning: 'The same upgrade fails again until the field is set back or the resource is recreated.',
+				fixes: [recreation],
+				recommended: recreation.id,
+			};
+}
+
 export const quoteLogError = (facts: Facts, logError: ExplainFinding): Evidence =>
 	createEvidence(`the log says: ${summarizeError(logError.text)}`, formatLogLocation(facts, logError));
 
-/** Reports an error that nothing in the cluster confirms. It is never certain and recommends nothing. */
+/** Reports an error that nothing in the cluster confirms. It is never certain. */
 export function reportLogError(facts: Facts, logError: ExplainFinding): readonly Cause[] {
 	const last = getLastRevision(facts.history);
 	const quote = quoteLogError(facts, logError);
@@ -61,6 +89,7 @@ export function reportLogError(facts: Facts, logError: ExplainFinding): readonly
 		rule: logError.row,
 		logError,
 		...summarizeLogError(facts, logError),
+		...describeUndoneFailure(facts, logError),
 		evidence: [
 			quote,
 			logError.object === null ? null : createEvidence(`resource: ${logError.object}`, quote.where),

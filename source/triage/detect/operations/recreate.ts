@@ -9,7 +9,7 @@ import {getForeignOwnedResources} from '../foreign-resources.ts';
 import {listManifestResources, listReleaseResources, listStored, type ReleaseResource} from '../../resources/lookup.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Option, ResourceReference} from '../../types.ts';
-import {buildTriageCommand} from '../../options/options.ts';
+import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
@@ -69,6 +69,27 @@ const offerThroughFlux = (facts: Facts, resources: readonly ResourceReference[],
 		'Revert the change in Git, and run the same command.',
 	);
 
+type Attempt = {readonly title: string; readonly effect: string; readonly flags: readonly string[]};
+
+/**
+ * After a rollback, an upgrade would start from the old chart and values. Rolling back to the failed revision applies
+ * its manifest instead, which is the same unless it has a hook that is yet to run.
+ */
+function offerAttemptAgain(facts: Facts, failed: Revision, attempt: Attempt): Option {
+	if (failed.revision === facts.history.helmView.last) {
+		return offerUpgrade(facts, attempt);
+	}
+
+	const hooks = failed.record.decoded?.release?.hooks ?? [];
+	return hooks.some(({events}) => events.includes('post-upgrade'))
+		? offerUpgrade(facts, {...attempt, whyChart: 'the failed revision was rolled back (pass its values with -f)'})
+		: {
+				...buildRollbackOption(facts, {to: failed.revision!, warning: attempt.effect}),
+				...buildTriageCommand(facts, 'rollback', [String(failed.revision), ...attempt.flags]),
+				title: attempt.title.replace(/upgrade$/u, `apply revision ${failed.revision} again`),
+			};
+}
+
 /** Offers an upgrade that recreates the rejected resources, or a plain one if they are already gone. */
 export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 	const errors = (failed.description ?? '')
@@ -85,7 +106,9 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 	const rejected = listManifestResources(facts).filter(item => isRejected(item));
 	if (rejected.length > 0 && rejected.every(({state}) => state === 'missing')) {
 		const effect = `Recreates ${formatNames(rejected.map(item => formatResource(item)))}.`;
-		return facts.gitops?.flux ? offerThroughFlux(facts, rejected, effect) : offerUpgrade(facts, {effect});
+		return facts.gitops?.flux
+			? offerThroughFlux(facts, rejected, effect)
+			: offerAttemptAgain(facts, failed, {title: 'Upgrade again', effect, flags: []});
 	}
 
 	// After a rollback, the latest revision is no longer the one that wants the change.
@@ -108,7 +131,7 @@ export function offerRecreation(facts: Facts, failed: Revision): Option | null {
 	const accepted = plans.includes(downtime) ? ['--acknowledge=reduces-availability'] : [];
 	const option = facts.gitops?.flux
 		? offerThroughFlux(facts, remaining, effect)
-		: offerUpgrade(facts, {
+		: offerAttemptAgain(facts, failed, {
 				title: `Recreate ${names} and upgrade`,
 				effect,
 				flags: [...toRecreateFlags(remaining), ...accepted],

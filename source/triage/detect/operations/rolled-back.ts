@@ -2,6 +2,7 @@ import type {EventRecord} from '../../../health/types.ts';
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../../release/history/revisions.ts';
 import {parseDescription} from '../../../release/history/status.ts';
+import type {Revision} from '../../../release/history/types.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import type {Detector} from '../../causes/types.ts';
@@ -9,8 +10,9 @@ import {createRecordEvidence} from '../../causes/evidence.ts';
 import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listStored} from '../../resources/lookup.ts';
-import type {Evidence, Facts, ResourceReference} from '../../types.ts';
+import type {Evidence, Facts, Option, ResourceReference} from '../../types.ts';
 import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
+import {offerRecreation} from './recreate.ts';
 
 /** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
 const maxRollbackDelayMs = 5000;
@@ -55,6 +57,10 @@ function describeNewImages(facts: Facts, attempted: readonly ManifestObject[]): 
 			.map(image => observe(resource, `the failed revision introduced image ${image}`)),
 	);
 }
+
+/** Under Flux, the finding about the HelmRelease has this option. */
+const listRecreations = (facts: Facts, failed: Revision): readonly Option[] =>
+	facts.gitops?.flux ? [] : [offerRecreation(facts, failed)].filter(option => option !== null);
 
 /** Recovers the reason for an upgrade that `--atomic` or `--rollback-on-failure` has undone. */
 export const detectRolledBackUpgrade: Detector = facts => {
@@ -130,6 +136,7 @@ export const detectRolledBackUpgrade: Detector = facts => {
 					buildTriageCommand(facts, 'diff', [String(last.revision), String(failed.revision)]),
 					'Fix the failing change before you upgrade again.',
 				),
+				...listRecreations(facts, failed),
 			],
 			avoid: [
 				`Do not run helm rollback without a revision: it would return to failed revision ${failed.revision}.`,
