@@ -5,6 +5,8 @@ import {assessRecovery, captureSymptoms} from '../../source/actions/recovery/eva
 import type {Verdict} from '../../source/health/verdict.ts';
 import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {triage} from '../../source/triage/evaluate.ts';
+import {concludeWatch} from '../../source/watch/conclusion.ts';
+import {ReleaseFollower} from '../../source/watch/follow.ts';
 import {runCli} from '../cli/host.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
@@ -36,6 +38,13 @@ async function isRecovered(from: string, {namespace, name}: Row): Promise<boolea
 	return assessRecovery(sample, expectation).verdict === 'recovered';
 }
 
+/** How `watch` ends after a command that succeeded. */
+async function watch(from: string, {namespace, name}: Row) {
+	const session = await createRealSession({from});
+	const follower = new ReleaseFollower(session, {release: {namespace, name}, keepsSnapshot: false, report() {}});
+	return concludeWatch(session, follower, false, new AbortController().signal);
+}
+
 it.each(recordings)('all commands agree on the verdicts in %s', {timeout: 120_000}, async from => {
 	const {releases} = await run<{releases: Row[]}>(from, 'list', '--all-namespaces');
 	for (const row of releases) {
@@ -48,10 +57,13 @@ it.each(recordings)('all commands agree on the verdicts in %s', {timeout: 120_00
 		expect([observed.status, 'unknown'], `list ${release}`).toContain(row.observed.status);
 		expect([row.observed.status, 'unknown'], `history ${release}`).toContain(revisions[0]!.observed.status);
 		expect(summary.observed, `report ${release}`).toEqual(observed);
+		const watched = await watch(from, row);
+		expect(watched.state, `watch ${release}`).toContain(`Current status: ${observed.status}`);
 
 		const isFailing = observed.status === 'failing';
 		const contradictions = Object.entries({
 			'exit code 0': isFailing && code === 0,
+			'a successful watch': isFailing && !watched.hasFailed,
 			recovered: isFailing && (await isRecovered(from, row)),
 			'reported as healthy': observed.status !== 'working' && ['healthy', 'resolved'].includes(summary.status),
 			'a failing workload': !isFailing && workloads.some(item => item.observed.status === 'failing'),
