@@ -73,13 +73,11 @@ type ManifestPosition = {readonly line: number; readonly column: number};
 /** Converts an offset in a document to its position in the manifest. */
 type PositionResolver = (offset: number) => ManifestPosition;
 
-const findLineStarts = (text: string): readonly number[] => {
-	const starts = [0];
-	for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) {
+/** Adds the starts of further lines until they cover the offset. */
+const extendLineStarts = (starts: number[], text: string, offset: number): void => {
+	for (let at = text.indexOf('\n', starts.at(-1)); at !== -1 && at < offset; at = text.indexOf('\n', at + 1)) {
 		starts.push(at + 1);
 	}
-
-	return starts;
 };
 
 /** Binary search for the line that contains the offset. */
@@ -98,11 +96,11 @@ const findLineIndex = (starts: readonly number[], offset: number): number => {
 	return low;
 };
 
-/** Lines are indexed on first use, so documents that never need a position cost nothing. */
+/** Lines are indexed only as far as needed, which for a valid document is its first field. */
 const createPositionResolver = (rawDocument: RawDocument): PositionResolver => {
-	let starts: readonly number[] | null = null;
+	const starts = [0];
 	return offset => {
-		starts ??= findLineStarts(rawDocument.text);
+		extendLineStarts(starts, rawDocument.text, offset);
 		const index = findLineIndex(starts, Math.min(offset, rawDocument.text.length));
 		return {
 			line: rawDocument.line + index,

@@ -82,7 +82,7 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 		return 'its record does not show whether it succeeded';
 	}
 
-	if (isScaledToZero(getRevisionManifest(revision) ?? '') && !isScaledToZero(getRevisionManifest(last) ?? '')) {
+	if (isScaledToZero(revision) && !isScaledToZero(last)) {
 		return 'it scales every workload to zero';
 	}
 
