@@ -19,23 +19,24 @@ const fields = new Map<string, Matcher>([
 	['health', ({health}, value) => health.status.startsWith(value)],
 ]);
 
+const contains = (text: string | null | undefined, value: string): boolean =>
+	text?.toLowerCase().includes(value) === true;
+
 /** Every key press searches all rows, so this builds no text that it can avoid. */
-const matchText: Matcher = (row, value) => {
-	const contains = (text: string | null | undefined): boolean => text?.toLowerCase().includes(value) === true;
-	return (
-		contains(row.name) ||
-		contains(value.includes('/') ? `${row.namespace ?? ''}/${row.name}` : row.namespace) ||
-		contains(row.status) ||
-		contains(row.health.problem) ||
-		row.health.workloads.some(workload => contains(workload)) ||
-		contains(row.chart) ||
-		contains(row.chartVersion) ||
-		contains(row.description) ||
-		contains(row.helmRelease?.name) ||
-		contains(describeFluxStatus(row)) ||
-		row.errors.some(({message}) => contains(message))
-	);
-};
+const matchText: Matcher = (row, value) =>
+	row.name.includes(value) ||
+	(value.includes('/')
+		? contains(`${row.namespace ?? ''}/${row.name}`, value)
+		: contains(row.name, value) || contains(row.namespace, value)) ||
+	contains(row.status, value) ||
+	contains(row.health.problem, value) ||
+	row.health.workloads.some(workload => contains(workload, value)) ||
+	contains(row.chart, value) ||
+	contains(row.chartVersion, value) ||
+	contains(row.description, value) ||
+	contains(row.helmRelease?.name, value) ||
+	contains(describeFluxStatus(row), value) ||
+	row.errors.some(({message}) => contains(message, value));
 
 /** Recognizes the name of a release Secret, as kubectl prints it. */
 export const parseFilterRecord = (filter: string): ReturnType<typeof parseRecordName> =>
@@ -67,7 +68,8 @@ function applyTerm(rows: readonly RowWithHealth[], term: string): readonly RowWi
 	}
 
 	const known = matchesByRows.get(rows) ?? new Map<string, readonly RowWithHealth[]>();
-	const matching = known.get(term) ?? rows.filter(row => matches(row));
+	const found = known.get(term) ?? rows.filter(row => matches(row));
+	const matching = found.length === rows.length ? rows : found;
 	matchesByRows.set(rows, known.set(term, matching));
 	return matching;
 }
@@ -82,6 +84,15 @@ export function filterReleaseRows(rows: readonly RowWithHealth[], filter: string
 	return matching;
 }
 
+const namesByRows = new WeakMap<readonly RowWithHealth[], readonly string[]>();
+
+/** Reading one field of thousands of rows takes longer than searching it. */
+function listNames(rows: readonly RowWithHealth[]): readonly string[] {
+	const names = namesByRows.get(rows) ?? rows.map(({name}) => name);
+	namesByRows.set(rows, names);
+	return names;
+}
+
 /**
  * Returns the index of the first row whose name equals a term, or else starts with one, or else contains one. Returns null
  * if the filter has no term that could be a name.
@@ -92,17 +103,25 @@ export function findBestMatch(rows: readonly RowWithHealth[], filter: string): n
 		.split(/\s+/u)
 		.map(term => term.replace(/^name:/u, ''))
 		.filter(term => /^[^!:]+$/u.test(term));
-	const getName = ({namespace, name}: RowWithHealth, term: string): string =>
-		term.includes('/') ? `${namespace ?? ''}/${name}` : name;
-	const tests: ReadonlyArray<(name: string, term: string) => boolean> = [
-		(name, term) => name === term,
-		(name, term) => name.startsWith(term),
-		(name, term) => name.includes(term),
+	if (terms.length === 0) {
+		return null;
+	}
+
+	const names = terms.map(term => ({
+		term,
+		all: term.includes('/') ? rows.map(({namespace, name}) => `${namespace ?? ''}/${name}`) : listNames(rows),
+	}));
+	const searches: ReadonlyArray<(all: readonly string[], term: string) => number> = [
+		(all, term) => all.indexOf(term),
+		(all, term) => all.findIndex(name => name.startsWith(term)),
+		(all, term) => all.findIndex(name => name.includes(term)),
 	];
-	return terms.length === 0
-		? null
-		: (tests
-				.values()
-				.map(matches => rows.findIndex(row => terms.some(term => matches(getName(row, term), term))))
-				.find(index => index !== -1) ?? 0);
+	for (const search of searches) {
+		const found = names.map(({term, all}) => search(all, term)).filter(index => index !== -1);
+		if (found.length > 0) {
+			return Math.min(...found);
+		}
+	}
+
+	return 0;
 }
