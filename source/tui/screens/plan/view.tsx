@@ -3,7 +3,7 @@ import {overviewLabelWidth} from '../../../diff/condense.ts';
 import {safeLiteral, safeText, type SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
 import {renderDiffRow} from '../../components/diff.ts';
-import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
+import {clipLines, Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
 import {
 	blankLine,
 	clampToReadableWidth,
@@ -107,7 +107,7 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 		return heading === undefined ? lines : [blankLine, line(...renderHeading(heading).pieces, ...counts), ...lines];
 	});
 	// Sections are set apart only if the whole plan fits.
-	const middle = blocks.flat().filter((spec, _, all) => spec !== blankLine || all.length + 6 <= height);
+	const middle = blocks.flat().filter((spec, _, all) => spec !== blankLine || all.length + 7 <= height);
 	const indent = gap(glyphs.statusWidth + 2);
 	const top = [
 		justifyLine(
@@ -123,9 +123,10 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 		...(sections.has('resources') ? [] : [line(indent, piece(model.counts, 'quiet'))]),
 	];
 	// The details get two lines, or more if the plan is short.
-	const detail = model.detail
-		.flatMap(text => renderParagraph(text, columns, {hanging: 3, tone: 'quiet'}))
-		.slice(0, Math.max(height - middle.length - 4, 2));
+	const detail = clipLines(
+		model.detail.flatMap(text => renderParagraph(text, columns, {hanging: 3, tone: 'quiet'})),
+		Math.max(height - middle.length - 4, 2),
+	);
 	const bottom = height > 14 && detail.length > 0 ? [blankLine, ...detail] : [];
 	return renderPinnedLayout({top, middle, bottom, spaced: false}, height);
 }

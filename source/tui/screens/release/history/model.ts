@@ -106,7 +106,7 @@ const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Re
 	}
 
 	if (decodeError !== null) {
-		return decodeError.message;
+		return 'cannot be decoded';
 	}
 
 	const message = stripFailurePrefix(description ?? '');
@@ -254,7 +254,8 @@ export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenCo
 			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
 		detail: current === undefined ? '' : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
-		diff: selectDiff(state, height),
+		// The details already give the reason why a record cannot be compared.
+		diff: current?.record.decoded?.release === null ? null : selectDiff(state, height),
 		machine:
 			current === undefined
 				? []

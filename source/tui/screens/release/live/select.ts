@@ -32,7 +32,7 @@ export function toLogModel(
 	{value, problem}: LoadState<readonly string[]>,
 	height: number,
 ): LogModel {
-	const notice = problem?.message ?? (value === null ? 'Loading …' : 'No output.');
+	const notice = problem?.message ?? (value === null ? 'Loading …' : 'No logs.');
 	return {
 		title: `Log of ${source.pod}/${source.container}${source.previous ? ' (previous run)' : ''}`,
 		lines:

@@ -117,7 +117,7 @@ const formatRecordSizes = ({record: {decoded, object}}: Revision): readonly Tone
 		...(json === null ? [] : [formatRecordField('uncompressed', formatBytes(json))]),
 		...nonEmptyParts.map(([part, size]) =>
 			formatRecordField(
-				`  ${part}`,
+				`  ${part.padEnd(15)}`,
 				`${formatBytes(size).padStart(9)}  ${formatPercent(size, json ?? size).padStart(5)}`,
 			),
 		),
