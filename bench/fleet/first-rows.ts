@@ -136,7 +136,9 @@ export type WatchUsage = {
 
 /** Less than one release record, and more than the bookmarks of the watches. */
 const quietBytes = 15_000;
-const maxTriageSeconds = 180;
+/** Longer than the pause between two background triages. */
+const quietSeconds = 15;
+const maxTriageSeconds = 600;
 
 /** Long enough for every watch to be renewed once. */
 const idleSeconds = 30;
@@ -152,8 +154,8 @@ export const measureWatching = async (command: Command, context: BenchmarkContex
 		const paged = readProcessTreeUsage(pid);
 		let seconds = 0;
 		do {
-			await wait(5000);
-			seconds += 5;
+			await wait(quietSeconds * 1000);
+			seconds += quietSeconds;
 		} while (context.takeBytes() > quietBytes && seconds < maxTriageSeconds);
 
 		const before = readProcessTreeUsage(pid);

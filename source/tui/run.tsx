@@ -135,7 +135,8 @@ export const runTui = async (
 		(owner, event) => {
 			// Newly learned secrets may occur in text that is already cached.
 			show.forget();
-			lastUpdateMs = clock.now();
+			// Background triage brings no age that the watches have not reported.
+			lastUpdateMs = event.use === 'summarize-release' ? lastUpdateMs : clock.now();
 			store.dispatch({kind: 'effect', owner, event, now: clock.now()});
 		},
 		clock,

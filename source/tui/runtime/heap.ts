@@ -19,7 +19,11 @@ const setSmallHeapFlags = (): void => {
  */
 export const keepHeapSmall = (): void => {
 	setSmallHeapFlags();
-	pauseTimer ??= setTimeout(setSmallHeapFlags, typingPauseMs).unref();
+	pauseTimer ??= setTimeout(() => {
+		setSmallHeapFlags();
+		// Undoes the growth that typing allows, which background triage would otherwise use up.
+		setFlagsFromString('--heap-growing-percent=10');
+	}, typingPauseMs).unref();
 };
 
 /** In a small heap, a frame outlives the young generation, and about every fortieth key waits for a full collection. */

@@ -37,7 +37,7 @@ describe('finishing an incident', () => {
 		await ui.see('Rule 1 of');
 		ui.type('/LOCK stale-upgrade\r\r');
 		await ui.see('Meaning');
-		expect(await ui.frame()).toContain('stale-upgrade-lock');
+		expect(await ui.frame()).toContain('Upgrade interrupted');
 	});
 
 	it('applies --client-dead to the diagnosis and the plan', async () => {

@@ -37,7 +37,7 @@ describe('unlock in the UI', () => {
 		ui.press('open');
 		await ui.see('1 Triage');
 		ui.press('stop');
-		await ui.see('Unlocked api: mark failed', 'restores them unless the release has', '2 failed');
+		await ui.see('Unlocked api: mark failed', 'The key Z restores them', '2 failed');
 		expect(
 			memory.records
 				.all()

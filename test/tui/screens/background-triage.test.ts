@@ -1,5 +1,6 @@
 import {expect, it} from 'vitest';
 import {fail, ok} from '../../../source/shared/result.ts';
+import {releasesScreen} from '../../../source/tui/screens/releases/model.ts';
 import {initialReleases, type ReleasesState} from '../../../source/tui/screens/releases/state.ts';
 import {updateReleases} from '../../../source/tui/screens/releases/update.ts';
 import type {Diagnosis} from '../../../source/tui/state/diagnosis.ts';
@@ -59,4 +60,17 @@ it.each(['first', 'last'] as const)('triages the %s screen once, and its rows st
 
 	expect(triaged).toEqual(visible);
 	expect(listVisible(state)).toEqual(visible);
+});
+
+it('counts ready pods as not triaged, and unreadable health as unknown', () => {
+	const row = createReleaseRow('web');
+	const rows = [
+		{...row, health: {...row.health, isVerified: false}},
+		{...row, name: 'api', health: {...row.health, status: 'unknown' as const}},
+	];
+	const {summary} = releasesScreen.select(
+		{...initialReleases, sorted: rows, rows, order: {...initialReleases.order}},
+		context,
+	);
+	expect(summary.map(({text}) => text)).toEqual(['1 not triaged', '1 unknown']);
 });

@@ -177,10 +177,10 @@ const countReleases = (state: ReleasesState, clock: LockClock): ReleaseListCount
 	const kinds: Partial<Record<ReleaseCategory, number>> = {};
 	let widest = 0;
 	for (const row of rows) {
-		const kind =
-			findDiagnosis(state, row) === undefined
-				? categorizeRelease(row, clock)
-				: evaluateRow(state, row, clock).kind;
+		const isTriaged = findDiagnosis(state, row) !== undefined;
+		const category = isTriaged ? evaluateRow(state, row, clock).kind : categorizeRelease(row, clock);
+		// Most rows of a large cluster are unchecked only because nobody has looked at them.
+		const kind = category === 'unchecked' && !isTriaged && row.health.status === 'ready' ? 'ready' : category;
 		kinds[kind] = (kinds[kind] ?? 0) + 1;
 		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
 	}
