@@ -1,7 +1,7 @@
 import {getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import {isApiObject} from '../../shared/json.ts';
-import type {Release} from '../record/types.ts';
+import type {Release} from '../../helm/types.ts';
 import type {Revision} from './types.ts';
 
 /** Saves parsing the manifests that scale nothing to zero, which are most. */
