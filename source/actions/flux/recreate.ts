@@ -26,7 +26,7 @@ import {
 	toDryRunCopy,
 } from '../writes/recreate.ts';
 
-export type FluxRecreation = {
+type FluxRecreation = {
 	readonly steps: readonly PlanStep[];
 	readonly blockers: readonly Blocker[];
 	readonly consequences: readonly Consequence[];

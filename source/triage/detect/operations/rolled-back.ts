@@ -5,7 +5,7 @@ import {parseDescription} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import type {Detector} from '../../causes/types.ts';
+import type {Cause, Detector} from '../../causes/types.ts';
 import {createRecordEvidence} from '../../causes/evidence.ts';
 import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
@@ -58,9 +58,11 @@ function describeNewImages(facts: Facts, attempted: readonly ManifestObject[]): 
 	);
 }
 
-/** Under Flux, the finding about the HelmRelease has this option. */
-const listRecreations = (facts: Facts, failed: Revision): readonly Option[] =>
-	facts.gitops?.flux ? [] : [offerRecreation(facts, failed)].filter(option => option !== null);
+/** The review stays the recommendation, because the release works. Under Flux, another finding has this option. */
+function addRecreation(facts: Facts, failed: Revision, review: Option): Pick<Cause, 'fixes' | 'recommended'> {
+	const recreation = facts.gitops?.flux ? null : offerRecreation(facts, failed);
+	return recreation === null ? {fixes: [review]} : {fixes: [review, recreation], recommended: review.id};
+}
 
 /** Recovers the reason for an upgrade that `--atomic` or `--rollback-on-failure` has undone. */
 export const detectRolledBackUpgrade: Detector = facts => {
@@ -130,14 +132,15 @@ export const detectRolledBackUpgrade: Detector = facts => {
 				createRecordEvidence(failed, error),
 				...describeNewImages(facts, attempted).slice(0, 3),
 			],
-			fixes: [
+			...addRecreation(
+				facts,
+				failed,
 				buildInspection(
 					`Review what revision ${failed.revision} changed`,
 					buildTriageCommand(facts, 'diff', [String(last.revision), String(failed.revision)]),
 					'Fix the failing change before you upgrade again.',
 				),
-				...listRecreations(facts, failed),
-			],
+			),
 			avoid: [
 				`Do not run helm rollback without a revision: it would return to failed revision ${failed.revision}.`,
 			],
