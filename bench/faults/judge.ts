@@ -13,11 +13,13 @@ export type Judgement = {readonly state: 'working' | 'stuck' | 'failing'; readon
 
 export type Judge = (application: Application, namespace: string, isInstall?: boolean) => Promise<Judgement>;
 
-const pollMs = 2500;
+const pollMs = 3000;
 /** Long enough for a liveness probe to end a container. */
 const minWorkingMs = 20_000;
 /** An application is broken if it still fails this long after its pods last made progress. */
 const minBrokenMs = 35_000;
+/** A single request can time out on a busy node. */
+const minFailuresInARow = 3;
 const maxWaitMs = 240_000;
 
 const programsFolder = path.join(import.meta.dirname, 'programs');
@@ -99,7 +101,7 @@ async function observe(api: Api, {namespace, request, isInstall}: Observation): 
 	const milestones = new Set<string>();
 	let [lastProgress, lastFailure] = [started, started];
 	let failure: Judgement = {state: 'stuck', detail: 'the rollout did not finish'};
-	let restarts = 0;
+	let [restarts, failuresInARow] = [0, 0];
 	while (Date.now() - started < maxWaitMs) {
 		await setTimeout(pollMs);
 		const [pods, deployments, statefulSets] = await Promise.all([
@@ -119,16 +121,18 @@ async function observe(api: Api, {namespace, request, isInstall}: Observation): 
 			lastProgress = Date.now();
 		}
 
-		if (answer !== 'ok' || !isComplete || (!isInstall && restarts > previous.restarts)) {
+		const isFailing = answer !== 'ok' || !isComplete || (!isInstall && restarts > previous.restarts);
+		failuresInARow = isFailing ? failuresInARow + 1 : 0;
+		if (isFailing) {
 			lastFailure = Date.now();
 			failure =
 				answer === 'ok'
 					? {state: 'stuck', detail: isComplete ? 'containers restart' : 'the rollout did not finish'}
 					: {state: 'failing', detail: answer};
-			if (!isInstall && Date.now() - lastProgress > minBrokenMs) {
+			if (!isInstall && failuresInARow >= minFailuresInARow && Date.now() - lastProgress > minBrokenMs) {
 				break;
 			}
-		} else if (Date.now() - lastFailure > (isInstall ? 3 * pollMs : minWorkingMs)) {
+		} else if (Date.now() - lastFailure > (isInstall ? 2 * pollMs : minWorkingMs)) {
 			return {state: 'working', detail: ''};
 		}
 	}

@@ -52,7 +52,7 @@ spec:
           args: [-e, stderr, -c, /etc/proxy/nginx.conf, -g, daemon off;]
           env: [{name: BUILD, value: b2038}]
           ports: [{name: http, containerPort: 8080, protocol: TCP}]
-          readinessProbe: {httpGet: {path: /healthz, port: http, scheme: HTTP}, periodSeconds: 3}
+          readinessProbe: {httpGet: {path: /healthz, port: http, scheme: HTTP}, periodSeconds: 4, timeoutSeconds: 5}
           resources: {requests: {cpu: 5m}, limits: {memory: 64Mi}}
           volumeMounts: [{name: config, mountPath: /etc/proxy}, {name: run, mountPath: /run/nginx}]
       volumes: [{name: config, configMap: {name: proxy}}, {name: run, emptyDir: {}}]
@@ -105,8 +105,8 @@ spec:
             - {name: STORE_PORT, value: '6379'}
             - {name: STORE_PASSWORD, valueFrom: {secretKeyRef: {name: inventory-auth, key: password}}}
           ports: [{name: api, containerPort: 8000}]
-          readinessProbe: {httpGet: {path: /ready, port: 8000}, periodSeconds: 3}
-          livenessProbe: {tcpSocket: {port: api}, initialDelaySeconds: 8, periodSeconds: 4}
+          readinessProbe: {httpGet: {path: /ready, port: 8000}, periodSeconds: 4, timeoutSeconds: 5}
+          livenessProbe: {tcpSocket: {port: api}, periodSeconds: 5, timeoutSeconds: 5}
           resources: {requests: {cpu: 5m}, limits: {memory: 96Mi}}
           volumeMounts: [{name: programs, mountPath: /app}, {name: settings, mountPath: /etc/catalog}]
       volumes: [{name: programs, configMap: {name: programs}}, {name: settings, configMap: {name: catalog}}]

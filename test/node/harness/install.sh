@@ -40,6 +40,8 @@ if [[ ! -f apps.tar.gz ]]; then
 	{ cat apps/usr/share/base-passwd/group.master; echo 'postgres:x:999:'; } >apps/etc/group
 	mkdir apps/busybox
 	chroot apps /bin/busybox --install -s /busybox
+	# Otherwise every Python container spends a second compiling the standard library.
+	chroot apps /usr/bin/python3 -m compileall -q /usr/lib/python3.11
 	tar -C apps -c . | gzip -1 >apps.partial
 	mv apps.partial apps.tar.gz
 	rm -rf apps
