@@ -12,6 +12,8 @@ data:
     maxmemory 32mb
     maxmemory-policy allkeys-lru
     repl-diskless-sync-delay 0
+    repl-timeout 8
+    repl-ping-replica-period 3
     replica-serve-stale-data no
     tcp-keepalive 300
     include /run/redis/role.conf

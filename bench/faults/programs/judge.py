@@ -19,9 +19,10 @@ def sessions(domain, token):
 
 
 def reports(domain, token):
-    broker = Redis(f"broker.{domain}", 6379, 4, database=1)
+    broker = Redis(f"broker.{domain}", 6379, 6, database=1)
+    broker.call("DEL", "reports")  # Earlier requests have given up.
     broker.call("RPUSH", "reports", token)
-    assert broker.call("BLPOP", "done:" + token, 2), "no report"
+    assert broker.call("BLPOP", "done:" + token, 4), "no report"
 
 
 class Handler(BaseHTTPRequestHandler):
