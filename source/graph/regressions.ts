@@ -85,7 +85,14 @@ const listPorts = ({object}: Version): readonly string[] =>
 		port => `no longer has port ${textAt(port, 'port')}/${getProtocol(port)}`,
 	);
 
+function listUnserved({graph, object}: Version): readonly string[] {
+	const workloads = graph.edgesFrom(object, 'selector').flatMap(({targets}) => targets);
+	const isScaledToZero = workloads.length > 0 && workloads.every(item => textAt(item, 'spec.replicas') === '0');
+	return isScaledToZero ? ['selects only workloads with 0 replicas'] : [];
+}
+
 const checks: readonly Check[] = [
+	{type: 'edge', compare: (before, after) => listLost(listUnserved(after), listUnserved(before))},
 	{type: 'edge', compare: (before, after) => listLost(listBroken(after, before), listBroken(before, before))},
 	{type: 'address', compare: listLostAddresses},
 	{type: 'mount', compare: (before, after) => listLost(listMounts(before), listMounts(after))},

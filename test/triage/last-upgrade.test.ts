@@ -19,6 +19,22 @@ it('lists the changes riskiest first, and offers the rollback without recommendi
 	expect(getHealthVerdict({...result, observed: {status: 'working', reason: ''}})).toBe('No failure found');
 });
 
+const withSettings = (settings: Readonly<Record<string, string>>) =>
+	workload({container: {env: Object.entries(settings).map(([name, value]) => ({name, value}))}});
+
+it.each([
+	['8080', '8081', 'Deployment/web still uses 8080'],
+	['orders', 'ordrs', 'ordrs looks like a typo'],
+	['a;\nb "c";', 'a;\nb "c', 'the line looks incomplete'],
+	['fast', 'safe', 'it changes configuration'],
+])('lists a change from %j to %j above a tuned number', async (from, to, reason) => {
+	const {lastUpgrade} = await diagnose({
+		before: [withSettings({BATCH: '10', SETTING: from})],
+		live: run(withSettings({BATCH: '20', SETTING: to})),
+	});
+	expect(lastUpgrade?.changes).toMatchObject([{after: to, reason}, {after: '20'}]);
+});
+
 it.each([
 	['something fails', {before, live: run(after, waiting('CrashLoopBackOff'))}],
 	['nothing changed', {live: run(after)}],

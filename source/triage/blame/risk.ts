@@ -6,9 +6,11 @@ import {describeRevisionChanges} from '../facts/changes/describe.ts';
 import type {FieldChange} from '../facts/changes/field-changes.ts';
 import type {RankedChange} from '../facts/changes/rank.ts';
 import {listRecentRevisions} from '../facts/changes/search.ts';
+import {findSlip, isTuning} from '../facts/changes/slips.ts';
 import type {Facts, Change} from '../types.ts';
 
 const maxListedChanges = 10;
+const configurationRisk = 5;
 
 /** The first pattern that matches `KIND PATH` and the changed text applies. A score of zero is not worth listing. */
 const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: string]> = [
@@ -27,7 +29,8 @@ const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: str
 	],
 	[/^\w*Role\w* |^\w+ \S*(?:serviceAccount|ecurityContext)/u, 6, 'it changes permissions'],
 	[/^\w+ \S*(?:\.command|\.args|\.schedule|\.suspend)/u, 6, 'it changes what runs'],
-	[/^(?:ConfigMap|Secret) |^\w+ \S*\.env/u, 5, 'it changes configuration'],
+	[/^(?:ConfigMap|Secret) |^\w+ \S*\.env/u, configurationRisk, 'it changes configuration'],
+	[/^\w+ spec\.replicas/u, 6, 'it changes how many pods run'],
 	[/^\w+ \S*\.image /u, 4, 'it changes the program'],
 	[/(?:)/u, 3, 'it changes the resource'],
 ];
@@ -43,11 +46,25 @@ function assess(field: FieldChange): RankedChange {
 			: change === 'added' || (edit.before === null && path.length > 0)
 				? -1.5
 				: Number(edit.after === null);
-	const [score, reason] =
-		regression === undefined
-			? [base + weight, path.length === 0 ? `it ${change === 'added' ? 'adds' : 'deletes'} the resource` : risk]
-			: [regression.type === 'edge' ? 11 : 10, regression.message];
-	return {...field, score, reason, tiedLines: 1, confidence: 'cannot-tell'};
+	const rate = (score: number, reason: string): RankedChange => ({
+		...field,
+		score,
+		reason,
+		tiedLines: 1,
+		confidence: 'cannot-tell',
+	});
+	if (regression !== undefined) {
+		return rate(regression.type === 'edge' ? 11 : 10, regression.message);
+	}
+
+	if (path.length === 0) {
+		return change === 'added' ? rate(base + weight, 'it adds the resource') : rate(8.5, 'it deletes the resource');
+	}
+
+	const slip = base <= 1 ? null : findSlip(field);
+	// A tuned setting is about as risky as a new image.
+	const isRoutine = base === configurationRisk && suspect.resource.kind !== 'Secret' && isTuning(field);
+	return slip === null ? rate(base + weight - (isRoutine ? 0.75 : 0), risk) : rate(9, slip);
 }
 
 /** Lists what the latest revision changed since the last successful one, riskiest first. */

@@ -91,6 +91,14 @@ function judgeCoverage(facts: Facts, {findings, live, hasUnreadWorkloads}: Obser
 		return unknown('some resources, events or logs not read');
 	}
 
+	// The Service may belong to a component that was disabled on purpose, or may be the way into the application.
+	const unserved = findings.find(
+		({cause, impact}) => cause?.code === 'service-selects-no-pods' && impact.level === 'risk',
+	);
+	if (unserved !== undefined) {
+		return unknown(`${formatResource(unserved.cause!.resource)} lost its pods`);
+	}
+
 	return live.ready < live.objects ? unknown(`${live.ready} of ${live.objects} resources ready`) : working;
 }
 

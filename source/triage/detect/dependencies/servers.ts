@@ -105,7 +105,7 @@ function findUpstreamFault(
 		history &&
 		blameServer({...facts, history}, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
 	// Only these changes leave a Service without endpoints and its release without a finding.
-	return !blame || (isDown && !blame.changes.some(({path}) => /^spec\.(?:replicas|selector)/u.test(path)))
+	return !blame || (isDown && !blame.changes.some(({path}) => /^$|^spec\.(?:replicas|selector)/u.test(path)))
 		? {changes: [], target: null}
 		: {
 				changes: blame.changes,

@@ -8,7 +8,7 @@ import {capture} from './placement-failures.ts';
 import type {PodFailure} from '../../causes/types.ts';
 
 const listeningPattern =
-	/\b(?:listen\w*|serving|(?:running|started) (?:on|at))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;
+	/\b(?:listen\w*|serving|(?:running|started) (?:on|at|(?=.*\bport\b)\w+))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;
 
 /** Completes "fails its readiness probe", as in ` on port 80, path /healthz`. */
 function describeTarget(container: ApiObject, type: ProbeType): string {

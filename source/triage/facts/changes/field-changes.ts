@@ -32,6 +32,7 @@ type TextEdit = {readonly before: string | null; readonly after: string | null; 
 export type FieldChange = DiffChange & {
 	readonly suspect: ScopedSuspect;
 	readonly documents: {readonly before: ManifestDocument | null; readonly after: ManifestDocument | null};
+	readonly releases: Readonly<Record<'before' | 'after', Release>>;
 	readonly redacted: RedactedChange;
 	readonly edit: TextEdit;
 	/** What undoing this change alone would repair. */
@@ -114,7 +115,15 @@ function pairChangedItems(before: readonly string[], after: readonly string[]): 
 		after: index,
 		position: index,
 	}));
-	return [...pairs, ...Array.from(removed, ([index, position]) => ({before: index, after: null, position}))];
+	// A removed line comes after the replacements of the lines above it.
+	const removals = Array.from(removed, ([index, position]) => ({
+		before: index,
+		after: null,
+		position:
+			pairs.findLast(pair => pair.before !== null && pair.before < index && pair.after >= position)?.after ??
+			position - 1,
+	}));
+	return [...pairs, ...removals.map(pair => ({...pair, position: pair.position + 1}))];
 }
 
 /** Arguments are compared by position, so an inserted flag would make every later one look changed. */
@@ -188,7 +197,7 @@ const wholeResource = {path: [], before: null, after: null, locations: {before: 
 function compareResource(
 	redactor: Facts['redactor'],
 	suspects: readonly ScopedSuspect[],
-	documents: FieldChange['documents'],
+	{documents, releases}: Pick<FieldChange, 'documents' | 'releases'>,
 ): readonly FieldChange[] {
 	const {before, after} = documents;
 	const findSuspect = ({path}: DiffChange): ScopedSuspect | undefined =>
@@ -216,6 +225,7 @@ function compareResource(
 			...change,
 			suspect,
 			documents,
+			releases,
 			redacted,
 			edit,
 		}));
@@ -247,6 +257,8 @@ export function listFieldChanges(
 			findStoredDocument(from, resource),
 			isDeleted ? null : findStoredDocument(to, resource),
 		];
-		return before?.text === after?.text ? [] : compareResource(redactor, group, {before, after});
+		return before?.text === after?.text
+			? []
+			: compareResource(redactor, group, {documents: {before, after}, releases: {before: from, after: to}});
 	});
 }

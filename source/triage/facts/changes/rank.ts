@@ -2,12 +2,13 @@
 import type {Confidence} from '../../../explain/types.ts';
 import type {Regression} from '../../../graph/regressions.ts';
 import {parseQuantity} from '../../../kubernetes/quantity.ts';
-import {parseWordSet} from '../../../redact/secret-names.ts';
 import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {failureKinds, type FailureKind} from '../failure-kinds.ts';
+import {commonWords} from './common-words.ts';
 import {formatValue, type FieldChange} from './field-changes.ts';
+import {findSlip, isTuning} from './slips.ts';
 
 export type RankedChange = FieldChange & {
 	readonly score: number;
@@ -23,19 +24,12 @@ type Clue = {readonly score: number; readonly reason: string};
 export const minLikelyScore = 3;
 /** A score that needs a token from the error. The kind of failure cannot reach it alone. */
 export const minSpecificScore = 6;
+/** A change that looks like a mistake is the first candidate, but needs more to be likely. */
+const slipScore = 2.5;
 /** Changes that score this share of the best one are blamed with it. */
 const closeScoreRatio = 0.8;
 const maxLikelyChanges = 2;
 const maxTextLength = 4000;
-
-/** Words that are common in both errors and configuration, so that sharing one means nothing. */
-const commonWords = parseWordSet(`
-	an as at be by do id if in is it no of on or so to up ms
-	the and for not with from this that are was has use set get all any can yes off true false null none nil info debug
-	warn warning notice error errors err fatal failed fail log level msg message name value key type file line path data
-	config conf configuration default server service http https tcp app main usr bin lib etc var tmp spec env args
-	command exec exit start starting run running version invalid unknown enabled enable time timeout local probe container utc gmt
-`);
 
 const isDistinctive = (token: string): boolean =>
 	(token.length > 2 || /^\d\w$/u.test(token)) && !commonWords.has(token);
@@ -253,8 +247,14 @@ function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): r
 	});
 }
 
-/** A raised limit, a more patient probe or an additional port does not make a running container fail. */
-function isRelaxed({path, before, after}: FieldChange): boolean {
+/** A raised limit or timeout, a more patient probe or an additional port does not make a running container fail. */
+function isRelaxed(field: FieldChange): boolean {
+	const {path, before, after, edit} = field;
+	if (isTuning(field) && /timeout/iu.test(getSettingName(field))) {
+		const [oldNumber, newNumber] = [edit.before, edit.after].map(text => Number(/\d+/u.exec(text!)?.[0]));
+		return newNumber! > oldNumber!;
+	}
+
 	if (/\.ports\[[^\]]+\]$/u.test(formatFieldPath(path))) {
 		return before === null;
 	}
@@ -314,9 +314,13 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
 		...(isNewContainer && !isNeighbor ? [{score: minSpecificScore, reason: 'it adds the failing container'}] : []),
 		...(suspect.relation === undefined ? [{score: minLikelyScore, reason: 'it changes the failing setting'}] : []),
 	];
+	const slip = findSlip(field);
 	return {
-		score: clues.reduce((sum, {score}) => sum + score, isNeighbor ? 0 : getBaseScore(field)),
-		reason: findBest(clues)[0]?.reason ?? '',
+		score: clues.reduce(
+			(sum, {score}) => sum + score,
+			slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : slipScore,
+		),
+		reason: findBest(clues)[0]?.reason ?? slip ?? '',
 	};
 }
 
@@ -352,12 +356,12 @@ export function rankChanges(
 	}
 
 	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
-	const inputs = ranked.filter(({suspect}) => suspect.relation !== 'neighbor');
+	const inputs = ranked.filter(field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null);
 	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
 	const candidates = others.some(({score}) => score > 0) ? others : inputs;
 	return candidates.map(field =>
-		candidates.length === 1 && field.score > 0
+		candidates.length === 1 && field.score > 0 && field.suspect.relation !== 'neighbor'
 			? {...field, confidence: 'likely', reason: 'it is the only change to the failing container'}
-			: {...field, confidence: 'cannot-tell', reason: 'nothing in the error points at it'},
+			: {...field, confidence: 'cannot-tell', reason: findSlip(field) ?? 'nothing in the error points at it'},
 	);
 }
