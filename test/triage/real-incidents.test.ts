@@ -42,6 +42,17 @@ it('does not recommend a rollback after a new image has logged a migration', asy
 	expect(findings[0]?.options.find(({id}) => id === 'rollback')?.risk).toBe('high');
 });
 
+it('rolls back past a failed migration only if the new version lacks its schema', async () => {
+	const {recommended} = await diagnoseWithLogs('migration-job-fails', lines => lines);
+	expect(recommended).toMatchObject({id: 'rollback', risk: 'medium'});
+	expect(recommended?.effect).toContain('any steps that it completed stay applied');
+
+	const {findings} = await diagnoseWithLogs('migration-job-fails', lines =>
+		lines.filter(line => !line.includes('does not exist')),
+	);
+	expect(findings.map(finding => finding.recommended)).not.toContain('rollback');
+});
+
 it('does not recommend a restart for errors from before the server was ready', async () => {
 	const {findings} = await diagnoseWithLogs('worker-never-reconnects', lines =>
 		lines.map(line => line.replace(/T03:1[2-9]:\d\d/v, 'T03:11:58')),

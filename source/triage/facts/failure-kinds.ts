@@ -28,6 +28,9 @@ export const lockErrorPattern =
 export const dataVersionErrorPattern =
 	/(?:column|relation|table) \S+ (?:.* )?does(?: not|n't) exist|(?:unknown|no such|undefined) ?(?:column|table)|schema|migrat|incompatible|downgrad|(?:newer|later) (?:than|version)|format version|locate revision/iu;
 
+export const missingSchemaPattern =
+	/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such (?:table|column)|unknown column|(?:pending|unapplied) migration|not migrated/iu;
+
 const anyOf = (...patterns: readonly RegExp[]): RegExp =>
 	new RegExp(patterns.map(({source}) => source).join('|'), 'iu');
 
@@ -135,6 +138,6 @@ export const failureKinds: readonly FailureKind[] = [
 	{
 		label: 'a mismatch between the program and its settings',
 		error: /exec format|module|ImportError|NoClassDef|shared librar|: not found|command not found|executable|(?:unknown|unrecognized|unsupported) (?:long )?(?:flag|option|argument|directive)|flag provided|no longer/iu,
-		settings: [image],
+		settings: [anyOf(image, /\.command(?:\[0\])? /u)],
 	},
 ];

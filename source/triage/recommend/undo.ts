@@ -157,7 +157,7 @@ function offerFixForward(
 
 function offerRollback(
 	facts: Facts,
-	{changes, survivesRollback, causedByRollback, isByElimination = false}: Blame,
+	{changes, survivesRollback, caution, causedByRollback, isByElimination = false}: Blame,
 	{latest, target, workload, doubt, losesData}: Reversal,
 ): {readonly option: Option; readonly isSafe: boolean} | null {
 	const to = target.revision.revision;
@@ -168,7 +168,7 @@ function offerRollback(
 	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
 	const hookWarning = survivesRollback === null ? warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']) : null;
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
-	const warning = obstacle ?? hookWarning;
+	const warning = obstacle ?? caution ?? hookWarning;
 	const isSafe = obstacle === null && survivesRollback === null && !losesData;
 	const isGuess =
 		!causedByRollback && (isByElimination || changes.every(({confidence}) => confidence === 'cannot-tell'));

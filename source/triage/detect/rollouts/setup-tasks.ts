@@ -1,14 +1,12 @@
 /** Relates an application's errors to the Job or hook that should have prepared its database or CRDs. */
 import type {Cause} from '../../causes/types.ts';
+import {missingSchemaPattern} from '../../facts/failure-kinds.ts';
 import type {Facts} from '../../types.ts';
 
 /** Errors about something that has not been set up, and the names of Jobs that would do it. */
 const missingSetup: ReadonlyArray<readonly [error: RegExp, task: RegExp]> = [
 	[/no matches for kind|could not find the requested resource|\bCRDs?\b/u, /crd/u],
-	[
-		/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such (?:table|column)|unknown column|(?:pending|unapplied) migration|not migrated/iu,
-		/migrat|schema|init|setup|db/u,
-	],
+	[missingSchemaPattern, /migrat|schema|init|setup|db/u],
 ];
 
 export const isMissingSetup = (error: string, taskName: string): boolean =>

@@ -12,6 +12,7 @@ import type {ApiObject} from '../../../shared/json.ts';
 import {formatResource} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
 import {getStoredGraph} from '../../resources/graphs.ts';
+import {missingSchemaPattern} from '../failure-kinds.ts';
 import {findStartedHooks} from '../hook-runs.ts';
 import {getWorkloads, isSameResource} from '../workloads.ts';
 import type {DecodedRevision} from '../../revisions.ts';
@@ -40,6 +41,13 @@ function hasMigrated({logs = []}: Workload, pod: ApiObject, container: ApiObject
 		)
 	);
 }
+
+const runsMigration = (workload: Workload, oldImages: ReadonlySet<unknown>): boolean =>
+	(workload.pods ?? []).some(pod =>
+		getAllContainers(pod).some(
+			container => !oldImages.has(container['image']) && hasMigrated(workload, pod, container),
+		),
+	);
 
 const listImages = ({release}: DecodedRevision): ReadonlySet<unknown> =>
 	new Set(
@@ -73,6 +81,23 @@ export function servesOnlyOldVersion(
 	);
 }
 
+/** Finds a failed Job whose migration did not finish: the new version complains that its schema is missing. */
+export function findUnfinishedMigration(facts: Facts, baseline: DecodedRevision): Workload | undefined {
+	const oldImages = listImages(baseline);
+	const workloads = getWorkloads(facts).filter(({isHook}) => !isHook);
+	const lacksSchema = ({kind, pods, logs = []}: Workload): boolean =>
+		!isBatchKind(kind) &&
+		logs.some(({source, lines}) => {
+			const containers = getAllContainers(pods?.find(pod => getName(pod) === source.pod) ?? {});
+			const isNew = containers.some(({name, image}) => name === source.container && !oldImages.has(image));
+			return isNew && lines.some(line => missingSchemaPattern.test(line));
+		});
+	const job = workloads.find(
+		item => item.kind === 'Job' && item.health.status === 'failed' && runsMigration(item, oldImages),
+	);
+	return job && workloads.some(workload => lacksSchema(workload)) ? job : undefined;
+}
+
 /** Warns of a hook or workload that may have migrated data in `revisions`, which came after `baseline`. */
 export function findMigration(
 	facts: Facts,
@@ -89,12 +114,7 @@ export function findMigration(
 	}
 
 	const oldImages = listImages(baseline);
-	const workload = getWorkloads(facts).find(item =>
-		item.pods?.some(pod =>
-			getAllContainers(pod).some(
-				container => !oldImages.has(container['image']) && hasMigrated(item, pod, container),
-			),
-		),
-	);
+	const unfinished = findUnfinishedMigration(facts, baseline);
+	const workload = getWorkloads(facts).find(item => item !== unfinished && runsMigration(item, oldImages));
 	return workload === undefined ? null : `${formatResource(workload)} ${warning}`;
 }

@@ -8,6 +8,7 @@ import type {JsonValue} from '../../../shared/json.ts';
 import {notRequested} from '../../../shared/result.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {isSameResource, listLiveResources} from '../workloads.ts';
+import {formatResource} from '../../causes/cause.ts';
 import type {Cause, Suspect} from '../../causes/types.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../../revisions.ts';
 import type {Change, Facts, ResourceReference} from '../../types.ts';
@@ -15,7 +16,7 @@ import {addBreakingChanges} from './breaking-changes.ts';
 import {describeRevisionChanges, formatField, formatTransition, formatWhen, type DescribedChanges} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../failure-kinds.ts';
 import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
-import {findMigration, servesOnlyOldVersion} from './migrations.ts';
+import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
 import {minLikelyScore, minSpecificScore, rankChanges, type RankedChange} from './rank.ts';
 import {listApplicationSuspects, listServerSuspects} from './scope.ts';
 
@@ -38,6 +39,8 @@ export type Blame = DescribedChanges & {
 	readonly baselines: readonly DecodedRevision[];
 	/** A sentence about state that a rollback would leave in place. */
 	readonly survivesRollback: string | null;
+	/** A sentence about what to check before a rollback that is expected to work. */
+	readonly caution?: string;
 	/** The latest revision is a rollback that no longer fits the stored data. The first baseline does. */
 	readonly causedByRollback: boolean;
 	/** Nothing in the error points at the changes. */
@@ -201,6 +204,7 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		[dataVersionErrorPattern, authenticationErrorPattern].some(pattern => pattern.test(getError(cause).text));
 	const migration =
 		causedByRollback || servesOnlyOldVersion(facts, cause, baseline) ? null : findMigration(facts, baseline, later);
+	const unfinished = findUnfinishedMigration(facts, baseline);
 	const isUnsafeDowngrade = migration !== null && changes.some(({path}) => path.endsWith('.image'));
 	return {
 		changes,
@@ -208,6 +212,9 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		values: changes.length === described.changes.length && !isUnsafeDowngrade ? described.values : [],
 		baselines: revisions.slice(index).filter(revision => isBaseline(revision)),
 		survivesRollback: migration,
+		...(unfinished && {
+			caution: `${formatResource(unfinished)} did not finish its migration, but any steps that it completed stay applied.`,
+		}),
 		causedByRollback,
 		isByElimination: ranked[0]!.score < minLikelyScore,
 	};
@@ -282,7 +289,8 @@ export function blameServer(
 
 	const suspects = listServerSuspects(service.name, [latest.release, baseline.release]);
 	const fields = listFieldChanges(facts.redactor, suspects, baseline.release, latest.release);
-	const ranked = rankChanges(fields, {text: error, isApplication: true});
+	// Another release is blamed only on evidence from the error.
+	const ranked = rankChanges(fields, {text: error, isApplication: true}).filter(({score}) => score >= minLikelyScore);
 	const later = revisions.slice(0, index);
 	return ranked.length === 0
 		? null
