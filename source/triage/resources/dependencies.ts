@@ -16,7 +16,6 @@ import {
 import type {Cause} from '../causes/types.ts';
 import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
 import {getLiveGraph} from './graphs.ts';
-import {findStored, isInManifest} from './lookup.ts';
 
 export type Dependency = {
 	readonly service: ResourceReference;
@@ -30,8 +29,6 @@ export type Dependency = {
 	readonly isConfirmed?: boolean;
 	/** Set if the Service belongs to another release. */
 	readonly upstream: ReleaseAddress | null;
-	/** The release only has the name of the missing Service, and may not exist. */
-	readonly isUpstreamGuess?: boolean;
 };
 
 /** Whether an error says that a server cannot be found, cannot be reached or does not work. */
@@ -107,16 +104,7 @@ function resolveAddress(facts: Facts, graph: ResourceGraph, {host, port, service
 	const upstream = services
 		.map(item => findUpstream(facts, item))
 		.find(owner => owner && `${service.name}-`.startsWith(`${owner.name}-`));
-	const missing = {service: {kind: 'Service', ...service}, live: null, port, pods: null};
-	// A release that deleted its only Service leaves no trace among the others.
-	const {namespace, name} = service;
-	const isOwn =
-		name === facts.release.name ||
-		isInManifest(facts, missing.service) ||
-		findStored(facts, missing.service) !== null;
-	return upstream || isOwn || namespace === null
-		? {...missing, upstream: upstream ?? null}
-		: {...missing, upstream: {namespace, name}, isUpstreamGuess: true};
+	return {service: {kind: 'Service', ...service}, live: null, port, pods: null, upstream: upstream ?? null};
 }
 
 export function findDependencies(facts: Facts, cause: Cause, graph = getLiveGraph(facts)): readonly Dependency[] {
