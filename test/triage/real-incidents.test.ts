@@ -23,7 +23,7 @@ it.each(Object.entries(incidents))('diagnoses %s from real containers', async (n
 });
 
 async function diagnoseWithLogs(name: string, edit: (lines: readonly string[]) => readonly string[]): Promise<Triage> {
-	const session = await createRealSession({from: `fixtures/${name}`});
+	const session = await createRealSession({from: `fixtures/real/${name}`});
 	const log: Cluster['log'] = async (query, signal) => {
 		const result = await session.cluster!.log(query, signal);
 		return result.ok && result.value !== null ? ok(edit(result.value)) : result;
@@ -37,24 +37,24 @@ async function diagnoseWithLogs(name: string, edit: (lines: readonly string[]) =
 }
 
 it('does not recommend a rollback after a new image has logged a migration', async () => {
-	const {findings} = await diagnoseWithLogs('real/missing-driver', lines => ['Applying migration 0042', ...lines]);
+	const {findings} = await diagnoseWithLogs('missing-driver', lines => ['Applying migration 0042', ...lines]);
 	expect(findings[0]?.recommended).toBe('upgrade');
 	expect(findings[0]?.options.find(({id}) => id === 'rollback')?.risk).toBe('high');
 });
 
 it('rolls back past a failed migration only if the new version lacks its schema', async () => {
-	const {recommended} = await diagnoseWithLogs('migrations/migration-job-fails', lines => lines);
+	const {recommended} = await diagnoseWithLogs('migration-job-fails', lines => lines);
 	expect(recommended).toMatchObject({id: 'rollback', risk: 'medium'});
 	expect(recommended?.effect).toContain('any steps that it completed stay applied');
 
-	const {findings} = await diagnoseWithLogs('migrations/migration-job-fails', lines =>
+	const {findings} = await diagnoseWithLogs('migration-job-fails', lines =>
 		lines.filter(line => !line.includes('does not exist')),
 	);
 	expect(findings.map(finding => finding.recommended)).not.toContain('rollback');
 });
 
 it('does not recommend a restart for errors from before the server was ready', async () => {
-	const {findings} = await diagnoseWithLogs('real/worker-never-reconnects', lines =>
+	const {findings} = await diagnoseWithLogs('worker-never-reconnects', lines =>
 		lines.map(line => line.replace(/T03:1[2-9]:\d\d/v, 'T03:11:58')),
 	);
 	expect(findings.map(({recommended}) => recommended)).not.toContain('restart');

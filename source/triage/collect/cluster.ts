@@ -4,7 +4,7 @@ import {commonChartKinds} from '../../drift/related-objects.ts';
 import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
-import type {Cluster, Discovery, ListQuery, Permission, ServedKind} from '../../kubernetes/types.ts';
+import type {Cluster, Discovery, ListQuery, Permission, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy, scanManifestKinds} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
@@ -32,6 +32,43 @@ import {
 	type UnavailableWebhook,
 } from './cluster-conditions.ts';
 
+/** What the plans of triage's options are likely to ask. They then find the answers in the cache. */
+function listLikelyPlanQueries(
+	{revisions}: History,
+	served: readonly ServedKind[],
+	namespace: string,
+): readonly PermissionQuery[] {
+	const releases = revisions.map(({record}) => record.decoded?.release);
+	const [latest = [], previous = latest] = releases.slice(0, 2).map(release => {
+		const kinds = scanManifestKinds(release?.manifest ?? '');
+		return served.filter(({apiVersion, kind}) =>
+			kinds.some(used => used.apiVersion === apiVersion && used.kind === kind),
+		);
+	});
+	const ask = (verb: string, kinds: readonly ServedKind[]): readonly PermissionQuery[] =>
+		kinds.map(({apiVersion, plural, namespaced}) => ({
+			verb,
+			group: getApiGroup(apiVersion),
+			resource: plural,
+			namespace: namespaced ? namespace : null,
+		}));
+	const mayHaveStuckPods = latest.some(({kind}) => kind === 'StatefulSet' || kind === 'DaemonSet');
+	const hasHookJobs = releases.some(release => release?.hooks.some(({kind}) => kind === 'Job'));
+	return [
+		...(mayHaveStuckPods ? ['delete', 'get'] : []).map(verb => ({verb, group: '', resource: 'pods', namespace})),
+		...(hasHookJobs ? [{verb: 'delete', group: 'batch', resource: 'jobs', namespace}] : []),
+		// A rollback brings back the kinds that the last upgrade removed, and deletes those that it added.
+		...ask(
+			'create',
+			previous.filter(kind => !latest.includes(kind)),
+		),
+		...ask(
+			'delete',
+			latest.filter(kind => !previous.includes(kind)),
+		),
+	];
+}
+
 /**
  * Checks the RBAC permissions needed to diagnose and roll back this release. On most clusters this takes one
  * SelfSubjectRulesReview. Offline input is not checked.
@@ -55,28 +92,8 @@ const readPermissions = async (
 		...parseGroupResource(permission.resource),
 		namespace: permission.namespace,
 	}));
-	// A plan that replaces stuck pods or deletes hook Jobs then finds these answers in the cache.
-	const podVerbs = kinds.some(({kind}) => kind === 'StatefulSet' || kind === 'DaemonSet') ? ['delete', 'get'] : [];
-	const podQueries = podVerbs.map(verb => ({verb, group: '', resource: 'pods', namespace}));
-	const hasHookJobs = history.revisions.some(({record}) =>
-		record.decoded?.release?.hooks.some(({kind}) => kind === 'Job'),
-	);
-	const jobQueries = hasHookJobs ? [{verb: 'delete', group: 'batch', resource: 'jobs', namespace}] : [];
-	// So does a rollback that brings back a kind which the last upgrade removed.
-	const removed = scanManifestKinds(history.revisions[1]?.record.decoded?.release?.manifest ?? '')
-		.filter(({kind}) => kinds.every(other => other.kind !== kind))
-		.flatMap(old =>
-			(discovery.ok ? discovery.value.kinds : []).filter(
-				({apiVersion, kind}) => apiVersion === old.apiVersion && kind === old.kind,
-			),
-		);
-	const creations = removed.map(({apiVersion, plural, namespaced}) => ({
-		verb: 'create',
-		group: getApiGroup(apiVersion),
-		resource: plural,
-		namespace: namespaced ? namespace : null,
-	}));
-	const results = await cluster.checkAccess([...queries, ...podQueries, ...jobQueries, ...creations], signal);
+	const likely = listLikelyPlanQueries(history, discovery.ok ? discovery.value.kinds : [], namespace);
+	const results = await cluster.checkAccess([...queries, ...likely], signal);
 	return results.ok
 		? toKnown(required.map((permission, index) => ({...permission, allowed: results.value[index] ?? null})))
 		: toUnknown(results.problem, 'create selfsubjectrulesreviews.authorization.k8s.io');

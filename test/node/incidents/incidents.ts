@@ -41,6 +41,7 @@ export type Incident = {
 	readonly needsManualFix?: true;
 };
 
+const connect = 'psycopg2.connect(host="db", user="shop", dbname="postgres", connect_timeout=5)';
 const rollBack = /^Roll back to revision 1$/v;
 const web = (command = serve(), env: readonly object[] = []): object[] =>
 	application('web', {port: 8080, env, container: {command}});
@@ -321,6 +322,36 @@ threading.Thread(target=work).start()`;
 		change: /tag 1 → 2/v,
 		fix: /^(?!Roll back|Upgrade with tag)/v,
 		needsManualFix: true,
+	},
+	'migration-job-fails': {
+		async reproduce({trial, install, upgrade, waitForFailedRequests}) {
+			const client = (column: string): object[] =>
+				web(
+					serve(
+						'import psycopg2',
+						`(cursor := ${connect}.cursor()).execute("SELECT ${column} FROM items") or cursor.fetchone()[0]`,
+					),
+					[passwordVariable],
+				);
+			const migration = `import psycopg2\nprint("applying migrations")\n${connect}.cursor().execute("ALTER TABLE items ADD v2 text NOT NULL")`;
+			const container = {
+				image: 'registry.test/apps:2',
+				command: ['python3', '-uc', migration],
+				env: [passwordVariable],
+			};
+			await install([...postgres(), ...client('v1')]);
+			await upgrade([
+				...postgres(),
+				...client('v2'),
+				{...hook('migrate', '', container), metadata: {name: 'migrate'}},
+			]);
+			await trial.kubectl(['wait', 'job/migrate', '--for=condition=Failed', '--timeout=3m']);
+			await trial.kubectl(['rollout', 'status', 'deployment/web']);
+			await waitForFailedRequests();
+		},
+		headline: /^Job\/migrate failed.*NotNullViolation/v,
+		change: /Job\/migrate added/v,
+		fix: rollBack,
 	},
 	'upgrade-empties-config': {
 		async reproduce({trial, major, deploy, upgrade, waitUntilServing, waitForCrashes}) {
