@@ -1,8 +1,40 @@
 import {getTargetNamespace} from '../../../release/history/identity.ts';
+import {formatResource} from '../../causes/cause.ts';
+import {createEvidence} from '../../causes/evidence.ts';
+import {findStartedHooks} from '../../facts/hook-runs.ts';
 import {buildRepairOption} from '../../options/options.ts';
-import type {Facts} from '../../types.ts';
-import {createFailureCause, findOperationFailure, formatResourceForTitle} from '../operations/failure.ts';
+import type {Facts, LiveHook} from '../../types.ts';
+import {
+	createFailureCause,
+	findOperationFailure,
+	formatResourceForTitle,
+	type FailureDetails,
+	type OperationFailure,
+} from '../operations/failure.ts';
 import type {Detector} from '../../causes/types.ts';
+
+/** Finds the hook that Helm recorded as failed, if it is still running or has completed since. */
+function findSlowHook({health, history}: Facts, {revision}: OperationFailure): LiveHook | undefined {
+	const events = ['pre-install', 'post-install', 'pre-upgrade', 'post-upgrade'];
+	const failed = (revision === null ? [] : findStartedHooks(history, revision, events)).find(
+		({kind, lastRun}) => lastRun.phase !== 'Succeeded' && (kind === 'Job' || kind === 'Pod'),
+	);
+	const live = (health.known ? health.value.hooks : []).find(
+		({kind, name}) => kind === failed?.kind && name === failed.name,
+	);
+	return live?.outcome === 'succeeded' || live?.outcome === 'running' ? live : undefined;
+}
+
+function describeSlowHook(hook: LiveHook): Pick<FailureDetails, 'problem' | 'needs' | 'liveEvidence'> {
+	const name = formatResource(hook);
+	const hasCompleted = hook.outcome === 'succeeded';
+	const state = hasCompleted ? 'has since completed' : 'has not finished';
+	return {
+		problem: `Helm stopped waiting for hook ${name}, which ${state}`,
+		needs: `${hasCompleted ? '' : `the end of ${name}, and `}a --timeout that is long enough for the hook`,
+		liveEvidence: [createEvidence(`${name} ${state}`)],
+	};
+}
 
 export const detectHookFailed: Detector = facts => {
 	const failure = findOperationFailure(facts, 'hook-failed');
@@ -12,6 +44,8 @@ export const detectHookFailed: Detector = facts => {
 
 	const isPostHook = /post-(?:install|upgrade|rollback)/u.test(failure.parsed.text);
 	const hook = formatResourceForTitle(failure.parsed.object, 'a hook');
+	const isTimeout = /timed out|deadline exceeded/u.test(failure.parsed.text);
+	const slow = isTimeout ? findSlowHook(facts, failure) : undefined;
 	return [
 		createFailureCause(facts, failure, {
 			problem: `${hook} did not succeed`,
@@ -25,6 +59,7 @@ export const detectHookFailed: Detector = facts => {
 				'Do not use --no-hooks to skip a database migration.',
 				"Do not roll back after a migration has run: a rollback runs the target revision's hooks and does not restore data.",
 			],
+			...(slow && describeSlowHook(slow)),
 		}),
 	];
 };
