@@ -49,6 +49,20 @@ describe('documentation', () => {
 		expect(links.filter(target => !existsSync(path.join(root, path.dirname(page), target)))).toEqual([]);
 	});
 
+	it.each(pages)('%s links only to headings that exist', page => {
+		const listAnchors = (file: string) =>
+			Array.from(read(file).matchAll(/^#+ (.+)/gmv), ([, title]) =>
+				title!
+					.toLowerCase()
+					.replaceAll(/[^\w \-]/gv, '')
+					.replaceAll(' ', '-'),
+			);
+		const broken = [...read(page).matchAll(/\]\((?!http)([^\)#]*)#([^\)]+)/gv)].filter(
+			([, file, anchor]) => !listAnchors(file ? path.join(path.dirname(page), file) : page).includes(anchor!),
+		);
+		expect(broken.map(([link]) => link)).toEqual([]);
+	});
+
 	it('lists every page in the manual', () => {
 		expect(manualPages.filter(page => !read('docs/readme.md').includes(`(${page})`))).toEqual([]);
 	});
