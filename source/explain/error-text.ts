@@ -1,8 +1,18 @@
 const maxReasonLines = 8;
 
+const maxRejectedValueLength = 200;
+
+/** The API server quotes a rejected structure whole, such as a Job's pod template, before it gives the reason. */
+export const shortenRejectedValues = (text: string): string =>
+	text.replaceAll(/(?<=Invalid value: )[^\s"{]{0,100}\{.*?\}(?=: )/gu, value =>
+		value.length > maxRejectedValueLength ? '{…}' : value,
+	);
+
 /** Helm and the API server often introduce an error on one line and give its reason on the following ones. */
 export function summarizeError(text: string | null): string {
-	const [first = '', ...rest] = (text ?? '').split('\n').map(line => line.trim());
+	const [first = '', ...rest] = shortenRejectedValues(text ?? '')
+		.split('\n')
+		.map(line => line.trim());
 	if (!/:(?:\d+)?$/u.test(first)) {
 		return first;
 	}

@@ -1,4 +1,5 @@
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
+import {shortenRejectedValues} from '../../explain/error-text.ts';
 import type {DryRunApplyResult} from '../../kubernetes/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
@@ -36,7 +37,7 @@ const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejecti
 
 const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({
 	code: 'refused',
-	message: `The API server rejected the dry run: ${message}`,
+	message: `The API server rejected the dry run: ${shortenRejectedValues(message)}`,
 });
 
 /**

@@ -1,3 +1,4 @@
+import {summarizeError} from '../../explain/error-text.ts';
 import {filterLocationMismatches, isMisplacedRecord} from '../../release/history/identity.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
@@ -139,7 +140,7 @@ export const checkTargetCompleted: ApplyCheck = ({history, to}) => {
 		return [];
 	}
 
-	const description = target.description === null ? '' : `: ${target.description.split('\n', 1)[0]!}`;
+	const description = target.description === null ? '' : `: ${summarizeError(target.description)}`;
 	return [
 		{
 			code: 'target-not-completed',
