@@ -108,6 +108,8 @@ export type OptionRequest = {
 	readonly arguments: readonly string[];
 	/** Set if the command concerns another release. */
 	readonly release?: ReleaseAddress;
+	/** Set if the option has no command only because its plan is blocked. The plan can still be opened. */
+	readonly isBlocked?: true;
 };
 
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */

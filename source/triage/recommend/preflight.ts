@@ -57,7 +57,7 @@ function postpone({command, needs, request}: OptionCommand, first: string): Opti
 	return {
 		command: null,
 		needs: (command === null ? [first, needs] : [needs, first, `then run: ${command}`]).filter(Boolean).join('; '),
-		...(request && {request}),
+		...(request && {request: {...request, isBlocked: true}}),
 	};
 }
 

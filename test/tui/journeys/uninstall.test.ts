@@ -62,7 +62,7 @@ describe('uninstall in the UI', () => {
 		await openRelease(ui, 'preview/web-pr-1482');
 		await ui.see('The uninstall did not finish', 'Uninstall again');
 		ui.press('last', 'up');
-		await ui.see('helm-triage uninstall web-pr-1482');
+		await ui.see('▸ Uninstall again', '--acknowledge=finalizer-may-hang');
 		ui.press('open');
 		await ui.see('STOP, 1 blocker', 'finalizer-may-hang', 'example.test/guard');
 		ui.press('acknowledge');

@@ -134,9 +134,11 @@ export const findSuggestedAction = (state: ReleaseState, kind: string): ActionRe
 	);
 };
 
-/** Returns null for a manual option, or for one that cannot run right now. A rollback can always be previewed. */
+/** Returns null for a manual option, or one that lacks an input. A rollback or a blocked plan can be previewed. */
 export const optionToActionRequest = ({id, command, request}: Option): ActionRequest | null =>
-	request === undefined || (command === null && id !== 'rollback') ? null : parseOptionRequest(request);
+	request === undefined || (command === null && id !== 'rollback' && request.isBlocked !== true)
+		? null
+		: parseOptionRequest(request);
 
 type TriageUpdate = ScreenUpdate<ReleaseState>;
 
