@@ -41,7 +41,11 @@ async function isRecovered(from: string, {namespace, name}: Row): Promise<boolea
 /** How `watch` ends after a command that succeeded. */
 async function watch(from: string, {namespace, name}: Row) {
 	const session = await createRealSession({from});
-	const follower = new ReleaseFollower(session, {release: {namespace, name}, keepsSnapshot: false, report() {}});
+	const follower = new ReleaseFollower(session, {
+		release: {namespace, name},
+		keepsSnapshot: false,
+		report: () => undefined,
+	});
 	return concludeWatch(session, follower, false, new AbortController().signal);
 }
 
