@@ -67,6 +67,12 @@ describe('the archive', () => {
 			expect(await waitFor('64Mi memory limit')).toContain('OOMKilled');
 			await press('C-c');
 			// The diagnosis also contains "exit code", so match only the shell's line.
+			const screen = await waitFor(/^exit code \d+$|Press ctrl-c again/mv);
+			// The first ctrl-c only cancels a read that is still running.
+			if (screen.includes('Press ctrl-c again')) {
+				await press('C-c');
+			}
+
 			await waitFor(/^exit code \d+$/mv);
 		}),
 	);
