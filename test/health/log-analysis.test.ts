@@ -350,6 +350,7 @@ describe('errors of a running container', () => {
 	it.each([
 		['every call fails', times(15, error), 0],
 		['one entry in three is an error', times(8, error, success, success), 0],
+		['they return after a recovery', [...times(12, error), ...times(5, success), ...times(6, error)], 0],
 		['they have just begun', [error, ...times(200, success), ...times(12, error)], 0],
 		['only probes succeed', [request(200), ...times(3, request(500)), ...times(30, request(200, '/healthz'))], 60],
 		['a third of the requests fail', times(8, request(502), request(200), request(200)), 0],
@@ -366,6 +367,7 @@ describe('errors of a running container', () => {
 			[error, ...times(5, request(200)), ...times(12, error, request(500)), request(200)],
 			0,
 		],
+		['one more follows a recovery', [...times(20, error), ...times(5, success), error], 0],
 		['they are rare', times(10, ...times(19, success), error), 0],
 		['requests succeed again', [...times(30, request(502)), request(200)], 0],
 	])('are not sustained if %s', (_title, lines, silence) => {

@@ -15,12 +15,18 @@ export const usagePattern =
 const successPattern =
 	/(?<!not )\b(?:(?:re)?connected|established|ready|listening|serving|started|recovered|succe\w+)\b/iu;
 
+const completionPattern =
+	/(?<!not )\b(?:succe\w+|done|ok|complete[d]?|finished|processed|handled|served|saved|sent|stored|written|synced|reconciled|flushed)\b/iu;
+
 export const isSpecific = ({message}: LogEntry): boolean => !isGeneric(message);
 
-export const reportsSuccess = (entry: LogEntry): boolean =>
+const reports = (pattern: RegExp, entry: LogEntry): boolean =>
 	entry.request === null
-		? successPattern.test(entry.message) && !isError(entry) && !mentionsError(entry.message)
+		? pattern.test(entry.message) && !isError(entry) && !mentionsError(entry.message)
 		: entry.request.status < 400;
+
+export const reportsSuccess = (entry: LogEntry): boolean => reports(successPattern, entry);
+export const reportsFinishedWork = (entry: LogEntry): boolean => reports(completionPattern, entry);
 
 /** Whether the application says that it carries on without what failed. */
 export const isTolerated = ({message, level}: LogEntry): boolean => level !== 'fatal' && toleratedPattern.test(message);

@@ -1,8 +1,8 @@
 /** Healthy programs log errors too. A trend of errors is a failure only if something else supports that. */
 import {getTemplate, groupByTemplate, type LogEntry} from './entries.ts';
-import {isError} from './errors.ts';
+import {isError, reportsFinishedWork} from './errors.ts';
 import {isAboutOptionalFeature, isRoutine, type ErrorTrend} from './trends.ts';
-import {mentionsError, unreachablePattern} from './wording.ts';
+import {unreachablePattern} from './wording.ts';
 
 export type Support = 'requests-fail' | 'new' | 'calls-fail' | 'nothing-succeeds';
 
@@ -18,16 +18,8 @@ const rejectionPattern =
 const hangUpPattern =
 	/\bEOF\b|end of (?:file|stream|input)|hang up|reset by peer|ECONNRESET|handshake|connection (?:reset|closed|aborted)/iu;
 
-const completionPattern =
-	/(?<!not )\b(?:succe\w+|done|ok|complete[d]?|finished|processed|handled|served|saved|sent|stored|written|synced|reconciled|flushed)\b/iu;
-
 /** How many errors an earlier log would have had at today's rate, for their absence to mean something. */
 const minExpectedErrors = 3;
-
-const isSuccess = (entry: LogEntry): boolean =>
-	entry.request === null
-		? completionPattern.test(entry.message) && !isError(entry) && !mentionsError(entry.message)
-		: entry.request.status < 400;
 
 const getDurationMs = (entries: readonly LogEntry[]): number => (entries.at(-1)?.time ?? 0) - (entries[0]?.time ?? 0);
 
@@ -49,11 +41,11 @@ function areNew({errors, total}: ErrorTrend, earlierLogs: ReadonlyArray<readonly
 
 /** The entries since the first error that report finished work. */
 export const listSuccesses = ({errors}: ErrorTrend, log: readonly LogEntry[]): readonly LogEntry[] =>
-	log.slice(log.indexOf(errors[0]!)).filter(entry => !isRoutine(entry) && isSuccess(entry));
+	log.slice(log.indexOf(errors[0]!)).filter(entry => !isRoutine(entry) && reportsFinishedWork(entry));
 
 /** The messages of a start report success too, but only once. */
 const listRepeatedSuccesses = (log: readonly LogEntry[]): readonly LogEntry[] =>
-	groupByTemplate(log.filter(entry => isSuccess(entry)))
+	groupByTemplate(log.filter(entry => reportsFinishedWork(entry)))
 		.toSorted((a, b) => b.length - a.length)
 		.find(({length}) => length >= minExpectedErrors) ?? [];
 

@@ -1,6 +1,6 @@
 /** Decides whether the errors of a running container are a trend or noise. */
 import {getTemplate, groupByTemplate, type LogEntry} from './entries.ts';
-import {isError, isSpecific, isTolerated, reportsSuccess} from './errors.ts';
+import {isError, isSpecific, isTolerated, reportsFinishedWork, reportsSuccess} from './errors.ts';
 import {unreachablePattern} from './wording.ts';
 
 const windowMs = 15 * 60_000;
@@ -62,20 +62,31 @@ type LogWindow = {
 	readonly earlier?: readonly LogEntry[];
 };
 
+const showsRecovery = (entry: LogEntry): boolean => reportsSuccess(entry) || reportsFinishedWork(entry);
+
+type Measurement = {
+	readonly share: number;
+	/** The number of errors since the program last recovered from earlier ones. */
+	readonly count: number;
+	readonly trailing: readonly LogEntry[];
+	readonly hasPaused: boolean;
+};
+
 /** Describes the latest errors of a series by the entries between and after them. */
-function measureSeries(
-	series: readonly LogEntry[],
-	errors: readonly LogEntry[],
-): {readonly share: number; readonly trailing: readonly LogEntry[]; readonly hasPaused: boolean} {
+function measureSeries(series: readonly LogEntry[], errors: readonly LogEntry[]): Measurement {
 	const positions = errors.slice(-maxRecentErrors).map(error => series.indexOf(error));
 	const runs = positions.slice(1).map((position, index) => position - positions[index]! - 1);
 	// The longest run may separate two incidents.
-	const usualRun = runs.toSorted((a, b) => b - a)[1] ?? 0;
+	const [longestRun = 0, usualRun = 0] = runs.toSorted((a, b) => b - a);
+	const later = positions.slice(runs.lastIndexOf(longestRun) + 1);
+	const successes = series.slice(later[0]! - longestRun, later[0]).filter(entry => showsRecovery(entry));
+	const hasRecovered = runs.length >= minErrors && successes.length > 2 * (usualRun + 1);
 	const trailing = series.slice(positions.at(-1)! + 1);
 	const getShare = (count: number): number => count / (series.length - positions.at(-count)!);
 	return {
 		// An isolated error long ago must not dilute a trend that has just begun.
 		share: Math.max(getShare(positions.length), getShare(Math.min(minErrors, positions.length)) / 2),
+		count: hasRecovered ? later.length : errors.length,
 		trailing,
 		hasPaused: trailing.length > 2 * usualRun,
 	};
@@ -97,9 +108,9 @@ function areRequestsFailing(requests: readonly LogEntry[], errors: readonly LogE
 		return false;
 	}
 
-	const {share, hasPaused} = measureSeries(requests, errors);
+	const {share, count, hasPaused} = measureSeries(requests, errors);
 	const areAllFailing = requests.slice(-minFailedRequestsInARow).every(request => isError(request));
-	return areAllFailing || (errors.length >= minErrors && isFrequent(share, errors, earlier) && !hasPaused);
+	return areAllFailing || (count >= minErrors && isFrequent(share, errors, earlier) && !hasPaused);
 }
 
 function areErrorsSustained(
@@ -115,11 +126,12 @@ function areErrorsSustained(
 		return false;
 	}
 
-	const {share, trailing, hasPaused} = measureSeries(
+	const {share, count, trailing, hasPaused} = measureSeries(
 		entries.filter(entry => entry.request === null || !isError(entry)),
 		errors,
 	);
 	if (
+		count < required ||
 		!isFrequent(share, errors, earlier) ||
 		(hasPaused && (trailing.length >= 3 || trailing.some(entry => reportsSuccess(entry))))
 	) {
