@@ -126,9 +126,16 @@ function pairChangedItems(before: readonly string[], after: readonly string[]): 
 	return [...pairs, ...removals.map(pair => ({...pair, position: pair.position + 1}))];
 }
 
+/** Reads a container's `command` or `args`. */
+export function readArguments(document: JsonValue, path: FieldPath): readonly string[] {
+	const list = lookupField(document, path)?.value ?? null;
+	return isList(list) ? list.map(item => formatValue(item) ?? '') : [];
+}
+
+export const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/u.test(formatFieldPath(path));
+
 /** Arguments are compared by position, so an inserted flag would make every later one look changed. */
 function realignArguments(changes: readonly DiffChange[], before: JsonValue, after: JsonValue): readonly DiffChange[] {
-	const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/u.test(formatFieldPath(path));
 	const groups = Map.groupBy(changes, change =>
 		isArgument(change) ? formatFieldPath(change.path.slice(0, -1)) : change,
 	);
@@ -139,13 +146,14 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 		}
 
 		const path = anchor.path.slice(0, -1);
-		const readArguments = (document: JsonValue): readonly string[] => {
-			const list = lookupField(document, path)?.value ?? null;
-			return isList(list) ? list.map(item => formatValue(item) ?? '') : [];
-		};
+		const [oldItems, newItems] = [readArguments(before, path), readArguments(after, path)];
+		const pairs = pairChangedItems(oldItems, newItems);
+		// Two swapped arguments shift no others.
+		if (oldItems.length === newItems.length && group.length <= Math.max(2, pairs.length)) {
+			return group;
+		}
 
-		const [oldItems, newItems] = [readArguments(before), readArguments(after)];
-		return pairChangedItems(oldItems, newItems).map((pair): DiffChange => ({
+		return pairs.map((pair): DiffChange => ({
 			path: [...path, pair.after ?? pair.before!],
 			change: pair.before === null ? 'added' : pair.after === null ? 'removed' : 'changed',
 			before: oldItems[pair.before ?? -1] ?? null,

@@ -7,7 +7,7 @@ import {isApiObject} from '../../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {failureKinds, type FailureKind} from '../failure-kinds.ts';
 import {commonWords} from './common-words.ts';
-import {formatValue, type FieldChange} from './field-changes.ts';
+import {formatValue, isArgument, readArguments, type FieldChange} from './field-changes.ts';
 import {findSlip, isTuning} from './slips.ts';
 
 export type RankedChange = FieldChange & {
@@ -188,6 +188,18 @@ function findUnwritablePath({path, after, documents}: FieldChange, {text}: Parse
 	);
 }
 
+/** A program that misses an argument complains about the next one, which has taken its place. */
+function findShiftClues(field: FieldChange, {text}: ParsedError): readonly Clue[] {
+	const {path, change, documents} = field;
+	const next =
+		change === 'removed' && isArgument(field)
+			? readArguments(documents.before?.value ?? null, path.slice(0, -1))[Number(path.at(-1)) + 1]
+			: undefined;
+	return next !== undefined && next.length > 2 && text.split('\n')[0]!.includes(next)
+		? [{score: 4, reason: 'the error mentions the argument that took its place'}]
+		: [];
+}
+
 function findLocationClues(field: FieldChange, error: ParsedError): readonly Clue[] {
 	const {line} = field.edit;
 	const file = getDataKey(field);
@@ -302,7 +314,7 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
 	}
 
 	const isNewContainer = field.change === 'added' && /ontainers\[[^\]]+\]$/u.test(formatFieldPath(path));
-	const mentions = [findValueClues, findNameClues, findLocationClues]
+	const mentions = [findValueClues, findNameClues, findShiftClues, findLocationClues]
 		.flatMap(find => findBest(find(field, error)))
 		.map(clue => (suspect.resource.kind === 'Secret' ? {...clue, reason: 'the error refers to this key'} : clue));
 	const kind = findBest(findKindClues(field, error));

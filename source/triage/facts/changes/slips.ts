@@ -7,7 +7,7 @@ import {getEditDistance} from '../../../shared/suggest.ts';
 import {formatResource} from '../../causes/cause.ts';
 import {compareReleaseManifests, getReleaseResources} from '../../revisions.ts';
 import {commonWords} from './common-words.ts';
-import type {FieldChange} from './field-changes.ts';
+import {isArgument, readArguments, type FieldChange} from './field-changes.ts';
 
 const maxEditLength = 300;
 const maxReplacedTerms = 2;
@@ -104,6 +104,13 @@ function findRename({suspect: {resource}, releases: {before, after}}: FieldChang
 	return previous === undefined ? null : `it renames ${formatResource(previous)}`;
 }
 
+function isReordered({path, documents: {before, after}}: FieldChange): boolean {
+	const [oldItems, newItems] = [before, after].map(document =>
+		JSON.stringify(readArguments(document?.value ?? null, path.slice(0, -1)).toSorted()),
+	);
+	return oldItems === newItems;
+}
+
 /** Returns why a change looks like a mistake, as a clause, or null. */
 export function findSlip(field: FieldChange): string | null {
 	const {suspect, path, edit} = field;
@@ -122,7 +129,7 @@ export function findSlip(field: FieldChange): string | null {
 		return 'the line looks incomplete';
 	}
 
-	if (before === after && /\.(?:command|args)\[\d+\]$/u.test(formatFieldPath(path))) {
+	if (isArgument(field) && (before === after || isReordered(field))) {
 		return 'it reorders the arguments';
 	}
 
