@@ -6,6 +6,7 @@ import {listSelectedPods} from '../../graph/queries.ts';
 import type {ResourceGraph, NodeName} from '../../graph/types.ts';
 import {getName, textAt, getNamespace} from '../../kubernetes/fields.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
 import type {ApiObject, JsonValue} from '../../shared/json.ts';
 import {getEditDistance} from '../../shared/suggest.ts';
 import {
@@ -15,7 +16,8 @@ import {
 } from '../facts/failure-kinds.ts';
 import type {Cause} from '../causes/types.ts';
 import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
-import {getLiveGraph} from './graphs.ts';
+import {getLiveGraph, getStoredGraph} from './graphs.ts';
+import {getPreviousRevision, isInManifest} from './lookup.ts';
 
 export type Dependency = {
 	readonly service: ResourceReference;
@@ -29,6 +31,8 @@ export type Dependency = {
 	readonly isConfirmed?: boolean;
 	/** Set if the Service belongs to another release. */
 	readonly upstream: ReleaseAddress | null;
+	/** The release only has the name of the missing Service, and may not exist. */
+	readonly isUpstreamGuess?: boolean;
 };
 
 /** Whether an error says that a server cannot be found, cannot be reached or does not work. */
@@ -107,13 +111,34 @@ function resolveAddress(facts: Facts, graph: ResourceGraph, {host, port, service
 	return {service: {kind: 'Service', ...service}, live: null, port, pods: null, upstream: upstream ?? null};
 }
 
+/**
+ * A release that deleted its only Service leaves no trace among the others, so the release of that name is asked. That
+ * costs a round trip, which is not spent on a host that the client's own latest revision introduced.
+ */
+function guessUpstream(facts: Facts, {resource}: Cause, dependency: Dependency): Dependency {
+	const {service, live, upstream} = dependency;
+	const {namespace, name} = service;
+	if (live !== null || upstream !== null || namespace === null || name === facts.release.name) {
+		return dependency;
+	}
+
+	const earlier = (getPreviousRevision(facts.history) ?? getLastRevision(facts.history))?.record.decoded?.release;
+	const graph = earlier && getStoredGraph(earlier);
+	const client = graph?.find(resource);
+	const wasExternal =
+		client && graph?.edgesFrom(client, 'address').some(({to, targets}) => to.name === name && targets.length === 0);
+	return wasExternal && !isInManifest(facts, service)
+		? {...dependency, upstream: {namespace, name}, isUpstreamGuess: true}
+		: dependency;
+}
+
 export function findDependencies(facts: Facts, cause: Cause, graph = getLiveGraph(facts)): readonly Dependency[] {
 	const addresses = listClientAddresses(graph, cause);
 	const {named = [], configured = []} = addresses ?? {};
 	const resolved = (named.length > 0 ? named : configured).flatMap(address => {
 		const isConfirmed = [named, configured].every(list => list.some(({host}) => host === address.host));
 		const dependency = resolveAddress(facts, graph, address);
-		return dependency === null ? [] : {...dependency, isConfirmed};
+		return dependency === null ? [] : {...guessUpstream(facts, cause, dependency), isConfirmed};
 	});
 	if (addresses === null || named.length > 0) {
 		return resolved;

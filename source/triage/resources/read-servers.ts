@@ -80,19 +80,19 @@ export async function readServers(
 	const graph = clients.length === 0 ? own : buildLiveGraph(facts, reader);
 	const dependencies = clients.flatMap(({cause}) => findDependencies(facts, cause, graph));
 	const owners = Map.groupBy(
-		dependencies.flatMap(({upstream}) => upstream ?? []),
-		formatReleaseAddress,
+		dependencies.filter(({upstream}) => upstream !== null),
+		({upstream}) => formatReleaseAddress(upstream!),
 	);
 	const upstreams = new Map<string, Upstream>();
 	await Promise.all([
 		...listNamespaces(dependencies.map(({service}) => service)).map(async namespace =>
 			reader.list('v1', 'Pod', namespace),
 		),
-		...[...owners].slice(0, maxFollowedDependencies).map(async ([name, [owner]]) => {
-			const diagnosed = await diagnose(owner!);
+		...[...owners].slice(0, maxFollowedDependencies).map(async ([name, [dependency]]) => {
+			const diagnosed = await diagnose(dependency!.upstream!);
 			if (diagnosed.ok) {
 				upstreams.set(name, diagnosed.value);
-			} else {
+			} else if (!dependency!.isUpstreamGuess) {
 				reader.errors.set(
 					name,
 					toReadFailure(`the history of release ${name}`, `list ${facts.release.driver}s`, diagnosed.problem),

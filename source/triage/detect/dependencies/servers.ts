@@ -104,6 +104,11 @@ function findUpstreamFault(
 	const blame =
 		history &&
 		blameServer({...facts, history}, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
+	// A pod that is still starting may only be slow, so the change is named, but no rollback is offered yet.
+	if (blame && isDown && findings.some(({cause}) => cause?.code === 'pod-starting')) {
+		return {changes: blame.changes, target: null};
+	}
+
 	// Only these changes leave a Service without endpoints and its release without a finding.
 	return !blame || (isDown && !blame.changes.some(({path}) => /^$|^spec\.(?:replicas|selector)/u.test(path)))
 		? {changes: [], target: null}
@@ -199,13 +204,15 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 			.map(condition => timeAt(condition, 'lastTransitionTime') ?? 0),
 	);
 	const text = error?.text ?? '';
+	// A client that has failed from its start may never have connected with its current settings.
+	const hasWorked = (since ?? started) - started > maxRoutingDelayMs;
 	if (
 		rule !== 'log-errors' ||
 		!connectionErrorPattern.test(text) ||
 		authenticationErrorPattern.test(text) ||
 		restarted <= started ||
 		Math.abs((since ?? restarted) - restarted) > maxReconnectDelayMs ||
-		listLikelyChanges(facts, client).some(({time}) => (parseTimestamp(time) ?? Infinity) > started)
+		listLikelyChanges(facts, client).some(({time}) => !hasWorked || (parseTimestamp(time) ?? Infinity) > started)
 	) {
 		return null;
 	}
