@@ -1,6 +1,7 @@
 import {expect, it} from 'vitest';
+import {isMissingSetup} from '../../../source/triage/detect/rollouts/setup-tasks.ts';
 import {claim, resource, service, workload} from '../../support/builders/manifests.ts';
-import {diagnose, listCodes, run, waiting} from './situation.ts';
+import {collectFacts, diagnose, listCodes, run, waiting} from './situation.ts';
 
 const timedOut = {status: 'failed', description: 'Upgrade "web" failed: context deadline exceeded'};
 
@@ -40,6 +41,30 @@ it.each([
 ])('diagnoses a wait for migrations with hook %s (%s) as %s', async (name, event, code) => {
 	const revisions = [{status: 'deployed'}, {...timedOut, hooks: [{name, events: [event]}]}];
 	expect(await listCodes({live: initializing('check-migrations'), revisions})).toEqual([code]);
+});
+
+it.each([
+	['until test -f /shared/fixtures; do sleep 1; done', 'load-fixtures-job', 'hook-deadlock'],
+	['until test -f /shared/fixtures; do sleep 1; done', 'fixtures-report', 'init-waiting'],
+	['nc -z db 5432', 'backup-db', 'init-waiting'],
+])('diagnoses an init container that runs %s with hook %s as %s', async (script, name, code) => {
+	const revisions = [{status: 'deployed'}, {...timedOut, hooks: [{name, events: ['post-upgrade']}]}];
+	expect(await listCodes({live: initializing(script), revisions})).toEqual([code]);
+});
+
+it.each([
+	['prepare', 'shop:2', true],
+	['prepare', 'curl:8', false],
+	['migrate', 'curl:8', true],
+])('decides whether Job/%s with image %s prepares the schema of shop:2: %s', async (name, image, expected) => {
+	const template = {spec: {containers: [{name: 'main', image}]}};
+	const facts = await collectFacts({
+		live: [workload({container: {image: 'shop:2'}}), resource('batch/v1', 'Job', name, {spec: {template}})],
+	});
+	const client = {kind: 'Deployment', namespace: 'shop', name: 'web'};
+	const task = {kind: 'Job', namespace: 'shop', name};
+	expect(isMissingSetup(facts, 'relation "items" does not exist', client, task)).toBe(expected);
+	expect(isMissingSetup(facts, 'connection refused', client, task)).toBe(false);
 });
 
 it('reports an unmounted claim only once it has made Helm time out', async () => {

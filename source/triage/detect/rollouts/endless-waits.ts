@@ -26,6 +26,7 @@ import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/blocked-hooks.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
+import {migrationPattern} from '../../facts/changes/migrations.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {isMissingSetup} from './setup-tasks.ts';
@@ -58,26 +59,40 @@ function detectMissingService(facts: Facts, workload: Workload): Cause | null {
 	});
 }
 
-const setupTasks = ['migrat', 'schema', 'bootstrap'];
+const stemLength = 6;
+
+/** A hook's name ends with its task, as in `shop-seed-users-job`. */
+function namesTask(text: string, {name}: Hook): boolean {
+	const task = name.split(/[^a-z]+/u).findLast(word => !/^(?:job|hook|post|install|upgrade|.?)$/u.test(word)) ?? '';
+	const words = text.toLowerCase().split(/[^a-z]+/u);
+	return task.length > 3 && words.some(word => word.slice(0, stemLength) === task.slice(0, stemLength));
+}
 
 /** An init container or an error names the hook's task. A new database cluster is instead unready until it is initialized. */
-function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean {
+function awaitsHook(facts: Facts, workload: Workload, hook: Hook, isInstall: boolean): boolean {
 	const container = findRunningInitContainer(workload);
 	const {status, log} = workload.health;
-	if (status !== 'ready' && log.some(line => isMissingSetup(line, hook.name))) {
+	const task = {kind: hook.kind, namespace: workload.namespace, name: hook.name};
+	if (status !== 'ready' && isMissingSetup(facts, log.join('\n'), workload, task)) {
 		return true;
 	}
 
 	if (container !== undefined) {
 		const text = `${textAt(container, 'name')} ${getCommandLine(container)}`;
-		return [hook.name, ...setupTasks].some(task => hook.name.includes(task) && text.includes(task));
+		// An init container that waits for a server names it, and so does a hook that only uses that server.
+		const isServer = listAwaitedServices(workload).some(({name}) => namesTask(name, hook));
+		return (
+			text.includes(hook.name) ||
+			(namesTask(text, hook) && !isServer) ||
+			[text, hook.name].every(item => migrationPattern.test(item))
+		);
 	}
 
 	const statuses = (workload.pods ?? []).flatMap(pod => getContainerStatuses(pod));
 	return (
 		isInstall &&
 		workload.kind === 'StatefulSet' &&
-		['init', 'bootstrap'].some(task => hook.name.startsWith(`${workload.name}-${task}`)) &&
+		['init', 'bootstrap'].some(step => hook.name.startsWith(`${workload.name}-${step}`)) &&
 		!workload.pods?.some(pod => isPodReady(pod)) &&
 		statuses.length > 0 &&
 		statuses.every(item => !('waiting' in objectAt(item, 'state')))
@@ -87,7 +102,7 @@ function awaitsHook(workload: Workload, hook: Hook, isInstall: boolean): boolean
 function detectHookDeadlock(facts: Facts, workload: Workload): Cause | null {
 	const last = getLastRevision(facts.history);
 	const event = getPostEvent(facts);
-	const hook = listBlockedHooks(facts).find(item => awaitsHook(workload, item, last?.revision === 1));
+	const hook = listBlockedHooks(facts).find(item => awaitsHook(facts, workload, item, last?.revision === 1));
 	if (hook === undefined || workload.isHook) {
 		return null;
 	}

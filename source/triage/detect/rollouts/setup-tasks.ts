@@ -1,17 +1,52 @@
 /** Relates an application's errors to the Job or hook that should have prepared its database or CRDs. */
+import {getAllContainers, getPodTemplate} from '../../../kubernetes/fields.ts';
+import {getLastRevision} from '../../../release/history/revisions.ts';
+import {isApiObject} from '../../../shared/json.ts';
+import {formatResource} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
+import {findStoredDocument} from '../../facts/changes/field-changes.ts';
+import {migrationPattern} from '../../facts/changes/migrations.ts';
 import {missingSchemaPattern} from '../../facts/failure-kinds.ts';
-import type {Facts} from '../../types.ts';
+import {getStoredGraph} from '../../resources/graphs.ts';
+import type {Facts, ResourceReference} from '../../types.ts';
 
-/** Errors about something that has not been set up, and the names of Jobs that would do it. */
-const missingSetup: ReadonlyArray<readonly [error: RegExp, task: RegExp]> = [
-	[/no matches for kind|could not find the requested resource|\bCRDs?\b/u, /crd/u],
-	[missingSchemaPattern, /migrat|schema|init|setup|db/u],
-];
+const missingCrdPattern = /no matches for kind|could not find the requested resource|\bCRDs?\b/u;
 
-export const isMissingSetup = (error: string, taskName: string): boolean =>
-	missingSetup.some(([pattern, task]) => pattern.test(error) && task.test(taskName));
+/** Returns a resource's manifest, and the images, Secrets and Services that it uses. */
+function describeStored(facts: Facts, resource: ResourceReference): {text: string; inputs: ReadonlySet<unknown>} {
+	const release = getLastRevision(facts.history)?.record.decoded?.release;
+	const {text = resource.name, value} = (release && findStoredDocument(release, resource)) ?? {};
+	const stored = {...(isApiObject(value) && value), metadata: resource};
+	const targets = (release ? getStoredGraph(release).edgesFrom(stored, 'address', 'config') : [])
+		.filter(({to}) => to.kind !== 'ConfigMap')
+		.map(({to}) => formatResource(to));
+	return {text, inputs: new Set([...getAllContainers(getPodTemplate(stored)).map(({image}) => image), ...targets])};
+}
+
+/** Whatever its name, a task probably prepares a client's database if it has the same image, Secret or server. */
+export function isMissingSetup(
+	facts: Facts,
+	error: string,
+	client: ResourceReference,
+	task: ResourceReference,
+): boolean {
+	if (!missingSchemaPattern.test(error)) {
+		return missingCrdPattern.test(error) && /crd|CustomResourceDefinition/iu.test(describeStored(facts, task).text);
+	}
+
+	const {text, inputs} = describeStored(facts, task);
+	return migrationPattern.test(text) || !inputs.isDisjointFrom(describeStored(facts, client).inputs);
+}
 
 /** Pods do not wait for an ordinary Job, so they roll out even if the migration that they need has failed. */
-export const dependsOnSetupJob = (_facts: Facts, {error, resource}: Cause, job: Cause): boolean =>
-	job.resource.kind === 'Job' && resource.kind !== 'Job' && isMissingSetup(error?.text ?? '', job.resource.name);
+export function dependsOnSetupJob(facts: Facts, {error, resource}: Cause, job: Cause): boolean {
+	if (job.resource.kind !== 'Job' || resource.kind === 'Job') {
+		return false;
+	}
+
+	// A Job that misses the schema too, such as a smoke test, is only another client.
+	const isClient =
+		missingSchemaPattern.test(job.error?.text ?? '') &&
+		!migrationPattern.test(describeStored(facts, job.resource).text);
+	return !isClient && isMissingSetup(facts, error?.text ?? '', resource, job.resource);
+}

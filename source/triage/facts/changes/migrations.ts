@@ -18,7 +18,7 @@ import {getWorkloads, isSameResource} from '../workloads.ts';
 import type {DecodedRevision} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
 
-const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :-]upgrade|upgrade[ -]?db|alter table/iu;
+export const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :-]upgrade|upgrade[ -]?db|alter table/iu;
 
 const warning = 'may have migrated data, which a rollback does not undo.';
 
