@@ -46,7 +46,7 @@ type KeyTarget<Request> =
 
 /** A key on the plan screen that plans again with one option switched. */
 export type Toggle<Request = ActionRequest> = {
-	readonly verb: 'force' | 'keep-history' | 'flux';
+	readonly verb: 'force' | 'keep-history' | 'flux' | 'recreate';
 	readonly hint: string;
 	readonly label: string;
 	/** The request after switching. */
@@ -57,21 +57,6 @@ export type Toggle<Request = ActionRequest> = {
 	readonly unavailable?: string | null;
 };
 
-/** Builds the text of a toggle for a flag. `hint` and `effect` describe switching it on. */
-export const describeToggle = (
-	flag: string,
-	isOn: boolean,
-	hint: string,
-	effect: string,
-): Pick<Toggle, 'hint' | 'label' | 'message'> =>
-	isOn
-		? {
-				hint: `without ${flag.split('-', 1)[0]!}`,
-				label: `plan again without "${hint}"`,
-				message: `Planned without "${hint}".`,
-			}
-		: {hint, label: `plan again and ${hint}`, message: `Planned with "${hint}": ${effect}.`};
-
 /** A short label for a request, and the title of its run while it lasts and after it succeeds. */
 export type RequestText = Readonly<Record<'label' | 'running' | 'done', string>>;
 
@@ -79,8 +64,6 @@ type PlanText = {
 	readonly title: string;
 	/** Completes the confirmation prompt, such as "uninstall it". */
 	readonly confirm: string;
-	/** Replaces the request's label in the heading of the plan screen. */
-	readonly heading?: string;
 	readonly helm?: HelmText;
 };
 

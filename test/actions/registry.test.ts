@@ -200,7 +200,7 @@ describe('a newly registered action', () => {
 		ui.press('back');
 		await ui.gone('annotate the revision');
 		ui.type(input);
-		await ui.see('GO', 'annotate: revision 1');
+		await ui.see('GO', 'annotate');
 		ui.press('run');
 		ui.type('api\r');
 		await ui.see('Annotated api');
@@ -230,7 +230,7 @@ describe('a newly registered action', () => {
 		const ui = await openFiltered(session);
 		ui.press('mark');
 		ui.key('ctrl-e');
-		await ui.see('reset a group', '1 release in payments: reset');
+		await ui.see('reset a group', '1 release in payments');
 	});
 });
 

@@ -147,7 +147,7 @@ export const deletePod: Action<PodRequest<'delete-pod'>> = {
 		const pods = joinWithAnd(targets);
 		return {label: `delete ${pods}`, running: `Deleting ${pods}`, done: `Deleted ${pods}`};
 	},
-	describePlan: () => ({title: 'Delete pods', confirm: 'delete the pods', heading: 'delete pods'}),
+	describePlan: () => ({title: 'Delete pods', confirm: 'delete the pods'}),
 };
 
 export const restart: Action<PodRequest<'restart'>> = {
@@ -173,5 +173,5 @@ export const restart: Action<PodRequest<'restart'>> = {
 		const workloads = joinWithAnd(targets);
 		return {label: `restart ${workloads}`, running: `Restarting ${workloads}`, done: `Restarted ${workloads}`};
 	},
-	describePlan: () => ({title: 'Restart workloads', confirm: 'restart them', heading: 'restart workloads'}),
+	describePlan: () => ({title: 'Restart workloads', confirm: 'restart them'}),
 };

@@ -8,6 +8,7 @@ import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
 import type {Action, PlanTarget} from '../action.ts';
+import {toggleSuspend} from '../toggles.ts';
 import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
 import type {Replan} from '../execute/verify.ts';
 import {resumesFlux} from '../flux/steps.ts';
@@ -310,4 +311,5 @@ export const repair: Action<RepairRequest> = {
 			confirm: isLive ? 'update the resources' : 'update the records',
 		};
 	},
+	toggles: toggleSuspend,
 };

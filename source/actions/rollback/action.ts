@@ -3,7 +3,8 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {describeToggle, type Action, type Toggle} from '../action.ts';
+import type {Action} from '../action.ts';
+import {toggleForceConflicts, toggleRecreate, toggleSuspend} from '../toggles.ts';
 import {findRollbackRevision} from '../execute/concurrent-writes.ts';
 import {
 	describeFinalState,
@@ -14,7 +15,7 @@ import {
 import {executeHelm} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
 import {suspendFlag} from '../flux/rollback.ts';
-import type {PlanBlocker, RollbackOptions, RollbackPlan} from '../plan/types.ts';
+import type {RollbackOptions, RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {recreateFlag} from '../writes/recreate.ts';
 import {planRollback} from './collect.ts';
@@ -91,30 +92,6 @@ export async function* executeRollback(
 }
 
 export type RollbackRequest = RollbackOptions & {readonly kind: 'rollback'};
-
-export const toggleForceConflicts = <Request extends {readonly force?: boolean}>(
-	request: Request,
-	blockers: readonly PlanBlocker[],
-): Toggle<Request> => {
-	const {force = false} = request;
-	return {
-		verb: 'force',
-		request: {...request, force: !force},
-		...describeToggle('force-conflicts', force, 'force conflicts', 'the plan lists each field taken over'),
-		unavailable:
-			force || blockers.some(({code}) => code === 'conflict')
-				? null
-				: 'no field manager conflict blocks the plan',
-	};
-};
-
-const toggleSuspend = (request: RollbackRequest, blockers: readonly PlanBlocker[]): Array<Toggle<RollbackRequest>> => {
-	const suspend = request.suspend !== true;
-	const text = describeToggle('suspend', !suspend, 'suspend Flux', 'the HelmRelease is suspended first');
-	return !suspend || blockers.some(({object}) => object === 'flux')
-		? [{verb: 'flux', request: {...request, suspend}, ...text}]
-		: [];
-};
 
 export const keepPodsFlag = defineBooleanFlag('keep-pods', 'do not delete stuck pods or restart workloads');
 
@@ -208,7 +185,6 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		return {
 			title: `Roll back ${origin}to revision ${to}`,
 			confirm: `roll back to revision ${to}`,
-			heading: `roll back ${from === null ? 'to revision' : `revision ${from} to`} ${to}`,
 			helm: {
 				step: 'run helm rollback',
 				progress: `Helm is rolling back ${release.name} to revision ${to}`,
@@ -218,5 +194,9 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 			},
 		};
 	},
-	toggles: (request, blockers) => [toggleForceConflicts(request, blockers), ...toggleSuspend(request, blockers)],
+	toggles: (request, blockers) => [
+		toggleForceConflicts(request, blockers),
+		...toggleSuspend(request, blockers),
+		...toggleRecreate(request, blockers),
+	],
 };

@@ -5,7 +5,8 @@ import {recreateFlag} from '../writes/recreate.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {executeUpgrade} from './execute.ts';
-import {keepPodsFlag, toggleForceConflicts} from '../rollback/action.ts';
+import {keepPodsFlag} from '../rollback/action.ts';
+import {toggleForceConflicts, toggleRecreate} from '../toggles.ts';
 import {parseAssignments} from '../../values/changes.ts';
 import {planUpgrade} from './collect.ts';
 
@@ -144,7 +145,6 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 	describePlan: ({action, release, from, to}) => ({
 		title: action === 'install' ? `Install as revision ${to}` : `Upgrade from revision ${from} to revision ${to}`,
 		confirm: `${action} it`,
-		heading: `${action} to revision ${to}`,
 		helm: {
 			step: `run helm ${action}`,
 			progress: `Helm is deploying ${release.name}`,
@@ -152,5 +152,5 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 			interruptedDetail: 'the new revision will be failed or stay pending, with no automatic recovery',
 		},
 	}),
-	toggles: (request, blockers) => [toggleForceConflicts(request, blockers)],
+	toggles: (request, blockers) => [toggleForceConflicts(request, blockers), ...toggleRecreate(request, blockers)],
 };

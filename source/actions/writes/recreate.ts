@@ -107,6 +107,6 @@ export function checkRecreation(context: RecreationContext, {live, orphans}: Rec
 		isRolloutKind(getLiveObjectName(live)) &&
 		(listOwnedPods(context.related, live)?.some(pod => isPodReady(pod)) ?? true);
 	const message =
-		'The new selector does not match the running pods, so --recreate deletes them. The workload is down until new ones are ready.';
+		'The new selector does not match the running pods, so they are deleted too. The workload is down until new ones are ready.';
 	return isServing && !orphans ? [{code: 'reduces-availability', subcode: 'recreation', message, object}] : [];
 }

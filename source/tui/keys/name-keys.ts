@@ -10,6 +10,7 @@ const keysByFlag: Readonly<Record<string, readonly [verb: KeyCommand, setting?: 
 	'keep-history': ['keep-history'],
 	'keep-pods': ['options', 'Pods: keep'],
 	'no-hooks': ['options', 'Hooks: skip'],
+	recreate: ['recreate'],
 	suspend: ['flux'],
 	timeout: ['options', 'Timeout'],
 	wait: ['options', 'Wait'],
@@ -17,7 +18,7 @@ const keysByFlag: Readonly<Record<string, readonly [verb: KeyCommand, setting?: 
 
 /** The lookbehind skips facts such as "was uninstalled with --keep-history". */
 const advicePattern =
-	/\b(plan again with|pass|use|add|(?<!ed )with) --([a-z-]+)(?:=(\w+)| (?:REASON|DURATION|(?<=acknowledge )[a-z-]+))?/giu;
+	/\b(plan again with|pass|use|add|(?<!ed )with) --([a-z-]+)(?:=(\w+)(?:\/[\w.-]*\w)?| (?:REASON|DURATION|(?<=acknowledge )[a-z-]+))?/giu;
 
 /** Where the UI shows what a command prints. */
 const viewsByCommand: Readonly<Record<string, string>> = {

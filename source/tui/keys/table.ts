@@ -142,6 +142,13 @@ export const keyTable = {
 		group: 'act',
 		danger: true,
 	},
+	recreate: {
+		keys: ['+'],
+		label: 'replan, recreating resources with an immutable change',
+		hint: 'delete and recreate',
+		group: 'act',
+		danger: true,
+	},
 	'skip-watch': {
 		keys: ['S'],
 		label: 'stop watching the release records',

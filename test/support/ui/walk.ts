@@ -141,7 +141,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'data/kafka');
 	await ui.see('Mark revision 1 failed');
 	ui.press('open');
-	await ui.see('mark failed: revision 1');
+	await ui.see('mark failed', 'plan digest');
 	await capture('plan-unlock');
 	ui.press('back');
 	await ui.see('Triage');

@@ -59,7 +59,7 @@ describe('group rollback in the UI', () => {
 			ui.press('rollback');
 			await ui.see(
 				'GO',
-				'demo › 5 releases in 4 namespaces: roll back',
+				'demo › 5 releases in 4 namespaces',
 				'1 search/indexer',
 				'2 legacy/billing',
 				'3 legacy/wiki',
@@ -69,7 +69,7 @@ describe('group rollback in the UI', () => {
 			ui.press('open');
 			await ui.see('back to', 'helm rollback');
 			ui.press('back');
-			await ui.see('5 releases in 4 namespaces: roll back');
+			await ui.see('5 releases in 4 namespaces');
 			expect(memory.files.journalled).toEqual([]);
 
 			ui.press('run');

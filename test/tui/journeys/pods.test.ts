@@ -19,7 +19,7 @@ describe('pod actions in the UI', () => {
 		ui.type('P');
 		await ui.see('Select a pod and press P again.', `▸✔ ├ ${pod!}`);
 		ui.type('P');
-		await ui.see('GO', 'delete pods', pod!);
+		await ui.see('GO', `delete ${pod}`);
 		ui.press('run');
 		await ui.see('Type the release name');
 		expect(listPods()).toContain(pod);
@@ -40,7 +40,7 @@ describe('pod actions in the UI', () => {
 		ui.type('T');
 		await ui.see('Select a workload and press T again.', '▸✔ Deployment/catalog');
 		ui.type('T');
-		await ui.see('GO', 'restart workloads', 'Deployment/catalog');
+		await ui.see('GO', 'restart deployment/catalog');
 		ui.press('run');
 		await ui.see('Type the release name');
 		expect(readDeployment()).not.toContain('kubectl.kubernetes.io/restartedAt');

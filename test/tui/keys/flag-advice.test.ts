@@ -3,13 +3,14 @@ import {listRuleSections, runbookRules} from '../../../source/explain/catalog/ru
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
 import {nameKeys} from '../../../source/tui/keys/name-keys.ts';
 
-const available = new Set<KeyCommand>(['client-dead', 'force', 'options', 'keep-history', 'acknowledge']);
+const available = new Set<KeyCommand>(['client-dead', 'force', 'options', 'keep-history', 'acknowledge', 'recreate']);
 
 it.each([
 	['If it has stopped, pass --client-dead REASON.', 'If it has stopped, press K.'],
 	['Plan again with --force-conflicts to see the fields.', 'Press F to see the fields.'],
 	['Use --no-hooks to skip hooks.', 'Press O (Hooks: skip) to skip hooks.'],
 	['Pass --wait=ordered to keep it.', 'Press O (Wait: ordered) to keep it.'],
+	['To create it again, add --recreate=deployment/web.v2.', 'To create it again, press +.'],
 	['Or continue with --acknowledge helm-unsupported.', 'Or continue with the key a.'],
 ])('names the key in "%s"', (text, expected) => {
 	expect(nameKeys(text, available)).toBe(expected);

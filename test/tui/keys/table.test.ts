@@ -27,6 +27,7 @@ describe('key table', () => {
 			'acknowledge',
 			'run',
 			'force',
+			'recreate',
 		]);
 	});
 });

@@ -3,7 +3,6 @@ import type {GroupPlan} from '../../../actions/group/types.ts';
 import {minDigestLength} from '../../../actions/plan/build.ts';
 import {summarizePlannedResources} from '../../../actions/plan/format.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
-import {getAction} from '../../../actions/registry.ts';
 import {isWatching} from '../../../actions/view/progress.ts';
 import type {PlanRow} from '../../../actions/view/rows.ts';
 import {isGroupPlan, listForcedFields, type ListedBlocker, type PlanSummary} from '../../../actions/view/summary.ts';
@@ -139,7 +138,8 @@ export type PlanPreviewModel = {
 	/** The shortest prefix of the digest that the CLI accepts. */
 	readonly digest: string;
 	readonly isReplanning: boolean;
-	readonly where: string;
+	/** The releases of a group. The header already names a single release. */
+	readonly where: string | null;
 	readonly counts: string;
 	readonly rows: readonly RowModel[];
 	readonly cursor: number;
@@ -248,12 +248,6 @@ function selectVerdict(
 	return {glyph: 'fine', verdict: isEmpty ? 'nothing left to do' : go};
 }
 
-function formatHeading(state: FlowState): string {
-	const plan = getReleasePlan(state);
-	const heading = plan && getAction(state.actionRequest.kind).describePlan(plan).heading;
-	return heading ?? `${getRequestLabel(state)}${typeof plan?.from === 'number' ? `: revision ${plan.from}` : ''}`;
-}
-
 function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	const {value: plan, problem, progress, busy} = state.plan;
 	if (problem !== null) {
@@ -284,7 +278,7 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		...selectVerdict(plan, getPlanSummary(state)!),
 		digest: plan.digest.slice(0, minDigestLength),
 		isReplanning: busy,
-		where: `${plan.where}: ${formatHeading(state)}`,
+		where: isGroupPlan(plan) ? plan.where : null,
 		counts: isGroupPlan(plan) ? '' : formatPlanCounts(plan),
 		rows: rows.map(row => toRowModel(row, withKeys)),
 		cursor: state.cursor,

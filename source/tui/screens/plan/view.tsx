@@ -119,8 +119,8 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 			],
 			columns,
 		),
-		line(indent, piece(model.where, 'strong')),
-		...(sections.has('resources') ? [] : [line(indent, piece(model.counts, 'quiet'))]),
+		...(model.where === null ? [] : [line(indent, piece(model.where, 'strong'))]),
+		...(sections.has('resources') || model.counts === '' ? [] : [line(indent, piece(model.counts, 'quiet'))]),
 	];
 	// The details get two lines, or more if the plan is short.
 	const detail = clipLines(

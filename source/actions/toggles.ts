@@ -1,0 +1,60 @@
+/** The keys on the plan screen that do the job of a flag that several actions share. */
+import type {Toggle} from './action.ts';
+import {isFluxBlocker} from './flux/preflight.ts';
+import type {PlanBlocker} from './plan/types.ts';
+
+/** Builds the text of a toggle for a flag. `hint` and `effect` describe switching it on. */
+export const describeToggle = (
+	flag: string,
+	isOn: boolean,
+	hint: string,
+	effect: string,
+): Pick<Toggle, 'hint' | 'label' | 'message'> =>
+	isOn
+		? {
+				hint: `without ${flag.split('-', 1)[0]!}`,
+				label: `plan again without "${hint}"`,
+				message: `Planned without "${hint}".`,
+			}
+		: {hint, label: `plan again and ${hint}`, message: `Planned with "${hint}": ${effect}.`};
+
+export function toggleForceConflicts<Request extends {readonly force?: boolean}>(
+	request: Request,
+	blockers: readonly PlanBlocker[],
+): Toggle<Request> {
+	const {force = false} = request;
+	return {
+		verb: 'force',
+		request: {...request, force: !force},
+		...describeToggle('force-conflicts', force, 'force conflicts', 'the plan lists each field taken over'),
+		unavailable:
+			force || blockers.some(({code}) => code === 'conflict')
+				? null
+				: 'no field manager conflict blocks the plan',
+	};
+}
+
+export function toggleSuspend<Request extends {readonly suspend?: boolean}>(
+	request: Request,
+	blockers: readonly PlanBlocker[],
+): ReadonlyArray<Toggle<Request>> {
+	const suspend = request.suspend !== true;
+	const text = describeToggle('suspend', !suspend, 'suspend Flux', 'the HelmRelease is suspended first');
+	return !suspend || blockers.some(blocker => isFluxBlocker(blocker))
+		? [{verb: 'flux', request: {...request, suspend}, ...text}]
+		: [];
+}
+
+/** Adds the resources that the blockers suggest recreating. Once none is left, it takes them all out again. */
+export function toggleRecreate<Request extends {readonly recreate?: readonly string[]}>(
+	request: Request,
+	blockers: readonly PlanBlocker[],
+): ReadonlyArray<Toggle<Request>> {
+	const {recreate: chosen = []} = request;
+	const suggested = blockers.flatMap(({message}) => /add --recreate=(\S+)\.$/u.exec(message)?.[1] ?? []);
+	const isOn = suggested.length === 0;
+	const text = describeToggle('recreate', isOn, 'delete and recreate', 'the steps list each deletion');
+	return isOn && chosen.length === 0
+		? []
+		: [{verb: 'recreate', request: {...request, recreate: isOn ? [] : [...chosen, ...suggested]}, ...text}];
+}
