@@ -111,10 +111,19 @@ function listResourceRows({objects, formatted, condensed}: FormattedPlan, isFull
 }
 
 /** One line per field of a direct write, or a line diff for a manifest. */
-function listPatchLines(patch: PlannedPatch, {formatted}: FormattedPlan, isFull: boolean): readonly StyledLine[] {
+function listPatchLines(
+	patch: PlannedPatch,
+	{formatted, policy}: FormattedPlan,
+	isFull: boolean,
+): readonly StyledLine[] {
+	// Without Helm, the changes that are listed for a resource are these fields.
+	if (!isFull && policy === null && (formatted[patch.object] ?? []).length > 0 && patch.changes.length > 0) {
+		return [];
+	}
+
 	const lines = patch.changes.flatMap(({path, from, to}) => {
 		const diff = formatted[getManifestDiffKey(patch, {path})] ?? [
-			createStyledLine(`    ${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`),
+			createStyledLine(`    ${path}: ${JSON.stringify(from)} → ${JSON.stringify(to)}`),
 		];
 		return isFull ? diff : limitLines(diff, maxManifestLines);
 	});

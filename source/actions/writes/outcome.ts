@@ -126,6 +126,10 @@ export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[
 	}
 
 	return [
+		// The release looks healthy whether or not the command that Helm refused has been repeated.
+		...(plan.action === 'adopt'
+			? ['Nothing was deployed. Run the Helm command that needs these resources again.']
+			: []),
 		...(after === null
 			? ['The release records could not be read afterward.']
 			: hasRecordWrites(plan)

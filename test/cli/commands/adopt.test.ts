@@ -33,7 +33,7 @@ describe('adopt', () => {
 			'  patch ConfigMap/shop/free (it has no owner)\n  + metadata.labels["app.kubernetes.io/managed-by"]: Helm\n',
 		);
 		expect(stdout).toContain(
-			'     patch ConfigMap/shop/free\n       metadata.labels["app.kubernetes.io/managed-by"]: null to "Helm"\n',
+			'     patch ConfigMap/shop/free\n       metadata.labels["app.kubernetes.io/managed-by"]: null → "Helm"\n',
 		);
 		expect(stdout).toMatch(/removes kubectl-create from\s+managedFields/v);
 	});

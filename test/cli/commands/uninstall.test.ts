@@ -159,7 +159,7 @@ describe('uninstall --bring-back', () => {
 		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
 		const {stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
 		expect(stdout.split('\n')[1]).toBe('Revert the uninstall of revision 2: GO');
-		expect(stdout).toContain('       info.status: "uninstalling" to "deployed"\n');
+		expect(stdout).toContain('       info.status: "uninstalling" → "deployed"\n');
 		const {code} = await runConfirmed(bringBackArguments, backend);
 		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 deployed']]);
 	});

@@ -35,11 +35,11 @@ describe('unlock', () => {
 		expect(stdout).toContain(
 			[
 				'     patch Secret/shop/sh.helm.release.v1.web.v3',
-				'       info.status: "pending-upgrade" to "failed"',
-				'       info.description: "Preparing upgrade" to "Marked failed by helm-triage, was',
+				'       info.status: "pending-upgrade" → "failed"',
+				'       info.description: "Preparing upgrade" → "Marked failed by helm-triage, was',
 			].join('\n'),
 		);
-		expect(stdout).toContain('       metadata.labels.status: "pending-upgrade" to "failed"\n');
+		expect(stdout).toContain('       metadata.labels.status: "pending-upgrade" → "failed"\n');
 	});
 
 	it('prints the plan as JSON and exits 3 when it is blocked', async () => {

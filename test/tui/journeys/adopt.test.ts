@@ -70,7 +70,7 @@ describe('adopt in the UI', () => {
 		expect(isAdopted()).toBe(false);
 		ui.press('run');
 		ui.type('web\r');
-		await ui.see('Adopted cm/loose into web', 'Z undo');
+		await ui.see('Adopted cm/loose into web', 'Nothing was deployed.', 'Z undo');
 		expect(isAdopted()).toBe(true);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);

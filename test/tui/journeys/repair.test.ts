@@ -33,7 +33,7 @@ describe('repair in the UI', () => {
 			'GO',
 			'repair: keep one deployed',
 			'no resources changed; 1 release record written',
-			'metadata.labels.status: "deployed" to "superseded"',
+			'metadata.labels.status: "deployed" → "superseded"',
 		);
 		expect(labels()).toEqual(['1 superseded', '2 deployed', '3 deployed']);
 		ui.press('run');

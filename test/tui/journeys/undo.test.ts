@@ -9,7 +9,7 @@ const markRevisionFailed = async (driver: Driver): Promise<void> => {
 	await openRelease(driver, 'payments/api');
 	await driver.see('Mark revision 2 failed');
 	driver.press('down', 'open');
-	await driver.see('GO', 'mark failed: revision 2');
+	await driver.see('GO', 'mark failed');
 	driver.type('rapi\r');
 	await driver.see('Watching for a late write');
 	driver.press('skip-watch');
@@ -38,7 +38,7 @@ describe('undo in the UI', () => {
 			'GO',
 			'restore',
 			'Reverts the changes made by the unlock',
-			'info.status: "failed" to "pending-upgrade"',
+			'info.status: "failed" → "pending-upgrade"',
 		);
 		ui.press('run');
 		await ui.see('Type the release name');

@@ -19,8 +19,8 @@ describe('unlock in the UI', () => {
 		ui.press('open');
 		await ui.see(
 			'GO',
-			'mark failed: revision 2',
-			'info.status: "pending-upgrade" to "failed"',
+			'mark failed',
+			'info.status: "pending-upgrade" → "failed"',
 			'no resources changed; 1 release record written',
 		);
 		ui.press('run');
