@@ -25,8 +25,10 @@ export type ResourceNode = {
 	/** For a pod, the Helm revision whose template it runs. */
 	readonly revision: number | null;
 	readonly created: number | null;
-	/** Why the resource is unhealthy, followed by its warning events. */
+	/** Why the resource is unhealthy. */
 	readonly details: readonly string[];
+	/** Newest first. */
+	readonly warnings: readonly WarningEvent[];
 	/** For a pod, the log that says the most about it. */
 	readonly log: LogSource | null;
 	readonly live: JsonValue;
@@ -87,9 +89,6 @@ export function findPodRevision(pod: ApiObject, templates: StoredTemplates): num
 	return best?.revision ?? null;
 }
 
-const formatWarning = ({reason, message, count}: WarningEvent): string =>
-	`${reason}: ${message}${count > 1 ? ` (${count} times)` : ''}`;
-
 function labelPod({problem, phase}: EvaluatedPod): string {
 	const reason = problem?.reason ?? null;
 	if (reason === 'Unhealthy') {
@@ -123,10 +122,8 @@ function toPodNode(
 		restarts: pod.restarts,
 		revision: findPodRevision(live, templates),
 		created: pod.created,
-		details: [
-			...(reason === null ? [] : [capitalize(reason)]),
-			...mergeWarnings(findWarnings(toEventTarget(live))).map(event => formatWarning(event)),
-		],
+		details: reason === null ? [] : [capitalize(reason)],
+		warnings: mergeWarnings(findWarnings(toEventTarget(live))),
 		log: container === undefined ? null : {namespace: namespace ?? '', pod: name, container, previous},
 		live: live as JsonValue,
 		drift: null,
@@ -208,12 +205,10 @@ export const buildResourceTree = (input: TreeInput): readonly ResourceNode[] =>
 				restarts: null,
 				revision: null,
 				created: timeAt(live, 'metadata.creationTimestamp'),
-				details: [
-					...[drift?.why, health?.reason].flatMap(text =>
-						typeof text === 'string' ? [capitalize(text)] : [],
-					),
-					...(health?.events ?? []).map(event => formatWarning(event)),
-				],
+				details: [drift?.why, health?.reason].flatMap(text =>
+					typeof text === 'string' ? [capitalize(text)] : [],
+				),
+				warnings: health?.events ?? [],
 				log: null,
 				live,
 				drift,

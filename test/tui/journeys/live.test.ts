@@ -25,6 +25,15 @@ describe('Live tab', () => {
 		expect(await ui.frame()).toMatch(/^▸✖ ├ fraud-\S+ +0\/1 +OOMKilled +\d+ +4 +\d+m$/mv);
 	});
 
+	it('shows the log before the events, which have ages and do not repeat the pod', async () => {
+		const ui = await openLiveTab('payments/fraud');
+		ui.resize({columns: 160, rows: 50});
+		await ui.see('Pod/fraud-', '412 MB', 'Events');
+		expect(await ui.frame()).toMatch(
+			/412 MB.+Events\n[^\n]+ \d+[ms] ago: Back-off restarting failed container \w+ \(BackOff/sv,
+		);
+	});
+
 	it('opens the log, events and YAML of the selected pod, and plans deleting it', async () => {
 		const ui = await openLiveTab('payments/fraud');
 		const first = getSelectedPod(ui);
@@ -36,7 +45,7 @@ describe('Live tab', () => {
 			['logs', 'following'],
 			['events', `for Pod/${pod}`],
 			['open', 'kind: Pod'],
-			['delete-pod', 'delete pods'],
+			['delete-pod', 'plan digest'],
 		] as const) {
 			ui.press(command);
 			await ui.see(text, pod);
@@ -46,7 +55,7 @@ describe('Live tab', () => {
 		}
 
 		ui.press('restart');
-		await ui.see('restart workloads', 'Deployment/fraud');
+		await ui.see('restart deployment/fraud', 'plan digest');
 	});
 
 	it('lists healthy resources on request, and filters the rows', async () => {

@@ -20,13 +20,13 @@ import {SplitPane} from '../../components/split-pane.tsx';
 import {renderTable} from '../../components/table.ts';
 import {tonesByGlyph, type Glyph} from '../../state/model.ts';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
-import {renderLog} from '../release/live/view.tsx';
+import {renderResourceDetails} from '../release/live/view.tsx';
 import type {RunModel} from './progress.ts';
 
 type SafeRunModel = SafeModel<RunModel>;
 
 const renderHistoryComparison = ({histories}: SafeRunModel): LineSpec[] => {
-	if (histories.length === 0) {
+	if (!histories.some(({fresh}) => fresh)) {
 		return [];
 	}
 
@@ -133,21 +133,13 @@ function renderProgress(model: SafeRunModel, columns: number, height: number, gl
 	);
 }
 
-function renderPodDetails({details, log}: SafeRunModel, columns: number, height: number): readonly LineSpec[] {
-	const events = clipLines(
-		details.flatMap(text => renderParagraph(text, columns, {hanging: 3})),
-		Math.floor(height / 3),
-	);
-	return [...events, ...renderLog(log, columns, height - events.length)];
-}
-
 /** On a narrow terminal, the log gives way to the result once there is one. */
 export function RunView({model, columns, height}: ViewProperties<RunModel>): ReactElement {
 	const glyphs = useGlyphs();
 	return (
 		<SplitPane
 			main={(width, rows) => renderProgress(model, clampToReadableWidth(width), rows, glyphs)}
-			detail={model.pods === null ? null : (width, rows) => renderPodDetails(model, width, rows)}
+			detail={model.pods === null ? null : (width, rows) => renderResourceDetails(model, width, rows)}
 			share={0.58}
 			detailRows={model.glyph === 'progress' && model.histories.length === 0 ? 4 : 0}
 			columns={columns}

@@ -20,7 +20,7 @@ import {tonesByGlyph, withTone, type Glyph, type TonedText} from '../../state/mo
 import {buildTable, type TableModel} from '../../state/table.ts';
 import {getLogLineTone} from '../logs/model.ts';
 import {getResourceIcon, podColumns} from '../release/live/columns.ts';
-import {toLogModel, type LogModel} from '../release/live/select.ts';
+import {formatWarnings, toLogModel, type DetailModel} from '../release/live/select.ts';
 import {findFailingPod, getSelectedPod, listRunPods} from './pods.ts';
 import {
 	getReleaseOutcome,
@@ -34,7 +34,7 @@ import {
 
 type StatusLine = {readonly glyph: Glyph | null; readonly label?: string; readonly text: string};
 
-export type RunModel = {
+export type RunModel = DetailModel & {
 	readonly kind: 'run';
 	readonly glyph: Glyph;
 	readonly title: string;
@@ -45,9 +45,6 @@ export type RunModel = {
 	/** Why a new pod is failing: a headline and its evidence. */
 	readonly cause: readonly string[];
 	readonly pods: TableModel | null;
-	/** The events and the log of the selected pod. */
-	readonly details: readonly string[];
-	readonly log: LogModel | null;
 	/** The last lines of Helm's output. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
@@ -175,17 +172,17 @@ function selectCause(state: FlowState, isWaiting: boolean): readonly string[] {
 		lines.findLast(text => getLogLineTone(text) === 'bad') ?? ((pod.restarts ?? 0) > 0 ? lines.at(-1) : undefined);
 	return [
 		`New pod ${pod.name} is failing (${pod.label})${isWaiting ? ', so Helm is unlikely to succeed' : ''}.`,
-		...pod.details.slice(0, 1),
+		...pod.details,
 		...(error === undefined ? [] : [error]),
 	];
 }
 
-function selectPods(state: FlowState, {now, height}: RunContext): Pick<RunModel, 'pods' | 'details' | 'log'> {
+function selectPods(state: FlowState, {now, height}: RunContext): DetailModel & Pick<RunModel, 'pods'> {
 	const {tree, log, logOf} = state.pods;
 	const selected = getSelectedPod(state);
 	const problems = tree.problem === null ? [] : [`Could not read the pods: ${tree.problem.message}`];
 	if (selected === undefined || isRunSuccessful(state)) {
-		return {pods: null, details: [], log: null};
+		return {pods: null, details: [], events: [], log: null};
 	}
 
 	const serverTime = estimateServerTime({time: tree.value?.now ?? null, floor: false, at: tree.at ?? now}, now);
@@ -200,7 +197,8 @@ function selectPods(state: FlowState, {now, height}: RunContext): Pick<RunModel,
 			listed.map(node => ({node, label: node.name, now: serverTime})),
 			({node}) => ({...getResourceIcon(node), selected: node === selected}),
 		),
-		details: [...problems, ...selected.details.slice(selected === findFailingPod(state) ? 1 : 0)],
+		details: [...problems, ...(selected === findFailingPod(state) ? [] : selected.details)],
+		events: formatWarnings(selected, serverTime),
 		log: selected.log !== null && logOf === selected.log.pod ? toLogModel(selected.log, log, height) : null,
 	};
 }

@@ -1,3 +1,5 @@
+import type {ResourceNode} from '../../../../drift/resource-tree.ts';
+import {formatShortDuration, parseTimestamp} from '../../../../shared/time.ts';
 import type {LogSource} from '../../../../health/types.ts';
 import {formatCount} from '../../../../shared/format.ts';
 import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
@@ -13,15 +15,20 @@ import {getLiveCursor, listLiveRows, type LiveRow} from './state.ts';
 
 export type LogModel = {readonly title: string; readonly lines: readonly TonedText[]};
 
-export type LiveModel = {
+/** What the detail pane shows of the selected resource. */
+export type DetailModel = {
+	readonly details: readonly string[];
+	readonly events: readonly string[];
+	readonly log: LogModel | null;
+};
+
+export type LiveModel = DetailModel & {
 	readonly kind: 'live';
 	readonly notices: readonly string[];
 	readonly table: TableModel;
 	/** The numbers of rows that are too far from the cursor to be in `table`. */
 	readonly omitted: {readonly above: number; readonly below: number};
 	readonly title: string;
-	readonly details: readonly string[];
-	readonly log: LogModel | null;
 };
 
 export const getTreeTime = ({live: {tree}}: ReleaseState, {now, backend}: ScreenContext): number | null =>
@@ -41,6 +48,15 @@ export function toLogModel(
 				: value.slice(-height).map(text => withTone(text, getLogLineTone(text))),
 	};
 }
+
+/** The pane is about one resource, so its events need not name the pod. `now` is the server time. */
+export const formatWarnings = ({warnings}: ResourceNode, now: number | null): readonly string[] =>
+	warnings.map(({reason, message, count, time}) => {
+		const at = parseTimestamp(time);
+		const age = at === null || now === null ? '' : `${formatShortDuration(Math.max(now - at, 0) / 1000)} ago: `;
+		const text = message.replace(/ in pod \S+_\S+\([\da-f-]+\)/u, '');
+		return `${age}${text} (${reason}${count > 1 ? `, ${count} times` : ''})`;
+	});
 
 function selectLog(state: ReleaseState, height: number): LogModel | null {
 	const source = getFocusedPod(state)?.log ?? null;
@@ -96,6 +112,7 @@ export function selectLive(state: ReleaseState, context: ScreenContext): LiveMod
 		omitted: {above: from, below: rows.length - from - visible.length},
 		title: selected === undefined ? '' : (selected.summary ?? `${selected.node.kind}/${selected.node.name}`),
 		details: selected?.node.details ?? [],
+		events: selected === undefined ? [] : formatWarnings(selected.node, now),
 		log: selectLog(state, context.height),
 	};
 }

@@ -45,8 +45,8 @@ const toLiveRows = (owner: ResourceNode): readonly LiveRow[] =>
 		label: prefix + (node === owner ? `${node.kind}/${node.name}${node.isHook ? ' (hook)' : ''}` : node.name),
 	}));
 
-const isUnremarkable = ({status, label, ready, details, children}: ResourceNode): boolean =>
-	status === 'ready' && label === 'ready' && ready === '' && details.length + children.length === 0;
+const isUnremarkable = ({status, label, ready, details, warnings, children}: ResourceNode): boolean =>
+	status === 'ready' && label === 'ready' && ready === '' && details.length + warnings.length + children.length === 0;
 
 /** Resources that have nothing to report share one row, unless they are expanded or searched. */
 export function listLiveRows({tree, isExpanded, filter}: LiveState): readonly LiveRow[] {

@@ -1,4 +1,5 @@
 import type {ReactElement} from 'react';
+import {safeLiteral, type SafeText} from '../../../../shared/safe-text.ts';
 import {truncateEnd, truncateMiddle} from '../../../../shared/text-layout.ts';
 import {clipLines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
 import {
@@ -14,7 +15,7 @@ import {
 import {SplitPane} from '../../../components/split-pane.tsx';
 import {renderTable} from '../../../components/table.ts';
 import {useGlyphs, type Glyphs} from '../../../theme.ts';
-import type {LiveModel} from './select.ts';
+import type {DetailModel, LiveModel} from './select.ts';
 
 type Model = SafeModel<LiveModel>;
 
@@ -53,15 +54,27 @@ export function renderLog(log: Model['log'], columns: number, height: number): L
 	return [line(gap(1), piece(truncateMiddle(log.title, columns - 2), 'quiet')), ...lines];
 }
 
-function renderDetails({title, details, log}: Model, columns: number, height: number): LineSpec[] {
-	const isRoomy = height > 12;
-	const heading = isRoomy ? [renderHeading(title), blankLine] : [];
-	const text = clipLines(
-		details.flatMap(detail => renderParagraph(detail, columns, {hanging: 3})),
-		height - heading.length - Math.min(log === null ? 0 : log.lines.length + 2, Math.floor(height / 2)),
-	);
-	const top = [...heading, ...text, ...(isRoomy && text.length > 0 ? [blankLine] : [])];
-	return [...top, ...renderLog(log, columns, height - top.length)];
+/** The log usually has the cause, so events get at most a third of the rows unless it leaves more. */
+export function renderResourceDetails(
+	{details, events, log}: SafeModel<DetailModel>,
+	columns: number,
+	height: number,
+): LineSpec[] {
+	const space = height > 10 ? [blankLine] : [];
+	const wrap = (texts: readonly SafeText[]): LineSpec[] =>
+		texts.flatMap(text => renderParagraph(text, columns, {hanging: 3}));
+	const withSpace = (lines: readonly LineSpec[]): LineSpec[] => (lines.length === 0 ? [] : [...lines, ...space]);
+	const reason = withSpace(clipLines(wrap(details), log === null ? height : Math.ceil(height / 2)));
+	const warnings = events.length === 0 ? [] : [line(gap(1), piece(safeLiteral('Events'), 'quiet')), ...wrap(events)];
+	const rows = height - reason.length;
+	const reserved = rows < 6 ? 0 : Math.min(warnings.length + space.length, Math.floor(rows / 3));
+	const top = [...reason, ...withSpace(renderLog(log, columns, rows - reserved))];
+	return [...top, ...(height - top.length < 2 ? [] : clipLines(warnings, height - top.length))];
+}
+
+function renderDetails(model: Model, columns: number, height: number): LineSpec[] {
+	const heading = height > 12 ? [renderHeading(model.title), blankLine] : [];
+	return [...heading, ...renderResourceDetails(model, columns, height - heading.length)];
 }
 
 export function LiveView({model, columns, height}: ViewProperties<LiveModel>): ReactElement {
