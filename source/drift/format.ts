@@ -103,9 +103,17 @@ function formatOwner(verb: string, owner: FieldOwner | null): DriftLine {
 	return {...createStyledLine(`  ${verb} ${author}`), time: owner?.time ?? null};
 }
 
+/** The line above names who changed the field. Without the name, the edits of several managers share one prediction. */
+const omitOwner = (reason: string, blame: FieldOwner | null): string =>
+	reason.replace(/^Owned by ([^,]+),/u, (text, owner: string) =>
+		blame !== null && owner.startsWith(blame.label ?? blame.manager ?? owner)
+			? 'Another field manager owns it,'
+			: text,
+	);
+
 /** A rollback is mentioned only if there is one and it would do something else than an upgrade. */
-const describeOutcomes = ({next: {upgrade, rollback}}: DriftChange): readonly string[] => [
-	`Next upgrade: ${outcomeLabels[upgrade.outcome]}. ${upgrade.reason}`,
+const describeOutcomes = ({next: {upgrade, rollback}, blame}: DriftChange): readonly string[] => [
+	`Next upgrade: ${outcomeLabels[upgrade.outcome]}. ${omitOwner(upgrade.reason, blame)}`,
 	...(rollback.outcome === upgrade.outcome || rollback.reason === noRollbackTargetReason
 		? []
 		: [`Rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`]),
@@ -142,17 +150,19 @@ function formatOutlook({objects}: DriftReport): readonly StyledLine[] {
 	return sentences.length === 0 ? [] : [createStyledLine(sentences.join(' '), role)];
 }
 
-/** Lists fields together if they have the same field manager and fare the same in the next upgrade or rollback. */
+/** Lists fields by their field manager. What the next upgrade does is said once for all fields that fare the same. */
 const formatDriftChanges = (context: ResourceContext): readonly DriftLine[] =>
-	[
-		...Map.groupBy(context.object.changes, change =>
-			JSON.stringify([change.blame, describeOutcomes(change)]),
-		).values(),
-	].flatMap(group => [
-		...(group[0]!.path.length === 0 && group[0]!.blame === null ? [] : [formatOwner('Changed', group[0]!.blame)]),
-		...formatFields(group, context),
-		...describeOutcomes(group[0]!).map(text => createStyledLine(`    ${text}`, 'quiet')),
-	]);
+	[...Map.groupBy(context.object.changes, change => describeOutcomes(change).join('\n')).values()].flatMap(
+		changes => [
+			...[...Map.groupBy(changes, ({blame}) => JSON.stringify(blame)).values()].flatMap(group => [
+				...(group[0]!.path.length === 0 && group[0]!.blame === null
+					? []
+					: [formatOwner('Changed', group[0]!.blame)]),
+				...formatFields(group, context),
+			]),
+			...describeOutcomes(changes[0]!).map(text => createStyledLine(`  ${text}`, 'quiet')),
+		],
+	);
 
 const formatHarmlessFields = (context: ResourceContext): readonly DriftLine[] => [
 	...[...Map.groupBy(context.object.folded, ({reason}) => reason)].flatMap(([reason, group]) => [
@@ -240,11 +250,15 @@ function formatHeadline({objects, unknown}: DriftReport): string {
 	return isComplete ? 'No drift' : 'No drift in what could be checked';
 }
 
-/** Matching the manifest does not mean working, so each unhealthy resource gets a line. */
+/** Matching the manifest does not mean working, so each unhealthy resource gets a line. Its pods are left to triage. */
 const formatUnhealthyResources = ({objects}: DriftReport): readonly StyledLine[] =>
 	objects.flatMap(({kind, name, health}) =>
 		health?.status === 'failed' || health?.status === 'progressing'
-			? [createStyledLine(`${kind}/${name} is not ready${health.reason === null ? '' : `: ${health.reason}`}`)]
+			? [
+					createStyledLine(
+						`${kind}/${name} is not ready${health.reason === null ? '' : `: ${health.reason.split('; ', 1)[0]}`}`,
+					),
+				]
 			: [],
 	);
 

@@ -91,8 +91,8 @@ describe('formatDrift', () => {
 		expect(texts(section!.body)).toEqual([
 			'  Changed by kubectl scale',
 			'    spec.replicas: 3 → 6',
-			'    Next upgrade: reverts it. Because.',
-			'    Rollback: unknown. There is none.',
+			'  Next upgrade: reverts it. Because.',
+			'  Rollback: unknown. There is none.',
 		]);
 		expect(texts(section!.body.filter(({change}) => change))).toEqual(['    spec.replicas: 3 → 6']);
 	});

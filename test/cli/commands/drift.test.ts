@@ -107,9 +107,8 @@ describe('a manually edited release', () => {
 
 	it('prints a text diff', async () => {
 		const {stdout, code} = await drift('hand-edited-helm3');
-		expect(stdout).toContain(
-			'  Changed by kubectl scale\n    spec.replicas: 2 → 5\n    Next upgrade: reverts it. ',
-		);
+		expect(stdout).toContain('  Changed by kubectl scale\n    spec.replicas: 2 → 5\n  Changed by kubectl set');
+		expect(stdout).toContain('web:hotfix\n  Next upgrade: reverts it. ');
 		expect(stdout).toContain('Drift in 2 resources.\nThe next upgrade will revert the changes.\n');
 		expect(code).toBe(3);
 	});

@@ -41,6 +41,22 @@ describe('Drift tab', () => {
 		await release.gone('Ignored: ');
 	});
 
+	it('says once what the next upgrade does with the edits of two field managers', async () => {
+		const release = await openScenarioRelease('hand-edited-helm3');
+		release.press('tab-drift');
+		await release.see('Changed by kubectl scale', 'Changed by kubectl set');
+		const frame = await release.frame();
+		const [, deployment] = frame.split('Deployment/api');
+		expect(deployment.match(/Next upgrade:/gv)).toHaveLength(1);
+	});
+
+	it('says that changes may come from a failed upgrade', async () => {
+		const release = await openScenarioRelease('upgrade-timed-out-helm4');
+		release.press('tab-drift');
+		await release.see('Changes by Helm may come from revision 2, which is failed.');
+		expect(await release.frame()).toMatch(/Deployment\/api is not ready: [^;]+\n\n/v);
+	});
+
 	it('jumps between differences and searches them', async () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');

@@ -1,7 +1,8 @@
 import {parseOptionRequest} from '../../../actions/arguments.ts';
 import {shortenAddress} from '../../../diff/condense.ts';
 import type {DriftSection, DriftText} from '../../../drift/format.ts';
-import {createStyledLine, joinLineBlocks, type LineStyle} from '../../../shared/styled-line.ts';
+import {isPending} from '../../../release/history/status.ts';
+import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../../../shared/styled-line.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
 import {bind, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent} from '../../state/effect.ts';
@@ -43,11 +44,21 @@ function listSectionLines(section: DriftSection, state: DriftState): readonly Dr
 	return [heading, ...body, ...ignored].map(line => ({...line, address: object.address}));
 }
 
-const listLines = ({outlook, sections, footer}: DriftText, state: DriftState): readonly DriftTabLine[] =>
+/** What an unfinished revision applied looks like an edit, because the comparison is with the deployed one. */
+function describeUnfinishedRevision({release, outlook}: DriftText, {history}: DriftState): readonly StyledLine[] {
+	const {revision = null, status = null} = history?.revisions[0] ?? {};
+	return outlook.length > 0 && revision !== release.revision && (status === 'failed' || isPending(status))
+		? [createStyledLine(`Changes by Helm may come from revision ${revision}, which is ${status}.`)]
+		: [];
+}
+
+const listLines = (text: DriftText, state: DriftState): readonly DriftTabLine[] =>
 	joinLineBlocks([
-		outlook,
-		...sections.filter(({isNotable}) => isNotable || state.all).map(section => listSectionLines(section, state)),
-		footer,
+		[...text.outlook, ...describeUnfinishedRevision(text, state)],
+		...text.sections
+			.filter(({isNotable}) => isNotable || state.all)
+			.map(section => listSectionLines(section, state)),
+		text.footer,
 	]);
 
 export function getSelectedSection({comparison: {text, lines, pane}}: ReleaseState): DriftSection | undefined {
