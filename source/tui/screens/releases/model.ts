@@ -3,19 +3,17 @@ import {formatReadyPods, isUnhealthy} from '../../../health/releases/evaluate.ts
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {formatChartWithVersion} from '../../../release/history/revisions.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
-import type {LockClock} from '../../../release/history/timeout.ts';
 import {formatInteger, pluralize} from '../../../shared/format.ts';
-import type {Result} from '../../../shared/result.ts';
 import {formatLocalTime, formatShortDuration} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import type {Diagnosis} from '../../state/diagnosis.ts';
 import {getServerAgeSeconds, isWideLayout, toLockClock, type ScreenContext} from '../../state/environment.ts';
 import {tonesByGlyph, withGlyphTone, withTone, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {buildTable, type Column, type TableModel} from '../../state/table.ts';
 import {selectPreview, type PreviewModel} from './preview.ts';
-import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory, type ReleaseRowStatus} from './row-status.ts';
+import {countReleases, evaluateRow, getResult, isListOffline, type ReleaseListCounts} from './counts.ts';
+import type {ReleaseRowStatus} from './row-status.ts';
 import {getListingClock} from './rows.ts';
 import {
 	findDiagnosis,
@@ -81,9 +79,6 @@ export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
 	return status.kind === 'live' ? withTone('● live', 'fine') : withTone('○ polling', 'attention');
 };
 
-/** What was healthy before the connection was lost may not be any more. */
-const isListOffline = (state: ReleasesState): boolean => getWatchStatus(state).kind === 'offline';
-
 export type ReleasesModel = {
 	readonly kind: 'releases';
 	readonly summary: readonly TonedText[];
@@ -94,16 +89,6 @@ export type ReleasesModel = {
 	/** The notice to display when there are no rows. */
 	readonly empty: {readonly title: string; readonly hint: string | null; readonly tone: Tone} | null;
 	readonly preview: PreviewModel | null;
-};
-
-/** A diagnosis is withheld while the cluster is unreachable. */
-const getResult = (state: ReleasesState, row: RowWithHealth): Result<Diagnosis> | undefined =>
-	isListOffline(state) ? undefined : findDiagnosis(state, row)?.result;
-
-const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
-	const result = getResult(state, row);
-	const status = evaluateReleaseRow(row, clock, result?.ok === true ? result.value : null);
-	return status.kind === 'ready' && isListOffline(state) ? {...status, what: ''} : status;
 };
 
 type ListedRow = {readonly row: RowWithHealth; readonly status: ReleaseRowStatus; readonly age: string};
@@ -153,42 +138,6 @@ const defineColumns = (nameWidth: number): ReadonlyArray<Column<ListedRow>> => [
 
 const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] =>
 	number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
-
-type ReleaseListCounts = {
-	readonly timeBucket: number;
-	readonly kinds: Readonly<Partial<Record<ReleaseCategory, number>>>;
-	readonly widest: number;
-};
-
-/**
- * Avoids recounting thousands of rows on each key press. Entries expire within ten seconds because a pending release
- * can become stale.
- */
-const releaseCountsCache = new WeakMap<ReleasesState['order'], ReleaseListCounts>();
-
-const countReleases = (state: ReleasesState, clock: LockClock): ReleaseListCounts => {
-	const {rows, order} = state;
-	const ten = Math.floor((clock.now ?? 0) / 10_000);
-	const cached = releaseCountsCache.get(order);
-	if (cached?.timeBucket === ten) {
-		return cached;
-	}
-
-	const kinds: Partial<Record<ReleaseCategory, number>> = {};
-	let widest = 0;
-	for (const row of rows) {
-		const isTriaged = findDiagnosis(state, row) !== undefined;
-		const category = isTriaged ? evaluateRow(state, row, clock).kind : categorizeRelease(row, clock);
-		// Most rows of a large cluster are unchecked only because nobody has looked at them.
-		const kind = category === 'unchecked' && !isTriaged && row.health.status === 'ready' ? 'ready' : category;
-		kinds[kind] = (kinds[kind] ?? 0) + 1;
-		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
-	}
-
-	const counts = {timeBucket: ten, kinds, widest};
-	releaseCountsCache.set(order, counts);
-	return counts;
-};
 
 const selectListSummary = (state: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
 	const attentionCount = kinds.needs ?? 0;

@@ -57,7 +57,8 @@ export const setSortedRows = (
 ): ReleasesState => {
 	const current = getSelectedRow(state);
 	const rows = filterReleaseRows(sorted, state.filter);
-	const isUnchanged = rows.length === state.rows.length && rows.every((row, at) => row === state.rows[at]);
+	const isUnchanged =
+		rows === state.rows || (rows.length === state.rows.length && rows.every((row, at) => row === state.rows[at]));
 	const {cursor, top} = state.position;
 	const index =
 		current === null || (followsTop && cursor === 0)
