@@ -12,7 +12,8 @@ type RevisionContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;
 type ValueRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 type ImageChange = {readonly before: string; readonly after: string};
 
-const maxValueLength = 40;
+/** Fits an address or an image, but not a file or a certificate. */
+const maxValueLength = 100;
 
 const splitDocuments = ({manifest, hooks}: RevisionContent): ReadonlySet<string> =>
 	new Set([...manifest.split(/^---/mu), ...hooks.map(hook => hook.manifest)].map(text => text.trim()));

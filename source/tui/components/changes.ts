@@ -7,6 +7,8 @@ const splitPhrases = (text: SafeText): SafeText[] =>
 
 const changePattern = /^(?<name>\S+) (?:(?<before>.+) → |set to )(?<after>.+?)(?:, | · )?$/u;
 
+const minMessageColumns = 20;
+
 const keepLastKey = (phrase: SafeText): SafeText =>
 	phrase.replace(/^[^\s"]+\.(?=[^\s"]+ (?:.+ → |set to |removed|changed|added))/u, '') as SafeText;
 
@@ -50,6 +52,15 @@ function fitPhrase(phrase: SafeText, columns: number): SafeText {
 export function fitChanges(text: SafeText, columns: number): SafeText {
 	if (getDisplayWidth(text) <= columns) {
 		return text;
+	}
+
+	// Helm's message is not a change, so it is cut off instead of counted.
+	const messageAt = text.indexOf(' · Helm: ');
+	if (messageAt !== -1) {
+		const changes = sliceSafeText(text, 0, messageAt);
+		return getDisplayWidth(changes) + minMessageColumns <= columns
+			? truncateEnd(text, columns)
+			: fitChanges(changes, columns);
 	}
 
 	const phrases = splitPhrases(text).map(phrase => keepLastKey(phrase));

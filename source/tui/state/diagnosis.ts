@@ -47,6 +47,10 @@ export type Diagnosis = {
 	readonly isProvisional: boolean;
 };
 
+/** The list has room for the reason, but not for the name of the workload too. */
+const describeDoubt = ({observed, workloads}: Triage): string =>
+	observed.status === 'working' ? '' : (workloads.find(({status}) => status !== 'working') ?? observed).reason;
+
 export const previewedRevisions = 5;
 
 /** Keeps only what the list shows, because it holds a diagnosis for every release that was on screen. */
@@ -60,7 +64,7 @@ export function summarizeRelease(
 	const finding = verdict === null ? triage.findings[0] : undefined;
 	return {
 		glyph: getFindingGlyph(release),
-		problem: finding?.title ?? (triage.observed.status === 'working' ? '' : triage.observed.reason),
+		problem: finding?.title ?? describeDoubt(triage),
 		title: finding?.title ?? `${verdict}.`,
 		impact: [
 			...(finding === undefined ? [describeChecks(triage) ?? '', ...triage.unproven] : [finding.meaning]),

@@ -14,6 +14,8 @@ it.each([
 	[host, 34, 'DATABASE_HOST …svc → …example.com'],
 	[host, 16, '…svc → …exa….com'],
 	['a.b.motd "x, y" → "z · w" · Upgrade failed', 26, 'motd "x, y" → "z · w" +1'],
+	['workers 4 → 9x · Helm: not ready, timed out', 20, 'workers 4 → 9x'],
+	['workers 4 → 9x · Helm: not ready, timed out', 36, 'workers 4 → 9x · Helm: not ready, t…'],
 	['db.pool.size set to 20', 12, 'size → 20'],
 	['Deployment.apps web is not ready', 20, 'Deployment.apps web…'],
 ])('fits "%s" to %i columns', (text, columns, expected) => {

@@ -125,3 +125,12 @@ describe('release that is not pending', () => {
 		expect(await ui.frame()).not.toContain('Watching for Helm activity');
 	});
 });
+
+it('calls a locked release whose pods work locked, not failing', async () => {
+	const {session} = await demoSession({}, undefined, 'lost-final-write-helm4');
+	const ui = openInTest({...session, staleAfter: 1});
+	await ui.see('payments/api');
+	ui.press('open');
+	await ui.see('Options', ' locked');
+	expect(ui.terminal.rows()[0]).toContain('✖ locked');
+});

@@ -1,7 +1,7 @@
 import {formatCount} from '../../../shared/format.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {isListed} from '../../../triage/render/view.ts';
-import type {LogFacts} from '../../../triage/types.ts';
+import type {LogFacts, Triage} from '../../../triage/types.ts';
 import {getFindingGlyph} from '../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
@@ -102,6 +102,23 @@ const verdictIcons: Readonly<Record<Glyph, string>> = {
 	gone: '○',
 };
 
+/** A release also fails if only its deploys do, which must not read as an outage. */
+function labelProblem({observed, lock, findings, workloads}: Triage): string {
+	const isOnlyBlocked =
+		findings[0]?.impact.level === 'blocked' && workloads.every(({status}) => status !== 'failing');
+	if (observed.status === 'failing' && !isOnlyBlocked) {
+		return observed.status;
+	}
+
+	if (lock !== null) {
+		return 'locked';
+	}
+
+	return observed.status === 'failing'
+		? 'deploy blocked'
+		: formatCount(findings.filter(finding => isListed(finding) && finding.isNote !== true).length, 'finding');
+}
+
 /** The Triage tab says more, but the other tabs would not show that the release is failing. */
 function selectVerdict({opened: {value}}: ReleaseState): TonedText | null {
 	const glyph = value && (value.triage.observed.status === 'failing' ? 'broken' : getFindingGlyph(value));
@@ -109,13 +126,10 @@ function selectVerdict({opened: {value}}: ReleaseState): TonedText | null {
 		return null;
 	}
 
-	const {observed, lock, findings} = value.triage;
-	const problem =
-		lock === null
-			? formatCount(findings.filter(finding => isListed(finding) && finding.isNote !== true).length, 'finding')
-			: 'locked';
-	const label = observed.status === 'failing' || glyph === 'fine' ? observed.status : problem;
-	return withTone(`${verdictIcons[glyph]} ${label}`, tonesByGlyph[glyph]);
+	return withTone(
+		`${verdictIcons[glyph]} ${glyph === 'fine' ? value.triage.observed.status : labelProblem(value.triage)}`,
+		tonesByGlyph[glyph],
+	);
 }
 
 const hourMs = 3_600_000;

@@ -7,6 +7,7 @@ import type {Finding} from '../../../triage/types.ts';
 import {clampToReadableWidth} from '../../components/span.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
+import {advanceAges} from '../../state/ages.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
@@ -44,8 +45,11 @@ const buildFindingLines = (finding: Finding, note: TeamNote | null): readonly To
 	];
 };
 
-/** With a `finding`, the page shows its details instead of the rule's general advice. */
-type RunbookInput = {readonly row: RuleId; readonly finding?: Finding};
+/**
+ * With a `finding`, the page shows its details instead of the rule's general advice. Its ages run from `diagnosedAt`,
+ * unless that is null.
+ */
+type RunbookInput = {readonly row: RuleId; readonly finding?: Finding; readonly diagnosedAt?: number | null};
 
 type RunbookState = {
 	readonly kind: 'page';
@@ -53,9 +57,10 @@ type RunbookState = {
 	readonly title: string;
 	readonly lines: readonly TonedText[];
 	readonly pane: TextPane;
+	readonly diagnosedAt: number | null;
 };
 
-const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null): RunbookState => {
+const createRunbookState = ({row, finding, diagnosedAt = null}: RunbookInput, note: TeamNote | null): RunbookState => {
 	const content =
 		finding === undefined
 			? buildRunbookLines(row, note).flatMap(({text, tone}) => text.split('\n').map(part => withTone(part, tone)))
@@ -70,6 +75,7 @@ const createRunbookState = ({row, finding}: RunbookInput, note: TeamNote | null)
 		name: finding === undefined ? 'runbook' : 'finding',
 		title: finding === undefined ? getRule(row).title : `${capitalize(finding.severity)} finding`,
 		lines,
+		diagnosedAt,
 		pane: setPaneLines(
 			{...emptyPane, wrap: true},
 			lines.map(({text}) => text),
@@ -87,10 +93,12 @@ export type RunbookModel = {readonly kind: 'page'; readonly body: TextModel};
 export const runbookScreen: Screen<RunbookState, RunbookModel, RunbookInput> = {
 	open: (input, {notes}) => createRunbookState(input, notes.get(input.row) ?? null),
 	update: (state, event, context) => updatePane(state, event, withReadableWidth(context)),
-	select: (state, context) => ({
-		kind: 'page',
-		body: selectTextScreen(state, withReadableWidth(context), state.title),
-	}),
+	select(state, context) {
+		const body = selectTextScreen(state, withReadableWidth(context), state.title);
+		const elapsedMs = context.now - (state.diagnosedAt ?? context.now);
+		const lines = body.pane.lines.map(text => (elapsedMs > 0 ? advanceAges(text, elapsedMs) : text));
+		return {kind: 'page', body: {...body, pane: {...body.pane, lines}}};
+	},
 	bindings: ({pane}) => [
 		...navigationBindings,
 		...bindPaneKeys(pane),

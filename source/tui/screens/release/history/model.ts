@@ -116,7 +116,7 @@ const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Re
 	const parts =
 		parseDescription(description).kind === 'rollback-to'
 			? [message, changes]
-			: [changes, repeatsStatus ? '' : message];
+			: [changes, repeatsStatus ? '' : `${changes === '' || message === '' ? '' : 'Helm: '}${message}`];
 	return [mismatch, ...parts].filter(Boolean).join(' · ');
 };
 

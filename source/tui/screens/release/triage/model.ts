@@ -214,7 +214,12 @@ export const handleTriageCommand = (
 			const evidence = [...(finding?.evidence ?? []), ...listMissingEvidence(state)];
 			return finding === null
 				? nextState(state)
-				: withIntents(state, {kind: 'open-page', row: finding.row, finding: {...finding, evidence}});
+				: withIntents(state, {
+						kind: 'open-page',
+						row: finding.row,
+						finding: {...finding, evidence},
+						diagnosedAt: state.opened.value?.serverTimeIsFloor === false ? state.opened.at : null,
+					});
 		}
 
 		case 'upstream': {
