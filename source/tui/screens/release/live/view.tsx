@@ -60,7 +60,7 @@ export function renderResourceDetails(
 	columns: number,
 	height: number,
 ): LineSpec[] {
-	const space = height > 10 ? [blankLine] : [];
+	const space = height > 12 ? [blankLine] : [];
 	const wrap = (texts: readonly SafeText[]): LineSpec[] =>
 		texts.flatMap(text => renderParagraph(text, columns, {hanging: 3}));
 	const withSpace = (lines: readonly LineSpec[]): LineSpec[] => (lines.length === 0 ? [] : [...lines, ...space]);
