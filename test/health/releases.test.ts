@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
-import {collectHealthFacts} from '../../source/health/releases/collect.ts';
+import {collectHealthFacts, watchHealth} from '../../source/health/releases/collect.ts';
 import {buildHealthIndex, hasGracePeriod} from '../../source/health/releases/evaluate.ts';
 import {summarizePod, summarizeWorkload} from '../../source/health/releases/summaries.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
-import {fail, type AppError} from '../../source/shared/result.ts';
+import {fail, ok, type AppError} from '../../source/shared/result.ts';
 import {runCli} from '../cli/host.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
@@ -95,6 +95,31 @@ describe('release health', () => {
 		expect(evaluateRun('latest', waiting('ImagePullBackOff'))).toBe('degraded 0/0 ImagePullBackOff');
 		expect(evaluateRun('latest', waiting('ContainerCreating'))).toBe('none 0/0');
 		expect(evaluateRun('earlier', waiting('ImagePullBackOff'))).toBe('none 0/0');
+	});
+
+	it('reports the end of a grace period, and then nothing while the pod stays unready', async () => {
+		const {session, clock} = await demoSession({backend: 'cluster'});
+		const objects: Record<string, ApiObject[]> = {Deployment: [deployment(0)], Pod: [pod(waiting('ContainerCreating'))]};
+		const watcher: NonNullable<typeof session.watcher> = {
+			list: async ({served}, parse) =>
+				ok({items: (objects[served.kind] ?? []).flatMap(object => parse(object) ?? []), resourceVersion: '1'}),
+			watch: async (_query, _request, signal) => clock.sleep(Infinity, signal).then(() => ok('closed')),
+		};
+		const controller = new AbortController();
+		const seen: unknown[] = [];
+		const watching = (async () => {
+			const input = {namespace: null, serverTime: Date.parse(creationTimestamp)};
+			for await (const step of watchHealth({...session, watcher}, input, controller.signal)) {
+				seen.push(step.kind === 'partial' && step.value.index.releases.get('shop/web')?.status);
+			}
+		})();
+		await clock.pass(0);
+		await clock.pass(1000);
+		expect(seen.splice(0).at(-1)).toBe('progressing');
+		await clock.pass(600_000);
+		expect(seen).toEqual(['down']);
+		controller.abort();
+		await watching;
 	});
 
 	it('needs a timer only until the last grace period ends', () => {

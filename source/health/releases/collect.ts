@@ -5,6 +5,7 @@
  * Workloads are read in full, not as a server-side Table. While the new pod of a one-replica Deployment crashes, its
  * Table row is that of a healthy one: READY 1/1, UP-TO-DATE 1, AVAILABLE 1.
  */
+import {isDeepStrictEqual} from 'node:util';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {CollectionQuery, CollectionSnapshot} from '../../kubernetes/watch.ts';
 import {createChangeFeed, getWorstStatus, runReflector, type WatchStatus} from '../../session/reflector.ts';
@@ -257,11 +258,18 @@ export async function* watchHealth(
 	}
 
 	const feed = createChangeFeed(session, signal);
-	let isInGracePeriod = false;
+	// Set while health can change with time alone. A crash loop lasts for days, and each update wakes the whole UI.
+	let unsettled: {readonly facts: HealthFacts; readonly index: HealthIndex} | null = null;
 	const tick = async (): Promise<void> => {
 		while (!signal.aborted) {
 			await clock.sleep(reevaluateIntervalMs, signal);
-			if (isInGracePeriod) {
+			if (
+				unsettled !== null &&
+				!isDeepStrictEqual(
+					buildHealthIndex(unsettled.facts, clock.now() + clockOffset).releases,
+					unsettled.index.releases,
+				)
+			) {
 				feed.notify();
 			}
 		}
@@ -293,9 +301,10 @@ export async function* watchHealth(
 
 		const status = getWorstStatus([...informers.values()].flatMap(({statuses}) => statuses()));
 		const now = clock.now() + clockOffset;
-		isInGracePeriod = hasGracePeriod(facts, now);
+		const index = buildHealthIndex(facts, now);
+		unsettled = hasGracePeriod(facts, now) ? {facts, index} : null;
 		if (!signal.aborted) {
-			yield {kind: 'partial', value: {index: buildHealthIndex(facts, now), status}};
+			yield {kind: 'partial', value: {index, status}};
 		}
 	}
 
