@@ -1,5 +1,4 @@
 /** Triage for the front ends: an action is offered only after its own preflight. */
-import type {Cluster} from '../kubernetes/types.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
@@ -89,20 +88,6 @@ async function checkOptions(
 	return checkOptions(session, new Map([...planned, ...plans]), check, signal);
 }
 
-/** Several options often apply the same resource. */
-function shareDryRuns(session: CachedSession): CachedSession {
-	const {cluster} = session;
-	const results = new Map<string, ReturnType<Cluster['dryRunApply']>>();
-	const dryRunApply: Cluster['dryRunApply'] = async (query, signal) => {
-		const key = JSON.stringify(query);
-		const result = results.get(key) ?? cluster!.dryRunApply(query, signal);
-		results.set(key, result);
-		return result;
-	};
-
-	return {...session, cluster: cluster && {...cluster, dryRunApply}};
-}
-
 /**
  * Evaluates collected facts, then again with the preflight and the renders that the first result calls for.
  * @yields The diagnosis before anything that runs Helm has finished.
@@ -113,19 +98,18 @@ export async function* diagnoseFacts(
 	signal: AbortSignal,
 	scope: PlanScope = 'all',
 ): AsyncTask<Triage> {
-	const shared = shareDryRuns(session);
 	const first = triage(read.facts);
 	const planUpgrades = async (): Promise<readonly [DiagnosedSession, Preflight]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
-		const diagnosed = {...shared, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
+		const diagnosed = {...session, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
 		const check = {scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
 		const {preflight} = await checkOptions(diagnosed, new Map(), check, signal);
 		return [diagnosed, preflight];
 	};
 
 	const quick = checkOptions(
-		{...shared, diagnosed: read},
+		{...session, diagnosed: read},
 		new Map(),
 		{scope, isWanted: isQuick, known: first},
 		signal,

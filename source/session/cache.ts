@@ -37,14 +37,15 @@ const createPromiseCache = <T, K = string>(): ((key: K, load: () => Promise<T>) 
 };
 
 /**
- * Caches all reads, so that several manifests are compared against the same cluster state. Entries never expire, so use
- * it for a single inspection of one release.
+ * Caches all reads and dry runs, so that several manifests are compared against the same cluster state. Entries never
+ * expire, so use it for a single inspection of one release.
  */
 export const createCachedCluster = (cluster: Cluster): Cluster => {
 	const discovery = createPromiseCache<Awaited<ReturnType<Cluster['discover']>>>();
 	const identity = createPromiseCache<Awaited<ReturnType<Cluster['identity']>>>();
 	const lists = createPromiseCache<Awaited<ReturnType<Cluster['list']>>>();
 	const logs = createPromiseCache<Awaited<ReturnType<Cluster['log']>>>();
+	const dryRuns = createPromiseCache<Awaited<ReturnType<Cluster['dryRunApply']>>>();
 	const objects = new Map<string, Promise<Result<ResourceLookup>>>();
 	const collections = new Map<string, ReturnType<Cluster['list']>>();
 	const granted = new Set<string>();
@@ -78,6 +79,8 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 				return listed;
 			}),
 		log: async (query, signal) => logs(buildQueryCacheKey(query), async () => cluster.log(query, signal)),
+		dryRunApply: async (query, signal) =>
+			dryRuns(buildQueryCacheKey(query), async () => cluster.dryRunApply(query, signal)),
 		async checkAccess(queries, signal) {
 			const keys = queries.map(query => buildPermissionKey(query));
 			const answers = keys.every(key => granted.has(key))
