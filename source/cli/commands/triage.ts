@@ -62,7 +62,18 @@ export const readTriageLog = async (
 	const result = await output.finish(
 		explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal),
 	);
-	return {name: path === '-' ? 'standard input' : path, findings: result.findings};
+	const {findings, chartError, errorLine} = result;
+	const name = path === '-' ? 'standard input' : path;
+	// The diagnosis has nothing to say about these errors, and its silence must not pass for an answer.
+	if (findings.length === 0 && errorLine !== undefined) {
+		const explanation =
+			chartError === undefined
+				? 'This error is not recognized, so the diagnosis does not use it. helm-triage explain quotes it.'
+				: `${chartError.title}. ${chartError.meaning} ${chartError.fix}.`;
+		output.remark(output.text(`${name} line ${errorLine.line}: ${explanation}`));
+	}
+
+	return {name, findings};
 };
 
 const needsAttention = ({findings}: Triage): boolean => findings.some(({severity}) => severity !== 'info');
