@@ -10,6 +10,7 @@ import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../
 import {parseDescription} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {isJsonEqual} from '../shared/json.ts';
+import {parseTimestamp} from '../shared/time.ts';
 import type {Facts} from './types.ts';
 
 export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
@@ -22,6 +23,47 @@ export const toDecodedRevision = (revision: Revision | null | undefined): Decode
 	const release = revision?.record.decoded?.release ?? null;
 	return revision === null || revision === undefined || release === null ? null : {revision, release};
 };
+
+/** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
+export const maxRollbackDelayMs = 5000;
+
+const assumedUpgradeSeconds = 60;
+
+/** Returns the failed upgrade that the latest revision, an automatic rollback, has undone or tried to undo. */
+export function findUndoneUpgrade(history: History): Revision | null {
+	const [last, failed] = getRevisionsVisibleToHelm(history);
+	if (
+		last === undefined ||
+		failed === undefined ||
+		!isRollback(last) ||
+		findRollbackSource(history, last) === failed.revision ||
+		parseDescription(failed.description).kind !== 'upgrade-failed'
+	) {
+		return null;
+	}
+
+	const elapsed = (parseTimestamp(last.created) ?? 0) - (parseTimestamp(failed.created) ?? 0);
+	// A failed rollback rewrites the record before it, whose duration is then unknown.
+	const took = failed.took ?? (last.status === 'failed' ? assumedUpgradeSeconds : Infinity);
+	return elapsed - took * 1000 > maxRollbackDelayMs ? null : failed;
+}
+
+/** A failed rollback may not name its target, but has a copy of its manifest and values. */
+export function findRollbackSource(history: History, rollback: Revision): number | null {
+	const copy = rollback.record.decoded?.release;
+	const isSource = ({revision, record: {decoded}}: Revision): boolean =>
+		revision! < rollback.revision! &&
+		decoded?.release?.manifest === copy!.manifest &&
+		isJsonEqual(decoded.release.config, copy!.config);
+	const sources = copy ? getRevisionsVisibleToHelm(history).filter(other => isSource(other)) : [];
+	return getRollbackTarget(rollback) ?? (sources.find(({completed}) => completed) ?? sources[0])?.revision ?? null;
+}
+
+/** The revision that the latest one tried to restore, also after its lock was cleared. Null if it completed. */
+export function findUnreachedTarget(history: History): number | null {
+	const last = getLastRevision(history);
+	return last?.status === 'pending-rollback' || last?.status === 'failed' ? findRollbackSource(history, last) : null;
+}
 
 /** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
 export function isRollback(revision: Revision): boolean {

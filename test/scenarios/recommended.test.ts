@@ -54,7 +54,7 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 	argo: [null],
 	'chart-changed': ['rollback'],
 	'claim-dropped': [null],
-	'claim-template-changed': ['upgrade'],
+	'claim-template-changed': ['fix'],
 	conflict: ['upgrade'],
 	'custom-resource-edited': ['upgrade'],
 	'definition-missing': ['upgrade'],

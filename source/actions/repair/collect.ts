@@ -97,9 +97,8 @@ const resolveRepairTargets = (
 	{history, choice: {fix, objects}, location: defaultNamespace}: RepairTargetQuery,
 	kinds: readonly ServedKind[] | null,
 ): readonly ObjectName[] => {
-	const requested = objects.flatMap(text =>
-		resolveResourceArgument(text, kinds ?? commonChartKinds, defaultNamespace),
-	);
+	const named = objects.flatMap(text => resolveResourceArgument(text, kinds ?? commonChartKinds, defaultNamespace));
+	const requested = [...new Map(named.map(name => [formatResourceAddress(name), name])).values()];
 	if (fix === 'finalizer') {
 		return requested;
 	}

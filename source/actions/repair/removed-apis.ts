@@ -3,7 +3,7 @@ import type {PlannedChange} from '../../kubernetes/object-patch.ts';
 import {migrateApiVersions, type ApiMigration, type ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import {isRemovedBuiltInApi} from '../../manifest/removed-apis.ts';
 import {isMisplacedRecord} from '../../release/history/identity.ts';
-import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
+import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision} from '../../release/history/rollback-target.ts';
 import type {History, ReleaseRecord, Revision} from '../../release/history/types.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
@@ -16,6 +16,7 @@ import {
 	formatRepairRecordLabel,
 	isDecodedRevision,
 } from '../../triage/detect/records/repairs/offer.ts';
+import {findUnreachedTarget} from '../../triage/revisions.ts';
 import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
@@ -35,11 +36,11 @@ import {createBlockedRepair, createBlocker, type Fix, type PlannedRepair, type R
 
 /**
  * Returns the distinct revisions whose manifests Helm's next operation loads: the latest, the deployed one and the
- * target of a pending rollback.
+ * target of an unfinished rollback.
  */
 const listRevisionsHelmLoads = (history: History): readonly Revision[] => {
 	const last = getLastRevision(history);
-	const target = last?.status === 'pending-rollback' ? getRollbackTarget(last) : null;
+	const target = findUnreachedTarget(history);
 	const found = [
 		last,
 		getDeployedRevision(history),

@@ -14,9 +14,9 @@ export const findTerminatingResources = ({
 	ownership,
 	leftovers: remains,
 }: Pick<Facts, 'ownership' | 'leftovers'>): readonly TerminatingResource[] =>
-	[...(ownership.known ? ownership.value : []), ...(remains.known ? remains.value : [])].flatMap(
-		({address, kind, name, deletion}) => (deletion === null ? [] : [{address, kind, name, deletion}]),
-	);
+	[...(ownership.known ? ownership.value : []), ...(remains.known ? remains.value : [])]
+		.flatMap(({address, kind, name, deletion}) => (deletion === null ? [] : [{address, kind, name, deletion}]))
+		.filter(({address}, index, all) => all.findIndex(other => other.address === address) === index);
 
 export const listUniqueFinalizers = (objects: readonly TerminatingResource[]): readonly string[] => [
 	...new Set(objects.flatMap(({deletion}) => deletion.finalizers)),

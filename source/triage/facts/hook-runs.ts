@@ -40,7 +40,7 @@ export const filterUnfinishedHooks = (hooks: readonly Hook[]): readonly Hook[] =
 
 /** Example: `Job/migrate and Job/seed`. */
 export const formatHookNames = (hooks: readonly Hook[]): string =>
-	hooks.map(({kind, name}) => `${kind}/${name}`).join(' and ');
+	[...new Set(hooks.map(({kind, name}) => `${kind}/${name}`))].join(' and ');
 
 const hookOutcomeByPodPhase: Readonly<Record<string, LiveHook['outcome']>> = {
 	Pending: 'running',

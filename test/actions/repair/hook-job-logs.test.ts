@@ -90,6 +90,14 @@ describe('logs of a leftover hook Job', () => {
 		expect(await readBackupLogs(fixture, backupId!)).toEqual(expectedLogs);
 	});
 
+	it('deletes a Job once that is named twice', async () => {
+		const fixture = createFixtureWithLogs();
+		const repair = await confirmRepair(fixture.session, {...choice, objects: ['job/seed', 'Job.batch/shop/seed']});
+		const {backupId} = unwrapResult(await repair.run(fixture.session));
+		expect(listJobs(fixture)).toEqual([]);
+		expect(await readBackupLogs(fixture, backupId!)).toEqual(expectedLogs);
+	});
+
 	it('keeps the Job when its logs become unreadable after planning', async () => {
 		const fixture = createFixtureWithLogs();
 		const {session, memory} = fixture;

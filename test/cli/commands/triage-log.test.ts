@@ -89,6 +89,44 @@ describe('triage --log', () => {
 		).toEqual(without);
 	});
 
+	it.each([
+		[
+			'api',
+			'failed to fetch https://charts.test/api-1.0.0.tgz : 404 Not Found',
+			'lists an archive that is not there',
+		],
+		[
+			'new',
+			'failed to fetch https://charts.test/new-1.0.0.tgz : 404 Not Found',
+			'lists an archive that is not there',
+		],
+		['api', 'the flux capacitor is empty', 'not recognized, so the diagnosis does not use it'],
+	])('reports an error that is not about the state of release %s: %s', async (name, error, expected) => {
+		const log = file('early.log', `Pulling\nError: UPGRADE FAILED: ${error}\n`);
+		const {stderr} = await runCli(['triage', name, '--from', scenario('healthy-web-helm4'), '--log', log]);
+		expect(stderr.replaceAll(/\s+/gv, ' ')).toMatch(new RegExp(`early.log line 2: .*${expected}`, 'v'));
+	});
+
+	it('recommends an install when Helm refuses to upgrade an uninstalled release', async () => {
+		const {value} = await json('uninstalled-after-ten-helm4', writeScenarioLog('uninstalled-after-ten-helm4'));
+		expect(value.recommended?.id).toBe('upgrade');
+	});
+
+	it('does not dismiss an error beside a fresh lock, which Helm may have left behind', async () => {
+		const log = file(
+			'hook.log',
+			'Error: UPGRADE FAILED: pre-upgrade hooks failed: job migrate failed: BackoffLimitExceeded\n',
+		);
+		const {value} = await json('upgrade-under-way-helm4', log);
+		expect(JSON.stringify(value.findings)).toContain('run triage again with --client-dead');
+	});
+
+	it('counts a terminating resource once after an uninstall', async () => {
+		const name = 'uninstall-finalizer-helm4';
+		const {stdout} = await runCli(['triage', 'api', '--from', scenario(name), '--log', writeScenarioLog(name)]);
+		expect(stdout).toContain('1 resource is stuck');
+	});
+
 	it('downgrades a log error to info when the release is healthy', async () => {
 		const {code, value} = await json(
 			'healthy-web-helm4',

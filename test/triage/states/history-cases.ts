@@ -178,7 +178,7 @@ export const historyCases: Readonly<Record<string, Case>> = {
 			[
 				'a name conflict with a release uninstalled at revision 12',
 				createFacts([{revision: 12, status: 'uninstalled'}], buildLog(inUse)),
-				{recommended: null},
+				{recommended: 'upgrade'},
 			],
 			[
 				'a name conflict with a pending install',

@@ -1,8 +1,11 @@
+import type {Hook} from '../../../helm/types.ts';
+import {textAt} from '../../../kubernetes/fields.ts';
+import {splitManifest} from '../../../manifest/split.ts';
 import {getTargetNamespace} from '../../../release/history/identity.ts';
 import {formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {findStartedHooks} from '../../facts/hook-runs.ts';
-import {buildRepairOption} from '../../options/options.ts';
+import {buildRepairOption, buildUpgradeOption} from '../../options/options.ts';
 import type {Facts, LiveHook} from '../../types.ts';
 import {
 	createFailureCause,
@@ -72,6 +75,38 @@ const findFinishedHookJobs = ({health, release}: Facts): readonly string[] =>
 				.map(({name}) => `Job.batch/${getTargetNamespace(release) ?? ''}/${name}`)
 		: [];
 
+/** Helm applies `hook-succeeded` only after all hooks of an event, so a second hook of the same name finds the first. */
+function findDuplicateHook({revision}: OperationFailure): readonly [Hook, Hook] | null {
+	const hooks = revision?.record.decoded?.release?.hooks ?? [];
+	const getNamespace = ({manifest}: Hook) => textAt(splitManifest(manifest)[0]?.value, 'metadata.namespace');
+	const failed = hooks.find(({lastRun}) => lastRun.phase === 'Failed');
+	const first = hooks.find(
+		hook =>
+			hook.lastRun.phase === 'Succeeded' &&
+			hook.kind === failed?.kind &&
+			hook.name === failed.name &&
+			getNamespace(hook) === getNamespace(failed),
+	);
+	return first === undefined ? null : [first, failed!];
+}
+
+function describeDuplicateHook(hooks: readonly [Hook, Hook]): Partial<FailureDetails> {
+	const templates = [...new Set(hooks.map(({path}) => path))].join(' and ');
+	return {
+		problem: `the chart renders hook ${formatResource(hooks[0])} twice`,
+		meaning:
+			'The second one collides with the first, so a retry fails the same way even if the resource is deleted.',
+		first: [],
+		recommended: 'upgrade',
+		upgrade: {
+			...buildUpgradeOption('Runs each hook once, or replaces the first with the second.'),
+			needs:
+				`a unique name, or the before-hook-creation delete policy, for the hook in ${templates}; ` +
+				'then helm-triage upgrade with --chart',
+		},
+	};
+}
+
 export const detectHookLeftover: Detector = facts => {
 	const failure = findOperationFailure(facts, 'hook-leftover');
 	if (failure === null) {
@@ -79,6 +114,7 @@ export const detectHookLeftover: Detector = facts => {
 	}
 
 	const hook = formatResourceForTitle(failure.parsed.object, 'a hook resource');
+	const duplicate = findDuplicateHook(failure);
 	const finishedJobs = findFinishedHookJobs(facts);
 	return [
 		createFailureCause(facts, failure, {
@@ -89,7 +125,7 @@ export const detectHookLeftover: Detector = facts => {
 			first: [
 				buildRepairOption(facts, {
 					fix: 'hook-jobs',
-					more: finishedJobs.map(address => `--object=${address}`),
+					more: [...new Set(finishedJobs)].map(address => `--object=${address}`),
 					title: 'Delete the leftover hook Job',
 					effect: 'Saves the logs, then deletes the Job and its pods. A running Job is not deleted. The next upgrade runs the hook.',
 					revision: null,
@@ -102,6 +138,7 @@ export const detectHookLeftover: Detector = facts => {
 				'Do not delete a running Job: its work would be interrupted.',
 				'Do not use --no-hooks to work around this: the hook would never run.',
 			],
+			...(duplicate && describeDuplicateHook(duplicate)),
 		}),
 	];
 };

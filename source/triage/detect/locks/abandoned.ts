@@ -110,6 +110,7 @@ function adviseOnInstall(facts: Facts, pending: Revision): LockAdvice {
 			atRisk.length === 0
 				? null
 				: `Do not uninstall: it would delete ${formatNames(atRisk)}, including all contents.`,
+			'Do not run helm install again: the name stays in use. Once the lock is cleared, use helm upgrade --install.',
 			'Do not delete the namespace: that also deletes other releases and PVCs in it.',
 			'Do not delete only the release record: the resources already created would be orphaned.',
 		],

@@ -40,6 +40,16 @@ const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSu
 		};
 	}
 
+	// Helm can exit with an error and leave its revision pending.
+	if (past === null && last !== null && ['held', 'cannot-tell'].includes(facts.lock?.verdict ?? '')) {
+		return {
+			severity: 'info',
+			confidence: 'cannot-tell',
+			summary: `The log may be from the Helm client of revision ${last.revision}: ${lowercaseFirst(title)}`,
+			meaning: 'If it is, that client has exited: run triage again with --client-dead REASON.',
+		};
+	}
+
 	return past === null
 		? {
 				severity: 'info',

@@ -1,16 +1,18 @@
-/** Gets an upgrade past an immutable field by deleting the resource, where that loses no data. */
+/** Gets an upgrade or rollback past an immutable field by deleting the resource, where that loses no data. */
 import {getLabels, getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import {isRolloutKind} from '../../../kubernetes/workloads.ts';
 import type {Revision} from '../../../release/history/types.ts';
+import {capitalize} from '../../../shared/format.ts';
 import {asMapping} from '../../../shared/json.ts';
 import {buildFix, formatNames, formatResource, toReference} from '../../causes/cause.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
 import {listManifestResources, listReleaseResources, listStored, type ReleaseResource} from '../../resources/lookup.ts';
-import {isRollback} from '../../revisions.ts';
+import {findRollbackSource, findUndoneUpgrade, isRollback} from '../../revisions.ts';
 import type {Facts, Option, ResourceReference} from '../../types.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
+import {parseRevisionError} from './failure.ts';
 
 type Deletion = Pick<Option, 'risk' | 'effect'> & {readonly shouldOrphan?: true};
 
@@ -23,7 +25,7 @@ const deletions: Readonly<Record<string, Deletion>> = {
 	ClusterRoleBinding: revocation,
 	StorageClass: storagePause,
 	CSIDriver: storagePause,
-	Job: {risk: 'medium', effect: 'Its pods and logs are deleted, and the upgrade runs the Job again.'},
+	Job: {risk: 'medium', effect: 'Its pods and logs are deleted, and Helm runs the Job again.'},
 	Service: {risk: 'high', effect: 'The Service is briefly unreachable, and gets new addresses.'},
 	ConfigMap: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
 	Secret: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
@@ -71,11 +73,23 @@ const offerThroughFlux = (facts: Facts, resources: readonly ResourceReference[],
 
 type Attempt = {readonly title: string; readonly effect: string; readonly flags: readonly string[]};
 
+const offerAsRollback = (facts: Facts, to: number, {title, effect, flags}: Attempt, action: string): Option => ({
+	...buildRollbackOption(facts, {to, warning: effect}),
+	...buildTriageCommand(facts, 'rollback', [String(to), ...flags]),
+	id: 'fix',
+	title: capitalize(title.replace(/upgrade(?: again)?$/iu, () => action)),
+});
+
 /**
  * After a rollback, an upgrade would start from the old chart and values. Rolling back to the failed revision applies
  * its manifest instead, which is the same unless it has a hook that is yet to run.
  */
 function offerAttemptAgain(facts: Facts, failed: Revision, attempt: Attempt): Option {
+	if (isRollback(failed)) {
+		const to = findRollbackSource(facts.history, failed) ?? failed.revision!;
+		return offerAsRollback(facts, to, attempt, `roll back to revision ${to}`);
+	}
+
 	if (failed.revision === facts.history.helmView.last) {
 		return offerUpgrade(facts, attempt);
 	}
@@ -83,26 +97,32 @@ function offerAttemptAgain(facts: Facts, failed: Revision, attempt: Attempt): Op
 	const hooks = failed.record.decoded?.release?.hooks ?? [];
 	return hooks.some(({events}) => events.includes('post-upgrade'))
 		? offerUpgrade(facts, {...attempt, whyChart: 'the failed revision was rolled back (pass its values with -f)'})
-		: {
-				...buildRollbackOption(facts, {to: failed.revision!, warning: attempt.effect}),
-				...buildTriageCommand(facts, 'rollback', [String(failed.revision), ...attempt.flags]),
-				title: attempt.title.replace(/upgrade$/u, `apply revision ${failed.revision} again`),
-			};
+		: offerAsRollback(facts, failed.revision!, attempt, `apply revision ${failed.revision} again`);
 }
 
-/** Offers an upgrade that recreates the rejected resources, or a plain one if they are already gone. */
+/** Offers to repeat the operation with the rejected resources recreated, or as it was if they are already gone. */
 export function offerRecreation(facts: Facts, failed: Revision): Option | null {
-	const errors = (failed.description ?? '')
-		.split(/ && |\n(?=server-side apply)/u)
-		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/u.test(text));
-	const isRejected = ({kind, name}: ResourceReference): boolean =>
-		errors.some(text =>
-			text.matchAll(/(\w+)[\w.]* "([^"]+)" is invalid/gu).some(match => match[1] === kind && match[2] === name),
-		);
-	if (isRollback(failed) || getForeignOwnedResources(facts).length > 0) {
+	if (getForeignOwnedResources(facts).length > 0 || (isRollback(failed) && facts.gitops?.flux)) {
 		return null;
 	}
 
+	// Nobody asked for an automatic rollback. The operation to finish is the upgrade before it.
+	const undone = isRollback(failed) ? findUndoneUpgrade(facts.history) : null;
+	return (undone && offerForRevision(facts, undone)) ?? offerForRevision(facts, failed);
+}
+
+function offerForRevision(facts: Facts, failed: Revision): Option | null {
+	const errors = (failed.description ?? '')
+		.split(/ && |\n(?=server-side apply)/u)
+		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/u.test(text));
+	// Server-side apply reports a conflict instead if another manager owns the immutable field.
+	const parsed = parseRevisionError(failed);
+	const named = parsed?.row === 'immutable-field' && !parsed.isBroad ? (parsed.object?.split('/') ?? []) : [];
+	const isRejected = ({kind, name}: ResourceReference): boolean =>
+		(named[0]?.split('.')[0] === kind && named.at(-1) === name) ||
+		errors.some(text =>
+			text.matchAll(/(\w+)[\w.]* "([^"]+)" is invalid/gu).some(match => match[1] === kind && match[2] === name),
+		);
 	const rejected = listManifestResources(facts).filter(item => isRejected(item));
 	if (rejected.length > 0 && rejected.every(({state}) => state === 'missing')) {
 		const effect = `Recreates ${formatNames(rejected.map(item => formatResource(item)))}.`;

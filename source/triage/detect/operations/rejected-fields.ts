@@ -1,5 +1,9 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
+import type {Release} from '../../../helm/types.ts';
+import type {Revision} from '../../../release/history/types.ts';
+import {lookupField} from '../../../shared/field-path.ts';
+import {isRollback} from '../../revisions.ts';
 import {blameRejection, type Blame} from '../../facts/changes/search.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../options/revert-edits.ts';
@@ -30,7 +34,14 @@ function blameRejectedField(facts: Facts, failure: OperationFailure): Blame | nu
 	return path === null || failure.revision === null ? null : blameRejection(facts, {resource, path});
 }
 
-/** Offers to set the value of a rejected field back, or to recreate the resource. */
+/** An upgrade that no longer supplies the value has probably lost it, as when a values file is forgotten. */
+function isAccident(failed: Revision, {values, baselines: [baseline]}: Blame): boolean {
+	const isSupplied = (release: Release | null | undefined): boolean =>
+		values.some(path => lookupField(release?.config ?? null, path) !== null);
+	return !isRollback(failed) && isSupplied(baseline?.release) && !isSupplied(failed.record.decoded?.release);
+}
+
+/** Offers to recreate the resource, which gets the change through, or to set the value of the rejected field back. */
 function createFieldCause(
 	facts: Facts,
 	failure: OperationFailure,
@@ -68,9 +79,13 @@ function createFieldCause(
 		return cause;
 	}
 
-	return restore === null
-		? {...cause, fixes: [recreation, ...cause.fixes], recommended: 'fix'}
-		: {...cause, fixes: [...cause.fixes, recreation]};
+	// Whether the change is worth an outage is the user's decision, as long as the value can be set back instead.
+	if (restore !== null && (recreation.risk === 'high' || isAccident(failure.revision, blame))) {
+		const effect = `${restore.effect} This gives up the change of the field; to keep it, recreate the resource.`;
+		return {...cause, fixes: [{...restore, effect}, recreation, ...cause.fixes.filter(fix => fix !== restore)]};
+	}
+
+	return {...cause, fixes: [recreation, ...cause.fixes], recommended: 'fix'};
 }
 
 export const detectImmutableField = detectRejection('immutable-field', (facts, failure) => {

@@ -1,7 +1,6 @@
 import type {EventRecord} from '../../../health/types.ts';
 import type {ManifestObject} from '../../../manifest/objects.ts';
-import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../../release/history/revisions.ts';
-import {parseDescription} from '../../../release/history/status.ts';
+import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
@@ -10,12 +9,10 @@ import {createRecordEvidence} from '../../causes/evidence.ts';
 import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listStored} from '../../resources/lookup.ts';
+import {findUndoneUpgrade, maxRollbackDelayMs} from '../../revisions.ts';
 import type {Evidence, Facts, Option, ResourceReference} from '../../types.ts';
 import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
 import {offerRecreation} from './recreate.ts';
-
-/** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
-const maxRollbackDelayMs = 5000;
 
 /** The suffixes that controllers append to the names of ReplicaSets and pods. */
 const generatedSuffixes: Readonly<Record<string, RegExp>> = {
@@ -66,25 +63,15 @@ function addRecreation(facts: Facts, failed: Revision, review: Option): Pick<Cau
 
 /** Recovers the reason for an upgrade that `--atomic` or `--rollback-on-failure` has undone. */
 export const detectRolledBackUpgrade: Detector = facts => {
-	const [last, failed] = getRevisionsVisibleToHelm(facts.history);
+	const last = getLastRevision(facts.history);
 	const target = last?.status === 'deployed' ? getRollbackTarget(last) : null;
-	if (
-		!facts.related ||
-		last === undefined ||
-		failed === undefined ||
-		target === null ||
-		target === failed.revision ||
-		parseDescription(failed.description).kind !== 'upgrade-failed'
-	) {
+	const failed = findUndoneUpgrade(facts.history);
+	if (!facts.related || last === null || failed === null || target === null) {
 		return [];
 	}
 
 	const started = parseTimestamp(failed.created) ?? 0;
 	const rolledBack = parseTimestamp(last.created) ?? 0;
-	if (failed.took !== null && rolledBack - started - failed.took * 1000 > maxRollbackDelayMs) {
-		return [];
-	}
-
 	const {namespace, name} = facts.release;
 	const attempted = listStored(facts, failed);
 	const resources = [

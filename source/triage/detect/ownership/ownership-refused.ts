@@ -65,9 +65,21 @@ const offerAdoptingUpgrade = (facts: Facts, object: string, address: string | nu
 
 const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
 	another: "The resource has another release's ownership metadata. Adopting it would take it from that release.",
-	nobody: 'The resource has no Helm ownership metadata: a user, script or controller created it.',
+	nobody: 'The resource has no Helm ownership metadata: a user, script, controller or hook created it.',
 	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
 };
+
+/** Helm gives hooks no ownership metadata, so it rejects one that has become a regular resource. */
+function explainFormerHook({history}: Facts, address: string | null): string | null {
+	const [type = '', ...rest] = address?.split('/') ?? [];
+	const source = history.revisions.find(({record}) =>
+		record.decoded?.release?.hooks.some(({kind, name}) => kind === type.split('.')[0] && name === rest.at(-1)),
+	);
+	return source === undefined
+		? null
+		: `The resource is a hook in revision ${source.revision} and a regular resource in the new chart. ` +
+				'Helm gives hooks no ownership metadata.';
+}
 
 /** Finds the conflicting live resource, if ownership was read. */
 const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null =>
@@ -137,7 +149,9 @@ export const detectOwnershipConflict: Detector = facts => {
 	return [
 		createFailureCause(facts, failure, {
 			problem: `${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}`,
-			meaning: ownershipExplanations[reportedOwner],
+			meaning:
+				(reportedOwner === 'nobody' ? explainFormerHook(facts, failure.parsed.object) : null) ??
+				ownershipExplanations[reportedOwner],
 			needs:
 				'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
 				'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +

@@ -219,12 +219,6 @@ export const detectNoDeployedRelease: Detector = facts => {
 	});
 };
 
-/**
- * From this revision on, `upgrade --install` may mistake an older record for the latest, because Kubernetes lists
- * records by name (verified on Helm 3 and 4).
- */
-const firstMisorderedRevision = 10;
-
 const describeNameConflict = (last: Revision): string => {
 	if (isPending(last.status)) {
 		return 'Resolve the pending operation first.';
@@ -244,7 +238,6 @@ export const detectNameInUse: Detector = facts => {
 
 	const last = getLastRevision(history);
 	const isBusy = last === null || isPending(last.status) || last.status === 'uninstalling';
-	const mayBeMisordered = last?.status === 'uninstalled' && (last.revision ?? 0) >= firstMisorderedRevision;
 	return reportState(facts, {
 		rule: 'name-in-use',
 		...linkFailure(failure),
@@ -279,16 +272,13 @@ export const detectNameInUse: Detector = facts => {
 				: [
 						{
 							...buildUpgradeOption(
-								mayBeMisordered
-									? 'With ten or more revisions, Helm may mistake an older record for the ' +
-											'latest and fail. If so, roll back to the last working revision.'
-									: `${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`,
+								`${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`,
 								'helm upgrade --install',
 							),
 							...(isBusy && {needs: 'the unfinished operation resolved first (see its finding)'}),
 						},
 					],
-		recommended: isBusy || mayBeMisordered ? null : 'upgrade',
+		recommended: isBusy ? null : 'upgrade',
 		avoid: [
 			'Do not delete the records to free the name while the resources exist: the next install may conflict with them.',
 			'Do not install under another name: both releases would claim the same resources.',
@@ -298,6 +288,12 @@ export const detectNameInUse: Detector = facts => {
 	});
 };
 
+/**
+ * From this revision on, `helm upgrade --install` may mistake an older record for the latest, because Kubernetes lists
+ * records by name (verified on Helm 3 and 4).
+ */
+const firstMisorderedRevision = 10;
+
 export const detectUninstalledKept: Detector = facts => {
 	const {history} = facts;
 	const last = getLastRevision(history);
@@ -306,7 +302,6 @@ export const detectUninstalledKept: Detector = facts => {
 	}
 
 	const {why} = recommendRevision(history, facts.apis);
-	const mayBeMisordered = (last.revision ?? 0) >= firstMisorderedRevision;
 	return reportState(facts, {
 		rule: 'uninstalled-kept',
 		symptoms: ['no-deployed-release'],
@@ -319,13 +314,17 @@ export const detectUninstalledKept: Detector = facts => {
 		],
 		fixes: [
 			offerLastGoodRevision(facts, `This restores the release (${why}) and recreates the deleted resources.`),
-			buildUpgradeOption(
-				mayBeMisordered
-					? 'Reinstalls the chart. With ten or more revisions, Helm may mistake an older record for the latest and fail.'
-					: 'Reinstalls the chart and continues the revision numbers.',
-				'helm upgrade --install',
-			),
+			buildUpgradeOption('Reinstalls the chart and continues the revision numbers.', 'helm upgrade --install'),
 		],
-		avoid: ['Do not run a plain helm install: it fails because the name is in use.'],
+		recommended: findLogError(facts, 'no-deployed-release', 'name-in-use') === null ? null : 'upgrade',
+		avoid: [
+			'Do not run a plain helm install: it fails because the name is in use.',
+			...((last.revision ?? 0) >= firstMisorderedRevision
+				? [
+						'Do not rely on helm upgrade --install: with ten or more revisions, it may mistake an older ' +
+							'record for the latest and fail. helm install --replace works.',
+					]
+				: []),
+		],
 	});
 };

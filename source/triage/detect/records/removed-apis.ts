@@ -5,6 +5,7 @@ import {getRemovedApisForRevision, recommendRevision} from '../../../release/his
 import type {Revision} from '../../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../../shared/format.ts';
 import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../../options/options.ts';
+import {findUnreachedTarget} from '../../revisions.ts';
 import {canMigrateInNewRevision} from './repairs/records.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';
 import {formatNames, reportState} from '../../causes/cause.ts';
@@ -177,8 +178,7 @@ type RemovedApiImpact = {
 const assessRemovedApis = (facts: Facts, last: Revision): RemovedApiImpact => {
 	const base = getDeployedRevision(facts.history) ?? last;
 	const pending = last.status === 'pending-rollback' ? last : null;
-	const target = pending === null ? null : getRollbackTarget(pending);
-	const records = [...new Set([last.revision, base.revision, target])]
+	const records = [...new Set([last.revision, base.revision, findUnreachedTarget(facts.history)])]
 		.filter(revision => revision !== null)
 		.filter(revision => getRemovedApisForRevision(facts, revision).length > 0);
 	return {
