@@ -46,12 +46,15 @@ export async function expectOptionsToPass(cli: CommandLine, {findings}: Triage):
 
 const maxSteps = 4;
 
-/** Follows the recommendations until there is none, or one needs a person. Returns every diagnosis on the way. */
+/**
+ * Follows the recommendations until there is none, or one needs a person. An option whose title matches `prefers` is
+ * taken instead. Returns every diagnosis on the way.
+ */
 export async function followTriage(
 	trial: Trial,
 	major: Major,
 	cli: CommandLine,
-	line: readonly string[],
+	{line, prefers}: {readonly line: readonly string[]; readonly prefers?: RegExp | undefined},
 ): Promise<readonly Triage[]> {
 	const diagnoses: Triage[] = [];
 	const done = new Set<string>();
@@ -63,7 +66,9 @@ export async function followTriage(
 		);
 		diagnoses.push(triage);
 		await expectOptionsToPass(cli, triage);
-		const {recommended} = triage;
+		const recommended =
+			triage.findings.flatMap(({options}) => options).find(({title}) => prefers?.test(title)) ??
+			triage.recommended;
 		if (recommended === null || !isReady(recommended) || done.has(recommended.command!)) {
 			break;
 		}
