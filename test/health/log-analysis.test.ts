@@ -23,6 +23,7 @@ describe('log entries', () => {
 		'INFO GET /cart -> 503',
 		'{"level":30,"req":{"url":"/cart"},"res":{"statusCode":503}}',
 		'method=GET path=/cart status=503',
+		'{"LogLevel":"Information","Message":"Request finished HTTP/1.1 GET http://shop/cart - 503 0 - 1.2ms"}',
 		'INFO request done method=GET path=/cart status=503',
 	])('finds the request in %s', line => {
 		expect(parse([line])[0]?.request).toEqual({path: '/cart', status: 503});
@@ -92,6 +93,26 @@ describe('log entries', () => {
 			'    links: []',
 		];
 		expect(parse(lines)).toMatchObject([{level: 'error', message: 'nxdomain'}]);
+	});
+
+	it('pairs the lines of interleaved Rails requests', () => {
+		const [first, second] = ['a', 'b'].map(digit => `[${digit.repeat(32)}]`);
+		const log = parse([
+			`${first} Started GET "/cart" for 10.0.0.1`,
+			`${second} Started GET "/up" for 10.0.0.1`,
+			`${first} Completed 500 Internal Server Error in 7ms`,
+			`${second} Completed 200 OK in 1ms`,
+		]);
+		expect(log.flatMap(entry => entry.request ?? [])).toEqual([
+			{path: '/cart', status: 500},
+			{path: '/up', status: 200},
+		]);
+	});
+
+	it('reads JSON in which the redactor has cut an escape sequence', () => {
+		expect(parse([String.raw`{"level":"error","msg":"no start","type":"\u003C\⟨#f188⟩"}`])).toMatchObject([
+			{level: 'error', message: 'no start type=<⟨#f188⟩'},
+		]);
 	});
 
 	it('drops the frames of a stack trace whose start was cut off', () => {
@@ -351,6 +372,7 @@ describe('errors of a running container', () => {
 		['every call fails', times(15, error), 0],
 		['one entry in three is an error', times(8, error, success, success), 0],
 		['they return after a recovery', [...times(12, error), ...times(5, success), ...times(6, error)], 0],
+		['they come in bursts', times(4, ...times(8, error), ...times(12, success)), 0],
 		['they have just begun', [error, ...times(200, success), ...times(12, error)], 0],
 		['only probes succeed', [request(200), ...times(3, request(500)), ...times(30, request(200, '/healthz'))], 60],
 		['a third of the requests fail', times(8, request(502), request(200), request(200)), 0],
@@ -368,6 +390,11 @@ describe('errors of a running container', () => {
 			0,
 		],
 		['one more follows a recovery', [...times(20, error), ...times(5, success), error], 0],
+		[
+			'only others of a rare kind continue',
+			[...times(15, 'ERROR store is down'), ...times(5, ...times(8, 'INFO listed items'), error)],
+			0,
+		],
 		['they are rare', times(10, ...times(19, success), error), 0],
 		['requests succeed again', [...times(30, request(502)), request(200)], 0],
 	])('are not sustained if %s', (_title, lines, silence) => {

@@ -21,6 +21,30 @@ export function parseRequest(
 	return /^[1-5]\d\d$/u.test(status) && path !== '' ? {path, status: Number(status)} : null;
 }
 
+const aspNetRequestPattern = /^Request finished HTTP\S+ [A-Z]+ https?:\/\/[^/\s]+(\/\S*)(?: \S+){0,2} - ([1-5]\d\d) /u;
+
+/** ASP.NET Core has no access log by default, but an entry for each request. */
+export function parseRequestMessage(message: string): LoggedRequest | null {
+	const [, path, status] = aspNetRequestPattern.exec(message) ?? [];
+	return path === undefined ? null : {path, status: Number(status)};
+}
+
+const railsRequestPattern =
+	/(?:\[(?<id>[\da-f-]{32,36})\] )?\b(?:Started [A-Z]+ "(?<path>\/[^"]*)"|Completed (?<status>[1-5]\d\d) [A-Z])/u;
+
+/** Rails logs the path of a request and its status on two lines. Returns a reader that pairs them by request ID. */
+export function createRequestPairer(): (line: string) => LoggedRequest | null {
+	const paths = new Map<string, string>();
+	return line => {
+		const {id = '', path, status} = railsRequestPattern.exec(line)?.groups ?? {};
+		if (path !== undefined) {
+			paths.set(id, path);
+		}
+
+		return status === undefined || !paths.has(id) ? null : {path: paths.get(id)!, status: Number(status)};
+	};
+}
+
 const outboundPattern = /\boutbound\|(?<port>\d+)\|[\w.-]*\|(?<host>[\w.-]+)|\b(?:Passthrough|BlackHole)Cluster\b/u;
 
 /** A mesh sidecar also logs the requests that the pod sends. Returns null for any other request. */

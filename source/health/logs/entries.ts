@@ -1,6 +1,12 @@
 /** Groups the lines of any application's log into entries, by conventions that languages and log libraries share. */
 import type {LogLine} from '../../kubernetes/log-lines.ts';
-import {findOutboundTarget, parseRequest, type LoggedRequest} from './access-logs.ts';
+import {
+	createRequestPairer,
+	findOutboundTarget,
+	parseRequest,
+	parseRequestMessage,
+	type LoggedRequest,
+} from './access-logs.ts';
 import {parseStructuredLine} from './fields.ts';
 import {splitHeader, type LogLevel, type SplitLine} from './header.ts';
 import {
@@ -35,6 +41,7 @@ type Group = {
 	/** The lines without their headers. */
 	readonly texts: string[];
 	readonly excerpt: readonly string[];
+	readonly pairedRequest: LoggedRequest | null;
 };
 
 /** Longer lines are cut, unless they are JSON, which must be parsed first. */
@@ -60,9 +67,13 @@ const progressMeterPattern = /^\s*(?:[\d.:-]+[kMG%]?\s+){6,}(?:[\d.]+[kMG]?)?/u;
 /** Python draws a margin beside the tracebacks of an exception group. */
 const exceptionGroupMarginPattern = /^ {2,}(?:\| |\+ Exception Group )/u;
 
+/** Rails starts every line, even of a stack trace, with the ID of the request. */
+const requestIdPattern = /^\[[\da-f]{8}(?:-?[\da-f]{4}){3}-?[\da-f]{12}\] /u;
+
 function cleanLine(text: string, previous: string, hasExceptionGroup: boolean): string {
 	const line = (text.startsWith('{') ? text : text.slice(0, maxLineLength))
 		.replace(progressMeterPattern, '')
+		.replace(requestIdPattern, '')
 		.replace(exceptionGroupMarginPattern, hasExceptionGroup ? '' : '$&')
 		.replace(/^> (?=File ")/u, '')
 		.trimEnd();
@@ -99,6 +110,13 @@ const isDetailLine = (line: string, {text}: SplitLine): boolean =>
 	stackFramePattern.test(line) ||
 	/^(?:During handling of|The above exception was)/u.test(line);
 
+/** The message of an exception can have several lines, and ends at its first frame. */
+const isInsideException = ({first, texts}: Group): boolean =>
+	first.hasTime &&
+	texts
+		.slice(Math.max(1, texts.findLastIndex(text => stackFramePattern.test(text)) + 1))
+		.some(text => exceptionPattern.test(text.replace(/^Caused by: /u, '')));
+
 function continuesEntry(group: Group, {text: line, time}: LogLine, split: SplitLine): boolean {
 	const {lines, texts} = group;
 	if (isDetailLine(line, split) || repeatsHeader(group, line, split)) {
@@ -130,7 +148,7 @@ function continuesEntry(group: Group, {text: line, time}: LogLine, split: SplitL
 		(time ?? Infinity) - (group.time ?? 0) <= maxWriteDurationMs &&
 		!texts.some(text => stackFramePattern.test(text)) &&
 		parseRequest(line, null) === null;
-	return split.level === null && (isSameWrite || awaitsDetail(group));
+	return split.level === null && (isSameWrite || isInsideException(group) || awaitsDetail(group));
 }
 
 /** Puts as much detail as fits after the first line. A banner only says that something failed. */
@@ -157,9 +175,9 @@ function joinDetails(first: string, details: readonly string[]): string {
 	return message;
 }
 
-function toEntry({time, first, lines, texts, excerpt}: Group): LogEntry {
+function toEntry({time, first, lines, texts, excerpt, pairedRequest}: Group): LogEntry {
 	const fields = parseStructuredLine(first.text);
-	const request = parseRequest(lines[0]!, fields);
+	const request = pairedRequest ?? parseRequest(lines[0]!, fields);
 	const target = request && findOutboundTarget(lines[0]!);
 	if (request !== null && target !== null) {
 		const message = `its request to ${target}${request.path} got HTTP ${request.status}`;
@@ -179,7 +197,7 @@ function toEntry({time, first, lines, texts, excerpt}: Group): LogEntry {
 		lines,
 		context: [...(fields?.context ?? []), ...excerpt, ...details.filter(line => !stackFramePattern.test(line))],
 		hasStackTrace: hasFrames || fields?.hasStackTrace === true,
-		request,
+		request: request ?? parseRequestMessage(message),
 	};
 }
 
@@ -203,6 +221,7 @@ export function parseLogEntries(rawLog: readonly LogLine[]): readonly LogEntry[]
 	const hasExceptionGroup = log.some(({text}) => text.includes('+ Exception Group Traceback'));
 	const groups: Group[] = [];
 	const excerpt: string[] = [];
+	const pairRequest = createRequestPairer();
 	for (const [index, {time, text}] of log.entries()) {
 		const line = cleanLine(text, log[index - 1]?.text ?? '', hasExceptionGroup);
 		if (isSourceExcerpt(log, index - 1)) {
@@ -215,13 +234,21 @@ export function parseLogEntries(rawLog: readonly LogLine[]): readonly LogEntry[]
 
 		const split = splitHeader(line);
 		const last = groups.at(-1);
-		if (last !== undefined && continuesEntry(last, {text: line, time}, split)) {
+		const pairedRequest = pairRequest(text);
+		if (last !== undefined && pairedRequest === null && continuesEntry(last, {text: line, time}, split)) {
 			last.lines.push(line);
 			last.texts.push(
 				split.hasTime && !/^\s/u.test(line) ? line.slice(split.header.length).replace(/^ /u, '') : line,
 			);
 		} else {
-			groups.push({time, first: split, lines: [line], texts: [split.text], excerpt: excerpt.splice(0)});
+			groups.push({
+				time,
+				first: split,
+				lines: [line],
+				texts: [split.text],
+				excerpt: excerpt.splice(0),
+				pairedRequest,
+			});
 		}
 	}
 

@@ -46,7 +46,8 @@ function parseFields(text: string): readonly Field[] | null {
 	}
 
 	const jsonStart = text.endsWith('}') ? text.search(/(?<=^|\s)\{\s*"/u) : -1;
-	const json = jsonStart === -1 ? null : parseJson(text.slice(jsonStart));
+	// The redactor can take an escape sequence for the start of a token, which leaves its backslash behind.
+	const json = jsonStart === -1 ? null : parseJson(text.slice(jsonStart).replaceAll(/(?<!\\)\\(?=⟨)/gu, ''));
 	const hasError = /\s(?:err|error|cause)="/u.test(text);
 	const start = isApiObject(json) ? jsonStart : hasError ? text.search(/\s[\w.@-]+=/u) : -1;
 	if (start === -1) {

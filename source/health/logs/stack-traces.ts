@@ -2,7 +2,7 @@
 export const maxMessageLength = 180;
 
 export const stackFramePattern =
-	/^\s+(?:at |from \S+:\d|File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+|--- End of)|^(?:at \S+\(|\.{3} \d+ (?:more|common)|goroutine \d+ |created by |#\d+ |panic\(|[\w-]+[./]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$)/u;
+	/^\s+(?:at |from \S+:\d|File "|\.{3} \d+ |\d+: |\S+\.\w+:\d+|--- End of)|^(?:at \S+\(|\.{3} \d+ (?:more|common)|goroutine \d+ |created by |#\d+ |panic\(|[\w-]+[./]\S*\(.*\)$|(?:main|runtime|[\w\-.]+\/\S+)\.[\w.]+$|(?:\S+ \([\w.]+\) )?\S+:\d+:in [`'][^']*'$)/u;
 
 /** A logger may put its level before it. */
 export const tracebackPattern = /Traceback \((?:most recent call|innermost) last\):?$/u;
@@ -13,7 +13,7 @@ export const exceptionPattern = /^(?:\w+\.)+[\w$]*(?:Exception|Error)(?::|$)/u;
 export const rubyExceptionPattern = /^\S+:\d+:in [`'].*?': (?=.*\([\w:]+\)$)/u;
 
 const causePattern = new RegExp(
-	String.raw`^\s*(?:[Cc]aused by|\[cause\]|exception (?:exit|error)): |^\s*(?:-{3})?> (?=\w+\.)|${rubyExceptionPattern.source}|(?=${exceptionPattern.source})`,
+	String.raw`^\s*(?:[Cc]aused by|\[cause\]|exception (?:exit|error)): |^\s*(?:-{3})?> (?=\w+\.)|${rubyExceptionPattern.source}|^\s*(?=${exceptionPattern.source.slice(1)})`,
 	'u',
 );
 
@@ -36,11 +36,13 @@ function summarizeTracebacks(lines: readonly string[]): string | null {
 	return first !== last && (chain.length <= maxMessageLength || text.length < first.length) ? chain : text;
 }
 
-/** An Erlang term or a message that ends with a colon goes on in the next lines. */
+/** An Erlang term, an unfinished exception or a message that ends with a colon goes on in the next lines. */
 function readCause(lines: readonly string[], index: number): string {
 	let text = lines[index]!.replace(causePattern, '');
 	for (const line of lines.slice(index + 1)) {
-		if (!/[:,{]$/u.test(text) || stackFramePattern.test(line) || text.length > 2 * maxMessageLength) {
+		const isUnfinished = exceptionPattern.test(text) && !text.endsWith('.') && !causePattern.test(line);
+		const isOpen = isUnfinished || /(?:[:,{]| value)$/u.test(text);
+		if (!isOpen || stackFramePattern.test(line) || text.length > 2 * maxMessageLength) {
 			break;
 		}
 
@@ -50,8 +52,17 @@ function readCause(lines: readonly string[], index: number): string {
 	return text;
 }
 
+/** On a single line, an Erlang crash report has its reason between the fields of the process. */
+const erlangReasonPattern = /^crasher: .*?, (?:exit|error|throw): (?:\{(?=\{))?(.*)/u;
+const erlangReasonEndPattern = /[,:]\s*\[\{\w+,\w+,[^{]{1,200}\[\{(?:file|error_info),|, ancestors: /u;
+
 /** Returns null if no line after the first has an exception. */
 export function findInnermostCause(lines: readonly string[]): string | null {
+	const reason = erlangReasonPattern.exec(lines[0] ?? '')?.[1];
+	if (reason !== undefined) {
+		return reason.split(erlangReasonEndPattern, 1)[0]!;
+	}
+
 	const traceback = summarizeTracebacks(lines);
 	const causes = lines.flatMap((line, index) =>
 		index > 0 && causePattern.test(line) ? readCause(lines, index) : [],

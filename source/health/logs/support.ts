@@ -12,7 +12,7 @@ const handlerErrorPattern =
 
 /** A database, API or disk rejects what the program asks of it. */
 const rejectionPattern =
-	/authentication failed|access denied|unauthorized|forbidden|permission denied|NOAUTH|WRONGPASS|x509|certificate|PKIX|(?:relation|column|table|database) \S+ (?:does(?: not|n't) exist|not found)|(?:no such|unknown) (?:table|column)|no space left|read.?only|too many (?:open|conn|clients)|out of ?memory|(?:HTTP|status|code)\D{1,8}5\d\d\b/iu;
+	/authentication failed|access denied|unauthorized|forbidden|permission denied|NOAUTH|WRONGPASS|x509|certificate|PKIX|(?:relation|column|table|database) \S+ (?:does(?: not|n't) exist|not found)|(?:no such|unknown) (?:table|column)|no space left|read.?only|too many (?:open|conn|clients)|out of ?memory|(?:HTTP|status|code)\D{1,8}5\d\d\b|\b50\d (?:Internal Server|Bad Gateway|Gateway Time)/iu;
 
 /** Probes and clients that go away cause these in a healthy server. */
 const hangUpPattern =

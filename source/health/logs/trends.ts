@@ -19,7 +19,7 @@ const clockToleranceMs = 10_000;
 
 /** Servers log the mistakes of their clients, including probes and port scanners, as errors. */
 const clientErrorPattern =
-	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:has )?(?:closed|disconnected)|^(?:role|database) "|^duplicate key|Invalid HTTP_HOST|DisallowedHost|ClientAbort/iu;
+	/^(?!.*upstream).*(?:, client: |\[client )|\b(?:code|status|HTTP)[ =:]+404\b|\b404 not found|^Not Found: |RoutingError|TLS handshake error from|SSL handshake failure|startup packet|broken ?pipe|^ConnectionResetError|client (?:has )?(?:closed|disconnected)|^(?:role|database) "|^duplicate key|Invalid HTTP_HOST|DisallowedHost|ClientAbort|malformed request|\b(?:decod|pars|unmarshal)\w* (?:the )?(?:HTTP )?request\b/iu;
 
 /** Programs expect these and try again. */
 const expectedErrorPattern = /context cancell?ed|object has been modified|too old resource version|OptimisticLock/iu;
@@ -77,7 +77,7 @@ function measureSeries(series: readonly LogEntry[], errors: readonly LogEntry[])
 	const positions = errors.slice(-maxRecentErrors).map(error => series.indexOf(error));
 	const runs = positions.slice(1).map((position, index) => position - positions[index]! - 1);
 	// The longest run may separate two incidents.
-	const [longestRun = 0, usualRun = 0] = runs.toSorted((a, b) => b - a);
+	const [longestRun = 0, usualRun = longestRun] = runs.toSorted((a, b) => b - a);
 	const later = positions.slice(runs.lastIndexOf(longestRun) + 1);
 	const successes = series.slice(later[0]! - longestRun, later[0]).filter(entry => showsRecovery(entry));
 	const hasRecovered = runs.length >= minErrors && successes.length > 2 * (usualRun + 1);
@@ -144,18 +144,30 @@ function areErrorsSustained(
 	}
 
 	const silenceMs = now - times.at(-1)!;
-	if (times.at(-1)! - times[0]! < minDurationMs) {
-		const isStartup = times.at(-1)! - (startedAt ?? 0) < minDurationMs + 2000;
-		return !isStartup && !hasPaused && silenceMs <= burstRelevanceMs;
-	}
-
 	const intervals = times
 		.slice(1)
 		.map((time, index) => time - times[index]!)
 		.slice(-maxRecentErrors);
-	const isRegular = times.at(-1)! - times.at(-required)! <= (required - 1) * maxMeanIntervalMs;
 	const longestMs = Math.max(...intervals);
+	if (times.at(-1)! - times[0]! < minDurationMs) {
+		const isStartup = times.at(-1)! - (startedAt ?? 0) < minDurationMs + 2000;
+		return !isStartup && silenceMs <= (hasPaused ? 2 * longestMs : burstRelevanceMs);
+	}
+
+	const isRegular = times.at(-1)! - times.at(-required)! <= (required - 1) * maxMeanIntervalMs;
 	return isRegular && silenceMs <= (hasPaused ? 2 * longestMs : 3 * longestMs + clockToleranceMs);
+}
+
+/** Errors of a kind that has stopped, such as retries at startup, must not make a trend of a few unrelated ones. */
+function dropResolved(entries: readonly LogEntry[], errors: readonly LogEntry[]): readonly LogEntry[] {
+	const resolved = groupByTemplate(errors).filter(group => {
+		const positions = group.map(error => entries.indexOf(error));
+		const longestGap = Math.max(...positions.slice(1).map((position, index) => position - positions[index]!));
+		const later = entries.slice(positions.at(-1)).filter(entry => !isError(entry));
+		return group.length >= minErrors && later.length > Math.max(minErrors, 3 * longestGap);
+	});
+	const dropped = new Set(resolved.flat());
+	return errors.filter(error => !dropped.has(error));
 }
 
 /** Prefers the most frequent error, unless it says little and another one came just before it. */
@@ -180,7 +192,7 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const failedRequests = requests.filter(request => isError(request));
 	const logged = entries.filter(entry => entry.request === null && isApplicationError(entry));
 	const unexpected = logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message));
-	const {essential = [], optional = []} = Object.groupBy(unexpected, entry =>
+	const {essential = [], optional = []} = Object.groupBy(dropResolved(entries, unexpected), entry =>
 		isAboutOptionalFeature(entry) ? 'optional' : 'essential',
 	);
 	const sustained = [essential, optional].find(series => areErrorsSustained(entries, series, window));
