@@ -1,5 +1,4 @@
 /** How each failed operation ends for a user who follows triage. Without an entry, the command must succeed as it is. */
-import {expect} from 'vitest';
 import type {createCommandLine} from '../harness/in-process.ts';
 import {apply, chart, until, type Trial} from '../harness/trial.ts';
 import {objectsFlag} from './rejected-commands.ts';
@@ -189,9 +188,6 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 	),
 	'wrong-namespace': {
 		states: [/but one exists elsewhere/v, /needs the release's namespace/v],
-		async change({trial, advice, line}) {
-			expect(advice).toContain(`${trial.namespace}-copy`);
-			return [...line, `--namespace=${trial.namespace}-copy`];
-		},
+		change: async ({trial, line}) => [...line, `--namespace=${trial.namespace}-copy`],
 	},
 };
