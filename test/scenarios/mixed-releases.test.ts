@@ -346,9 +346,9 @@ describe('drift', () => {
 		]);
 	});
 
-	it('reports crashing pods but no drift for payments/fraud', async () => {
+	it('reports an unready workload but no drift for payments/fraud', async () => {
 		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
 		expect(stdout).toContain('4 resources: 4 unchanged');
-		expect(stdout).toContain('is in CrashLoopBackOff');
+		expect(stdout).toContain('Deployment/fraud is not ready: 0 of 2 replicas are available');
 	});
 });
