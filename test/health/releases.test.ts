@@ -99,7 +99,10 @@ describe('release health', () => {
 
 	it('reports the end of a grace period, and then nothing while the pod stays unready', async () => {
 		const {session, clock} = await demoSession({backend: 'cluster'});
-		const objects: Record<string, ApiObject[]> = {Deployment: [deployment(0)], Pod: [pod(waiting('ContainerCreating'))]};
+		const objects: Record<string, ApiObject[]> = {
+			Deployment: [deployment(0)],
+			Pod: [pod(waiting('ContainerCreating'))],
+		};
 		const watcher: NonNullable<typeof session.watcher> = {
 			list: async ({served}, parse) =>
 				ok({items: (objects[served.kind] ?? []).flatMap(object => parse(object) ?? []), resourceVersion: '1'}),
