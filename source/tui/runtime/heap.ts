@@ -6,7 +6,11 @@ const typingPauseMs = 2000;
 /** Both halves of the young generation. Each then holds the garbage of several frames. */
 const typingYoungGenerationBytes = 16 * 1024 * 1024;
 
+/** Slower keys leave time for a collection between them. */
+const maxTypingIntervalMs = 300;
+
 let pauseTimer: NodeJS.Timeout | undefined;
+let lastKeyAt = -Infinity;
 
 const setSmallHeapFlags = (): void => {
 	setFlagsFromString('--optimize-for-size');
@@ -28,7 +32,10 @@ export const keepHeapSmall = (): void => {
 
 /** In a small heap, a frame outlives the young generation, and about every fortieth key waits for a full collection. */
 export const relaxHeapWhileTyping = (): void => {
-	if (pauseTimer === undefined) {
+	const now = performance.now();
+	const intervalMs = now - lastKeyAt;
+	lastKeyAt = now;
+	if (pauseTimer === undefined || intervalMs > maxTypingIntervalMs) {
 		return;
 	}
 
