@@ -1,4 +1,4 @@
-/** The keys on the plan screen that do the job of a flag that several actions share. */
+/** Plan screen keys that toggle `--force-conflicts`, `--suspend` and `--recreate`. */
 import type {Toggle} from './action.ts';
 import {isFluxBlocker} from './flux/preflight.ts';
 import type {PlanBlocker} from './plan/types.ts';
@@ -45,7 +45,7 @@ export function toggleSuspend<Request extends {readonly suspend?: boolean}>(
 		: [];
 }
 
-/** Adds the resources that the blockers suggest recreating. Once none is left, it takes them all out again. */
+/** Adds `--recreate` for each resource whose blocker suggests it. If no blocker does, the key clears the flag. */
 export function toggleRecreate<Request extends {readonly recreate?: readonly string[]}>(
 	request: Request,
 	blockers: readonly PlanBlocker[],

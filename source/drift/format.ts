@@ -103,7 +103,10 @@ function formatOwner(verb: string, owner: FieldOwner | null): DriftLine {
 	return {...createStyledLine(`  ${verb} ${author}`), time: owner?.time ?? null};
 }
 
-/** The line above names who changed the field. Without the name, the edits of several managers share one prediction. */
+/**
+ * Removes the field manager's name from a prediction, so that identical predictions can be printed once. The
+ * "Changed by" line already names the manager.
+ */
 const omitOwner = (reason: string, blame: FieldOwner | null): string =>
 	reason.replace(/^Owned by ([^,]+),/u, (text, owner: string) =>
 		blame !== null && owner.startsWith(blame.label ?? blame.manager ?? owner)
@@ -150,7 +153,7 @@ function formatOutlook({objects}: DriftReport): readonly StyledLine[] {
 	return sentences.length === 0 ? [] : [createStyledLine(sentences.join(' '), role)];
 }
 
-/** Lists fields by their field manager. What the next upgrade does is said once for all fields that fare the same. */
+/** Lists fields by their field manager. Fields with the same predicted outcome share one "Next upgrade" line. */
 const formatDriftChanges = (context: ResourceContext): readonly DriftLine[] =>
 	[...Map.groupBy(context.object.changes, change => describeOutcomes(change).join('\n')).values()].flatMap(
 		changes => [

@@ -29,7 +29,7 @@ export const maxRollbackDelayMs = 5000;
 
 const assumedUpgradeSeconds = 60;
 
-/** Returns the failed upgrade that the latest revision, an automatic rollback, has undone or tried to undo. */
+/** If the latest revision is an automatic rollback (`--atomic`), returns the failed upgrade that triggered it. */
 export function findUndoneUpgrade(history: History): Revision | null {
 	const [last, failed] = getRevisionsVisibleToHelm(history);
 	if (
@@ -48,7 +48,10 @@ export function findUndoneUpgrade(history: History): Revision | null {
 	return elapsed - took * 1000 > maxRollbackDelayMs ? null : failed;
 }
 
-/** A failed rollback may not name its target, but has a copy of its manifest and values. */
+/**
+ * Returns the revision that a rollback was restoring. If a failed rollback's description omits it, this finds an earlier
+ * revision with the same manifest and values.
+ */
 export function findRollbackSource(history: History, rollback: Revision): number | null {
 	const copy = rollback.record.decoded?.release;
 	const isSource = ({revision, record: {decoded}}: Revision): boolean =>

@@ -116,7 +116,7 @@ function listPatchLines(
 	{formatted, policy}: FormattedPlan,
 	isFull: boolean,
 ): readonly StyledLine[] {
-	// Without Helm, the changes that are listed for a resource are these fields.
+	// In a plan that does not run Helm, the resource's diff already shows these fields.
 	if (!isFull && policy === null && (formatted[patch.object] ?? []).length > 0 && patch.changes.length > 0) {
 		return [];
 	}

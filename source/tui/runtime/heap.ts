@@ -6,7 +6,7 @@ const typingPauseMs = 2000;
 /** Both halves of the young generation. Each then holds the garbage of several frames. */
 const typingYoungGenerationBytes = 16 * 1024 * 1024;
 
-/** Slower keys leave time for a collection between them. */
+/** With longer pauses between key presses, garbage collection has time to run between them. */
 const maxTypingIntervalMs = 300;
 
 let pauseTimer: NodeJS.Timeout | undefined;

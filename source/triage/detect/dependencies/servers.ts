@@ -104,7 +104,7 @@ function findUpstreamFault(
 	const blame =
 		history &&
 		blameServer({...facts, history}, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
-	// A pod that is still starting may only be slow, so the change is named, but no rollback is offered yet.
+	// The server's pod may just be slow to start. Report the suspected change, but do not offer a rollback yet.
 	if (blame && isDown && findings.some(({cause}) => cause?.code === 'pod-starting')) {
 		return {changes: blame.changes, target: null};
 	}
@@ -204,7 +204,7 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 			.map(condition => timeAt(condition, 'lastTransitionTime') ?? 0),
 	);
 	const text = error?.text ?? '';
-	// A client that has failed from its start may never have connected with its current settings.
+	// If the errors began at startup, the client's own configuration may be wrong, and a restart would not help.
 	const hasWorked = (since ?? started) - started > maxRoutingDelayMs;
 	if (
 		rule !== 'log-errors' ||

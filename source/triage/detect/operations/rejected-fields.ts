@@ -79,7 +79,7 @@ function createFieldCause(
 		return cause;
 	}
 
-	// Whether the change is worth an outage is the user's decision, as long as the value can be set back instead.
+	// Prefer restoring the old value if recreating the resource causes an outage, or the value was lost by accident.
 	if (restore !== null && (recreation.risk === 'high' || isAccident(failure.revision, blame))) {
 		const effect = `${restore.effect} This gives up the change of the field; to keep it, recreate the resource.`;
 		return {...cause, fixes: [{...restore, effect}, recreation, ...cause.fixes.filter(fix => fix !== restore)]};

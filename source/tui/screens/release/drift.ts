@@ -44,7 +44,7 @@ function listSectionLines(section: DriftSection, state: DriftState): readonly Dr
 	return [heading, ...body, ...ignored].map(line => ({...line, address: object.address}));
 }
 
-/** What an unfinished revision applied looks like an edit, because the comparison is with the deployed one. */
+/** Drift is measured against the last deployed revision, so changes from a failed or pending one appear as drift. */
 function describeUnfinishedRevision({release, outlook}: DriftText, {history}: DriftState): readonly StyledLine[] {
 	const {revision = null, status = null} = history?.revisions[0] ?? {};
 	return outlook.length > 0 && revision !== release.revision && (status === 'failed' || isPending(status))

@@ -102,7 +102,7 @@ const verdictIcons: Readonly<Record<Glyph, string>> = {
 	gone: '○',
 };
 
-/** A release also fails if only its deploys do, which must not read as an outage. */
+/** The verdict is also `failing` when pods work but upgrades are blocked. That must not look like an outage. */
 function labelProblem({observed, lock, findings, workloads}: Triage): string {
 	const isOnlyBlocked =
 		findings[0]?.impact.level === 'blocked' && workloads.every(({status}) => status !== 'failing');

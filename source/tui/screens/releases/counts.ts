@@ -21,7 +21,10 @@ export const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: Loc
 
 type UntriagedRow = {readonly name: string; readonly kind: ReleaseCategory; readonly width: number};
 
-/** Each key of a filter recounts thousands of rows. Only the category of a deployed release is independent of time. */
+/**
+ * Caches categories, because typing a filter recounts thousands of rows. Only deployed releases are cached: a pending
+ * one changes category when its lock becomes stale.
+ */
 const deployedRows = new WeakMap<RowWithHealth, UntriagedRow>();
 
 function describeUntriagedRow(row: RowWithHealth, clock: LockClock): UntriagedRow {
