@@ -51,7 +51,7 @@ export function toggleRecreate<Request extends {readonly recreate?: readonly str
 	blockers: readonly PlanBlocker[],
 ): ReadonlyArray<Toggle<Request>> {
 	const {recreate: chosen = []} = request;
-	const suggested = blockers.flatMap(({message}) => /add --recreate=(\S+)\.$/u.exec(message)?.[1] ?? []);
+	const suggested = blockers.flatMap(({recreate}) => recreate ?? []);
 	const isOn = suggested.length === 0;
 	const text = describeToggle('recreate', isOn, 'delete and recreate', 'the steps list each deletion');
 	return isOn && chosen.length === 0

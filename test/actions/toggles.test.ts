@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {PlanBlocker} from '../../source/actions/plan/types.ts';
 import {getAction} from '../../source/actions/registry.ts';
+import {getPlanToggles, type FlowState} from '../../source/tui/screens/plan/state.ts';
 
 const blocker = (code: string, object: string, message: string): PlanBlocker => ({
 	code,
@@ -10,8 +11,7 @@ const blocker = (code: string, object: string, message: string): PlanBlocker => 
 	acknowledged: false,
 });
 
-const immutable = (name: string) =>
-	blocker('refused', name, `Field is immutable. To delete it and have Helm create it again, add --recreate=${name}.`);
+const immutable = (name: string) => ({...blocker('refused', name, 'Field is immutable.'), recreate: name});
 
 const findToggle = (request: {kind: string}, verb: string, blockers: readonly PlanBlocker[]) =>
 	getAction(request.kind)
@@ -37,6 +37,15 @@ describe.each(['upgrade', 'rollback'])('the recreate key of %s', kind => {
 		const blockers = [blocker('refused', 'PersistentVolumeClaim/shop/data', 'Spec is immutable.')];
 		expect(findToggle({kind}, 'recreate', blockers)).toBeUndefined();
 	});
+});
+
+it('offers to recreate a resource in the plan of its release, but not in that of a group', () => {
+	const listVerbs = (kind: FlowState['kind']) =>
+		getPlanToggles({kind, actionRequest: {kind: 'rollback'}} as FlowState, [
+			{...immutable('deployment/web'), release: 'shop/web'},
+		]).map(({verb}) => verb);
+	expect(listVerbs('plan')).toContain('recreate');
+	expect(listVerbs('group')).not.toContain('recreate');
 });
 
 it.each(['rollback', 'repair'])('offers to suspend Flux for a %s only if Flux blocks it', kind => {

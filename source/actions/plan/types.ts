@@ -22,6 +22,8 @@ export type PlanBlocker = {
 	readonly acknowledged: boolean;
 	/** Tells apart the causes that share a released code: a missing RBAC permission, or a requested `--recreate`. */
 	readonly subcode?: 'permission' | 'recreation';
+	/** The argument of `--recreate` that removes this blocker. */
+	readonly recreate?: string;
 };
 
 /** The name of a plan in output and in the journal, usually the name of its action. */

@@ -145,7 +145,7 @@ export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<Blo
 ]);
 
 /** A failed preflight check. */
-export type Blocker = Pick<PlanBlocker, 'subcode'> & {
+export type Blocker = Pick<PlanBlocker, 'subcode' | 'recreate'> & {
 	readonly code: BlockerCode;
 	readonly message: string;
 	readonly object: string | null;

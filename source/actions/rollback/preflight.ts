@@ -162,29 +162,27 @@ const describePartialRollback = (
 const getForceConflictsHint = (facts: ApplyFacts): string =>
 	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
 
-const getRecreateHint = ({refusal, change, kind, live}: PlannedObject): string =>
+const getRecreateArgument = ({refusal, change, kind, live}: PlannedObject): string | null =>
 	change === 'patch' && immutableErrorPattern.test(refusal?.message ?? '') && !dataLossKinds.has(kind)
-		? ` To delete it and have Helm create it again, add --recreate=${kind.toLowerCase()}/${getName(live)}.`
-		: '';
+		? `${kind.toLowerCase()}/${getName(live)}`
+		: null;
 
 /** One rejected resource fails the rollback and leaves it partially applied. */
 const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
-	objects.flatMap((object): Blocker[] =>
-		object.refusal === null
-			? []
-			: [
-					{
-						code: object.refusal.code,
-						message:
-							`${object.refusal.message.replace(/(?<![!.?])$/u, '.')} ` +
-							describePartialRollback(facts, objects, object) +
-							(object.refusal.code === 'conflict'
-								? getForceConflictsHint(facts)
-								: getRecreateHint(object)),
-						object: object.address,
-					},
-				],
-	);
+	objects.flatMap((object): Blocker[] => {
+		if (object.refusal === null) {
+			return [];
+		}
+
+		const {code, message} = object.refusal;
+		const recreate = code === 'conflict' ? null : getRecreateArgument(object);
+		const sentences = [
+			`${message.replace(/(?<![!.?])$/u, '.')} ${describePartialRollback(facts, objects, object)}`,
+			code === 'conflict' ? getForceConflictsHint(facts) : '',
+			recreate === null ? '' : ` To delete it and have Helm create it again, add --recreate=${recreate}.`,
+		];
+		return [{code, message: sentences.join(''), object: object.address, ...(recreate !== null && {recreate})}];
+	});
 
 /** Helm reads each resource with the user's credentials before writing it. */
 const checkRollbackResourcesReadable: ApplyCheck = ({live, backend}) =>

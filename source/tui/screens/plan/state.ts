@@ -109,8 +109,11 @@ export const getPlanPolicies = (state: FlowState): readonly Policy[] =>
 		?.plans.filter(plan => runsHelm(plan))
 		.flatMap(({policy}) => policy ?? []) ?? [];
 
+/** The members of a group share one request, so a toggle that names resources is left to the plan of one release. */
 export const getPlanToggles = (state: FlowState, blockers = getPlanSummary(state)?.blockers ?? []): readonly Toggle[] =>
-	getAction(state.actionRequest.kind).toggles?.(state.actionRequest, blockers) ?? [];
+	(getAction(state.actionRequest.kind).toggles?.(state.actionRequest, blockers) ?? []).filter(
+		({verb}) => state.kind === 'plan' || verb !== 'recreate',
+	);
 
 export const getRequestLabel = (state: FlowState): string =>
 	state.kind === 'group'
