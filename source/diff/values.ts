@@ -8,8 +8,8 @@ import type {DiffChange} from './types.ts';
 /** The indexes of a list item in both revisions. An index is null if the item was added or removed. */
 type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: FieldPathSegment};
 
-/** `moved` is true if the items common to both sides were reordered. */
-type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly moved: boolean};
+/** `reordered` is true if the items common to both sides are in another order. */
+type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly reordered: boolean};
 
 type JsonList = readonly JsonValue[];
 
@@ -52,7 +52,7 @@ const pairItemsByKey = (
 	const order = kept.map(pair => pair.after).filter(index => index !== null);
 	return {
 		pairs: [...kept, ...added],
-		moved: order.some((index, position) => position > 0 && index < order[position - 1]!),
+		reordered: order.some((index, position) => position > 0 && index < order[position - 1]!),
 	};
 };
 
@@ -89,7 +89,7 @@ const pairByPosition = (before: JsonList, after: JsonList): ItemPairs => {
 				segment: middle + index,
 			})),
 		],
-		moved: false,
+		reordered: false,
 	};
 };
 
@@ -222,7 +222,7 @@ export function* compareValues(
 		newSide: readonly JsonValue[],
 		position: DiffPosition,
 	): Generator<DiffChange, void> {
-		const {pairs, moved: reordered} = pairItems(oldSide, newSide, findListType(position.shape));
+		const {pairs, reordered} = pairItems(oldSide, newSide, findListType(position.shape));
 		for (const pair of pairs) {
 			const child = descend(position, pair.segment, [pair.before ?? 0, pair.after ?? 0]);
 			if (pair.after === null) {

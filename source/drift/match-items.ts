@@ -13,7 +13,7 @@ export type ListItemMatch = {
 export type ListMatchResult = {
 	readonly matches: readonly ListItemMatch[];
 	/** Whether the items common to both sides were reordered. */
-	readonly moved: boolean;
+	readonly reordered: boolean;
 	/** The keys that occur more than once on either side. */
 	readonly duplicates: readonly string[];
 };
@@ -153,7 +153,7 @@ const matchKeyedItems = (
 			duplicate: storedSide === null && storedGroups.has(name),
 		}));
 	});
-	return {matches, moved: isReordered(matches), duplicates: [...duplicates]};
+	return {matches, reordered: isReordered(matches), duplicates: [...duplicates]};
 };
 
 /**
@@ -176,7 +176,7 @@ export const matchByValue = (stored: readonly JsonValue[], live: readonly JsonVa
 
 const toOrderedMatchResult = (matches: readonly ListItemMatch[]): ListMatchResult => ({
 	matches,
-	moved: false,
+	reordered: false,
 	duplicates: [],
 });
 
@@ -192,7 +192,9 @@ export const matchInAnyOrder = (stored: readonly JsonValue[], live: readonly Jso
 		segment: found ?? index,
 		duplicate: false,
 	}));
-	return matches.some(match => match.live === null) ? null : {matches, moved: isReordered(matches), duplicates: []};
+	return matches.some(match => match.live === null)
+		? null
+		: {matches, reordered: isReordered(matches), duplicates: []};
 };
 
 /**

@@ -250,7 +250,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		stored: readonly JsonValue[],
 		live: readonly JsonValue[],
 		{path, shape}: WalkPosition,
-	): ListMatchResult & {readonly onePiece: boolean} => {
+	): ListMatchResult & {readonly isAtomic: boolean} => {
 		const listType = getListType(group, kind, shape, inferredLists);
 		const matches =
 			listType.by === 'keys'
@@ -262,12 +262,12 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 			return {
 				...((isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ??
 					matchByPosition(stored, live)),
-				onePiece: true,
+				isAtomic: true,
 			};
 		}
 
 		duplicates.push(...matches.duplicates.map(name => ({path, name})));
-		return {...matches, onePiece: false};
+		return {...matches, isAtomic: false};
 	};
 
 	function* walkLists(
@@ -276,7 +276,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		position: WalkPosition,
 		parents: readonly [JsonValue, JsonValue],
 	): Generator<Difference> {
-		const {matches, moved: reordered, onePiece: isAtomic} = matchListItems(stored, live, position);
+		const {matches, reordered, isAtomic} = matchListItems(stored, live, position);
 		if (isAtomic && (stored.length === 0) !== (live.length === 0)) {
 			yield createDifference(position, [stored, live], parents, 'stored');
 			return;

@@ -23,12 +23,12 @@ describe('matchByKeys', () => {
 			[2, 1],
 			[null, 0],
 		]);
-		expect(matches).toMatchObject({moved: true, duplicates: []});
+		expect(matches).toMatchObject({reordered: true, duplicates: []});
 		expect(matches?.matches[0]?.segment).toEqual({keys: [['name', 'a']]});
 	});
 
 	it('does not treat insertions as reordering', () => {
-		expect(matchByKeys(named('a', 'b'), named('x', 'a', 'y', 'b'), ['name'])?.moved).toBe(false);
+		expect(matchByKeys(named('a', 'b'), named('x', 'a', 'y', 'b'), ['name'])?.reordered).toBe(false);
 	});
 
 	it('defaults a missing or empty protocol to TCP', () => {
@@ -119,8 +119,8 @@ describe('matchInAnyOrder', () => {
 			[0, 1],
 			[1, 0],
 		]);
-		expect(matches?.moved).toBe(true);
-		expect(matchInAnyOrder(['a', 'b'], ['a', 'b'])?.moved).toBe(false);
+		expect(matches?.reordered).toBe(true);
+		expect(matchInAnyOrder(['a', 'b'], ['a', 'b'])?.reordered).toBe(false);
 	});
 
 	it('returns null when an item is unmatched', () => {
@@ -132,7 +132,7 @@ describe('matchInAnyOrder', () => {
 describe('long lists', () => {
 	it('matches 5,000 reversed or identically named items', () => {
 		const rules = Array.from({length: 5000}, (_, index) => ({verbs: ['get'], resources: [`r${index}`]}));
-		expect(matchInAnyOrder(rules, rules.toReversed())?.moved).toBe(true);
+		expect(matchInAnyOrder(rules, rules.toReversed())?.reordered).toBe(true);
 		const env = (prefix: string) =>
 			Array.from({length: 5000}, (_, index) => ({name: 'A', value: `${prefix}${index}`}));
 		expect(matchByKeys(env('a'), env('b'), ['name'])?.matches.every(({stored, live}) => stored === live)).toBe(
