@@ -1,5 +1,5 @@
 import type {ResourceNode} from '../../../../drift/resource-tree.ts';
-import {formatShortDuration, parseTimestamp} from '../../../../shared/time.ts';
+import {formatAge, parseTimestamp} from '../../../../shared/time.ts';
 import type {LogSource} from '../../../../health/types.ts';
 import {formatCount} from '../../../../shared/format.ts';
 import {estimateServerTime, type ScreenContext} from '../../../state/environment.ts';
@@ -53,7 +53,7 @@ export function toLogModel(
 export const formatWarnings = ({warnings}: ResourceNode, now: number | null): readonly string[] =>
 	warnings.map(({reason, message, count, time}) => {
 		const at = parseTimestamp(time);
-		const age = at === null || now === null ? '' : `${formatShortDuration(Math.max(now - at, 0) / 1000)} ago: `;
+		const age = at === null || now === null ? '' : `${formatAge(at, now)} ago: `;
 		const text = message.replace(/ in pod \S+_\S+\([\da-f-]+\)/u, '');
 		return `${age}${text} (${reason}${count > 1 ? `, ${count} times` : ''})`;
 	});
