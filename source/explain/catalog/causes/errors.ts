@@ -20,11 +20,11 @@ export const errorCauses: CauseEntries = {
 		pattern: /PASSWORDS ERROR/iu,
 	},
 	'chart-check-failed': {
-		title: 'The chart rejected its values',
+		title: 'A check in the chart failed',
 		meaning:
 			'A template called required or fail. The message comes from the chart author. Nothing was applied and ' +
 			'no revision was written.',
-		fix: 'Set or correct the value that the message names, and read the upgrade notes of the chart',
+		fix: 'Follow the message, which usually names a value, and read the upgrade notes of the chart',
 		rules: ['values-lost', 'object-invalid'],
 		pattern: /execution error at|error calling (?:required|fail)/iu,
 	},

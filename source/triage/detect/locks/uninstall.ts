@@ -120,7 +120,7 @@ export const detectUninstallStuck: Detector = facts => {
 		meaning:
 			hooks.length > 0
 				? (
-						'A pre-delete hook did not finish, so the resources may all still exist. ' +
+						`A pre-delete hook did not finish${areAllResourcesIntact(facts) ? ', and all resources still exist' : ''}. ` +
 						(getDeployedRevision(history) === null
 							? 'Helm rejects upgrades because there is no deployed revision.'
 							: '')
