@@ -1,7 +1,7 @@
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseDuration} from '../shared/time.ts';
-import type {OptionRequest} from '../triage/types.ts';
+import type {Option, OptionRequest} from '../triage/types.ts';
 import type {Action, ActionRequest} from './action.ts';
 import {findAction} from './registry.ts';
 
@@ -63,3 +63,9 @@ export const parseOptionRequest = ({action: name, arguments: argv}: OptionReques
 	const request = action.parse({positionals: argv.filter(argument => !isFlag(argument)), revision: null, flags});
 	return request.ok ? request.value : null;
 };
+
+/** Returns null for a manual option, or one that lacks an input. A rollback or a blocked plan can be previewed. */
+export const optionToActionRequest = ({id, command, request}: Option): ActionRequest | null =>
+	request === undefined || (command === null && id !== 'rollback' && request.isBlocked !== true)
+		? null
+		: parseOptionRequest(request);

@@ -10,6 +10,7 @@ import {
 	type TriagedRelease,
 	type TriageQuery,
 } from '../triage/pipeline.ts';
+import type {Detector} from '../triage/causes/types.ts';
 import {triage} from '../triage/evaluate.ts';
 import {getRequestKey, type Preflight} from '../triage/recommend/preflight.ts';
 import type {Option, Triage} from '../triage/types.ts';
@@ -51,8 +52,15 @@ function findObstacle(option: Option, isRecommended: boolean, earlier: readonly 
 		: null;
 }
 
-type OptionCheck = {
+type DiagnosisScope = {
 	readonly scope: PlanScope;
+	/** Replaces the detectors of a full diagnosis. */
+	readonly detect?: Detector;
+};
+
+const fullScope: DiagnosisScope = {scope: 'all'};
+
+type OptionCheck = DiagnosisScope & {
 	readonly isWanted: (option: Option) => boolean;
 	/** The diagnosis with the options planned so far, which saves evaluating it again. */
 	readonly known?: Triage;
@@ -65,7 +73,7 @@ async function checkOptions(
 	{known, ...check}: OptionCheck,
 	signal: AbortSignal,
 ): Promise<{readonly diagnosis: Triage; readonly preflight: Preflight}> {
-	const diagnosis = known ?? triage(session.diagnosed.facts, planned);
+	const diagnosis = known ?? triage(session.diagnosed.facts, planned, check.detect);
 	const options = listOptions(diagnosis, check.scope).filter(
 		option => canPlan(session, option) && check.isWanted(option),
 	);
@@ -96,14 +104,14 @@ export async function* diagnoseFacts(
 	session: CachedSession,
 	read: ReleaseFacts,
 	signal: AbortSignal,
-	scope: PlanScope = 'all',
+	scope: DiagnosisScope = fullScope,
 ): AsyncTask<Triage> {
-	const first = triage(read.facts);
+	const first = triage(read.facts, undefined, scope.detect);
 	const planUpgrades = async (): Promise<readonly [DiagnosedSession, Preflight]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
 		const diagnosed = {...session, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
-		const check = {scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
+		const check = {...scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
 		const {preflight} = await checkOptions(diagnosed, new Map(), check, signal);
 		return [diagnosed, preflight];
 	};
@@ -111,7 +119,7 @@ export async function* diagnoseFacts(
 	const quick = checkOptions(
 		{...session, diagnosed: read},
 		new Map(),
-		{scope, isWanted: isQuick, known: first},
+		{...scope, isWanted: isQuick, known: first},
 		signal,
 	);
 	const slow = planUpgrades();
@@ -119,7 +127,7 @@ export async function* diagnoseFacts(
 	yield {kind: 'partial', value: initial.diagnosis};
 	const [refinedSession, upgrades] = await slow;
 	const check = {
-		scope,
+		...scope,
 		isWanted: () => true,
 		...(refinedSession.diagnosed === read && upgrades.size === 0 && {known: initial.diagnosis}),
 	};
@@ -149,10 +157,10 @@ export async function* diagnoseRelease(
 	}
 
 	const {facts, ...loaded} = read.value;
-	const diagnosis = yield* mapPartials(diagnoseFacts(cachedSession, read.value, signal, query.plans), partial => ({
-		...loaded,
-		triage: partial,
-	}));
+	const diagnosis = yield* mapPartials(
+		diagnoseFacts(cachedSession, read.value, signal, {scope: query.plans ?? 'all'}),
+		partial => ({...loaded, triage: partial}),
+	);
 	if (!diagnosis.ok) {
 		return diagnosis;
 	}

@@ -1,6 +1,6 @@
 import {blameChanges} from './blame/blame.ts';
 import {detectCauses} from './detect/registry.ts';
-import type {Cause} from './causes/types.ts';
+import type {Cause, Detector} from './causes/types.ts';
 import {linkCauses} from './link/link.ts';
 import {rankDiagnoses} from './link/rank.ts';
 import type {Preflight} from './recommend/preflight.ts';
@@ -10,11 +10,11 @@ import type {Facts, Triage} from './types.ts';
 
 /**
  * Takes collected facts through the stages detect, link, blame, recommend and render. It is pure, so the UI, the
- * `triage` command and reports always agree.
+ * `triage` command and reports always agree. `detect` narrows the diagnosis to one question.
  */
-export function triage(facts: Facts, check?: Preflight): Triage {
+export function triage(facts: Facts, check?: Preflight, detect: Detector = detectCauses): Triage {
 	const isManualEdit = (cause: Cause): boolean => blameChanges(facts, cause).edits.length > 0;
-	const diagnoses = linkCauses(facts, detectCauses(facts), isManualEdit).map(problem => {
+	const diagnoses = linkCauses(facts, detect(facts), isManualEdit).map(problem => {
 		const {root} = problem;
 		const blame = root.isReleaseState ? null : blameChanges(facts, root);
 		return {

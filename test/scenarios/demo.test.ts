@@ -219,15 +219,18 @@ describe('upgrades', () => {
 	});
 
 	it.each([
-		['another image repository', 'shop/orders:2.8.1', 'shop/other:2.8.1'],
-		['a field without a known value', '/readyz', '/healthz'],
-		['a change by a controller', 'kubectl-set', 'image-updater'],
-	])('does not recommend keeping a hotfix that includes %s', async (_, from, to) => {
+		['a field without a value', '/readyz', '/healthz', 'No value was found for spec.template.spec.containers'],
+		['a change by a controller', 'kubectl-set', 'image-updater', 'If image-updater should control spec.template'],
+	])('does not recommend keeping a hotfix that includes %s', async (_, from, to, advice) => {
 		const {memory, triage} = await openRelease('shop/orders');
 		const target = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'orders'};
 		memory.live.write(target, parseJson(JSON.stringify(memory.live.get(target)).replace(from, to)));
 		const {findings} = await triage();
-		expect(findings.find(({row}) => row === 'drift')?.options[0]?.title).toBe('Resolve the drift, then upgrade');
+		const {options, recommended} = findings.find(({row}) => row === 'drift')!;
+		expect(recommended).toBeNull();
+		expect(options[0]).toMatchObject({title: 'Keep the edit of Deployment/orders', command: null});
+		expect(options[0].effect).toContain('Set replicaCount=4');
+		expect(options[0].effect).toContain(advice);
 	});
 
 	it('names the recorded values when asked for others', async () => {

@@ -213,6 +213,15 @@ export function buildTriageCommand(
 	};
 }
 
+/** An option that cannot run yet has no command, so that nobody pastes it. */
+export function postpone({command, needs, request}: OptionCommand, first: string): OptionCommand {
+	return {
+		command: null,
+		needs: (command === null ? [first, needs] : [needs, first, `then run: ${command}`]).filter(Boolean).join('; '),
+		...(request && {request: {...request, isBlocked: true}}),
+	};
+}
+
 type UninstallOptionInput = {readonly title: string; readonly noHooks: boolean; readonly effect: string};
 
 /** Uninstalling is never recommended based on the release records alone. */

@@ -4,17 +4,14 @@ import {formatResource} from '../causes/cause.ts';
 import type {Facts, Option} from '../types.ts';
 import {buildRepairOption} from './options.ts';
 
-/** Other managers, such as an autoscaler or an operator, usually write their value again. */
-const isManualManager = (manager: string | null | undefined): boolean =>
-	/^(?:kubectl|k9s|oc$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager ?? '');
+/** Any field manager but a known command-line tool may be a controller, which usually writes its value again. */
+export const isController = (manager: string | null | undefined): boolean =>
+	typeof manager === 'string' &&
+	!/^(?:kubectl|k9s|oc$|helm$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager);
 
 /** Says whether a revert or a takeover will last. */
 export function describeRewrites(managers: ReadonlyArray<string | null | undefined>): string {
-	const controllers = [
-		...new Set(
-			managers.filter(manager => typeof manager === 'string' && !isManualManager(manager) && manager !== 'helm'),
-		),
-	];
+	const controllers = [...new Set(managers.filter(manager => isController(manager)))];
 	return controllers.length === 0
 		? 'First ask why it was changed.'
 		: `${controllers.join(' and ')} is not a known command-line tool. If it is a controller, it will write its value again.`;

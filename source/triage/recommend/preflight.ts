@@ -1,6 +1,6 @@
 /** Turns the plan of an option into what the user must pass, accept or do before it runs. */
 import {joinWithAnd} from '../../shared/format.ts';
-import {buildTriageCommand, type OptionCommand} from '../options/options.ts';
+import {buildTriageCommand, postpone, type OptionCommand} from '../options/options.ts';
 import type {Facts, Option, OptionRequest, Risk} from '../types.ts';
 
 export type PreflightBlocker = {
@@ -51,15 +51,6 @@ const formatBlockers = ([first, ...others]: readonly PreflightBlocker[]): string
 const toFlags = (blockers: readonly PreflightBlocker[]): readonly string[] => [
 	...new Set(blockers.map(({code}) => `--acknowledge=${code}`)),
 ];
-
-/** An option that cannot run yet has no command, so that nobody pastes it. */
-function postpone({command, needs, request}: OptionCommand, first: string): OptionCommand {
-	return {
-		command: null,
-		needs: (command === null ? [first, needs] : [needs, first, `then run: ${command}`]).filter(Boolean).join('; '),
-		...(request && {request: {...request, isBlocked: true}}),
-	};
-}
 
 export function checkPreflight(facts: Facts, {request, needs}: Option, preflight?: Preflight): Objection {
 	const plan = request && preflight?.get(getRequestKey(request));

@@ -5,7 +5,6 @@ import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import {planAction} from '../../actions/registry.ts';
-import {listRepairs} from '../../actions/repair/collect.ts';
 import {listLocalBackups} from '../../actions/undo/backups.ts';
 import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
 import {compareLoadedRevisions, diffTimeoutMs} from '../../diff/collect.ts';
@@ -25,7 +24,6 @@ import type {Session} from '../../session/types.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
-import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
 import type {DiffText, EffectSignatures, ReleaseName, ResourceYaml} from '../state/effect.ts';
@@ -33,6 +31,7 @@ import {inspectInput} from './input.ts';
 import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
 import {readRecordPart, saveRecordPart} from './record.ts';
+import {loadRepairChoices} from './repairs.ts';
 import type {EffectHandlers} from './runner.ts';
 import {summarizeListedRelease} from './summarize.ts';
 
@@ -137,15 +136,6 @@ async function* loadFormattedPlan(
 	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(formattedPlan);
 }
 
-async function* loadRepairOptions(
-	session: Session,
-	release: ReleaseName,
-	signal: AbortSignal,
-): AsyncTask<readonly RepairSuggestion[]> {
-	const result = yield* forwardProgress(listRepairs(session, release, signal));
-	return result.ok ? ok(result.value.offers) : result;
-}
-
 /** Enough to load one screen of releases in two batches. */
 const maxConcurrentRecordReads = 16;
 
@@ -214,7 +204,7 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'describe-revisions': history => readRevisionChanges(session, history),
 	'write-report': (input, signal) => writeReport(session, input, signal),
 	'list-namespaces': (_, signal) => listNamespaces(session, signal),
-	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
+	'list-repairs': (input, signal) => loadRepairChoices(session, input, signal),
 	'list-changes': (input, signal) => listFleetChanges(session, input, signal),
 	'list-backups': ({release}) => loadBackupList(session, release),
 	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),

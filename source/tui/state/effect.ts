@@ -44,6 +44,12 @@ export type DiffText = {
 	readonly lines: readonly StyledLine[];
 };
 
+/** `request` is null if the user must do something else first. */
+export type RepairChoice = Pick<RepairSuggestion, 'title' | 'risk' | 'evidence' | 'effect' | 'needs'> & {
+	readonly command: string | null;
+	readonly request: ActionRequest | null;
+};
+
 type GroupPlanInput = Omit<GroupInput, 'releases'> & {readonly releases: readonly ReleaseName[]};
 
 /** The input and result type of each effect. Screens request effects by name, and the runtime implements them. */
@@ -104,9 +110,10 @@ export type EffectSignatures = {
 	'write-report': {readonly input: {readonly release: ReleaseName; readonly path: string}; readonly value: string};
 	'list-namespaces': {readonly input: null; readonly value: readonly string[]};
 	'list-changes': {readonly input: ChangesQuery; readonly value: FleetChanges};
+	/** With `address`, lists the options to revert or keep the edits of that resource instead. */
 	'list-repairs': {
-		readonly input: ReleaseName & {readonly clientDead: string | null};
-		readonly value: readonly RepairSuggestion[];
+		readonly input: ReleaseName & {readonly clientDead: string | null; readonly address?: string};
+		readonly value: readonly RepairChoice[];
 	};
 	/** A null `release` lists the backups of all releases in the cluster. */
 	'list-backups': {readonly input: {readonly release: ReleaseName | null}; readonly value: readonly LocalBackup[]};

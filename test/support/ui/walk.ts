@@ -115,6 +115,11 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	ui.press('tab-drift');
 	await ui.see('by-hand');
 	await capture('drift');
+	ui.press('open');
+	await ui.see('Keep the edit of ConfigMap/orders-config');
+	await capture('drift-options');
+	ui.press('back');
+	await ui.see('revert or keep…');
 	ui.press('next', 'next', 'next', 'fold', ...Array.from({length: 8}, () => 'down' as const));
 	await ui.see('Ignored: ');
 	await capture('drift-unfolded');

@@ -57,6 +57,48 @@ describe('Drift tab', () => {
 		expect(await release.frame()).toMatch(/Deployment\/api is not ready: [^;]+\n\n/v);
 	});
 
+	it('has nothing to revert or keep after a failed upgrade', async () => {
+		const release = await openScenarioRelease('upgrade-timed-out-helm4');
+		release.press('tab-drift');
+		await release.see('revert or keep…');
+		release.press('open');
+		await release.see('ConfigMap/api-config has no edit to revert or keep');
+	});
+
+	it('offers the edits of the selected resource only, and says which other edits an upgrade would affect', async () => {
+		const release = await openScenarioRelease('hand-edited-helm3');
+		release.press('tab-drift');
+		await release.see('▸ ▲ ConfigMap/api-config');
+		release.press('open');
+		await release.see(
+			'▸ Revert the edit of ConfigMap/api-config',
+			'Keep the edit of ConfigMap/api-config: set mode=by-hand',
+		);
+		expect(await release.frame()).not.toContain('edit of Deployment/api');
+		release.press('down');
+		await release.see('requires: a decision on Deployment/api first');
+	});
+
+	it.each([
+		['reverting', [], 'revert spec.replicas'],
+		['keeping', ['down'], 'replicaCount'],
+	] as const)('opens the plan for %s an edit', async (_, keys, text) => {
+		const {session} = await demoSession({}, undefined, '../demo/recording');
+		const ui = openInTest(session, {size: defaultSize});
+		await ui.see('shop/');
+		ui.press('filter');
+		ui.type('shop/orders\r');
+		await ui.see('1 of ');
+		ui.press('open');
+		await ui.see('1 resource drifted');
+		ui.press('tab-drift');
+		await ui.see('revert or keep…');
+		ui.press('open');
+		await ui.see('Keep the edit of Deployment/orders: set replicaCount=4 and image.tag=2.8.1-hotfix');
+		ui.press(...keys, 'open');
+		await ui.see('GO', text);
+	});
+
 	it('jumps between differences and searches them', async () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
@@ -130,6 +172,8 @@ describe.each([
 		expect(await release.frame()).not.toContain('manager: ');
 		release.press('back');
 		await release.see('4 Drift', '▸     spec.replicas: 2 → 5');
+		release.press('open');
+		await release.see('▸ Revert the edit of Deployment/api');
 		release.press('open');
 		await release.see('plan digest', '1 live resource changed', '5 → 2 (set by kubectl scale)');
 	});

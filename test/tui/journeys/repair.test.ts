@@ -71,6 +71,6 @@ describe('repair in the UI', () => {
 		ui.press('repair');
 		await ui.see('No repairs are available for the release records of catalog.');
 		ui.press('open');
-		await ui.see('Unavailable: no repair is selected');
+		await ui.see('Unavailable: no option is selected');
 	});
 });

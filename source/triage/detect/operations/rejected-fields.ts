@@ -4,7 +4,9 @@ import type {Release} from '../../../helm/types.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {lookupField} from '../../../shared/field-path.ts';
 import {isRollback} from '../../revisions.ts';
+import {isSameResource, listLiveResources} from '../../facts/workloads.ts';
 import {blameRejection, type Blame} from '../../facts/changes/search.ts';
+import {offerKeepEdit} from '../../options/keep-edits.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../options/revert-edits.ts';
 import {offerRecreation} from './recreate.ts';
@@ -151,6 +153,14 @@ const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): r
 	return [{...option, id: 'fix', title: `Apply revision ${to} again with --force-conflicts`}];
 };
 
+/** The other differences from a failed revision are changes that Helm did not reach, not edits. */
+function offerKeepingConflicts(facts: Facts, failure: OperationFailure): readonly Option[] {
+	const rejected = findRejectedResource(facts, failure);
+	const resource = listLiveResources(facts).find(object => isSameResource(object, rejected));
+	const changes = resource?.changes.filter(({blame}) => (blame?.manager ?? 'helm') !== 'helm') ?? [];
+	return resource === undefined || changes.length === 0 ? [] : [offerKeepEdit(facts, {...resource, changes})];
+}
+
 export const detectApplyConflict = detectRejection('apply-conflict', (facts, failure) => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const {manager, path} = failure.parsed;
@@ -186,5 +196,10 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
-	return canTakeOver ? {...cause, fixes: [...cause.fixes, {...takeover, id: 'fix', risk: 'high'}]} : cause;
+	const alternatives: readonly Option[] = canTakeOver
+		? [{...takeover, id: 'fix', risk: 'high'}]
+		: upgrade === null
+			? []
+			: offerKeepingConflicts(facts, failure);
+	return {...cause, fixes: [...cause.fixes, ...alternatives]};
 });

@@ -4,11 +4,11 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
-import {offerKeepLiveChanges} from '../../options/keep-live-changes.ts';
+import {offerKeepAllEdits, offerKeepEdit} from '../../options/keep-edits.ts';
 import {buildUpgradeOption} from '../../options/options.ts';
 import {offerEditRevert} from '../../options/revert-edits.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
-import type {Evidence, Facts} from '../../types.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
 import {formatNames, formatResource, reportState} from '../../causes/cause.ts';
 import {createEvidence, createRecordEvidence, limitEvidence} from '../../causes/evidence.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
@@ -17,8 +17,8 @@ import type {Cause, Detector} from '../../causes/types.ts';
 
 const maxListedDifferences = 6;
 
-/** `helm-triage repair` lists them all. */
-const maxRevertOptions = 3;
+/** The Drift tab has the options of every resource. */
+const maxResourcesWithOptions = 3;
 
 const upgradeOutcomeLabels: Readonly<Record<ApplyOutcomeStatus, string>> = {
 	restored: 'the next upgrade reverts the change',
@@ -120,6 +120,41 @@ const reportUnknownDrift = (facts: Facts, revision: number | null, unsaved: read
 		],
 	});
 
+const offerKeepingAll = (facts: Facts, objects: readonly ObjectDrift[]): Option | null =>
+	buildUnreadyEvidence(facts).length === 0 ? offerKeepAllEdits(facts, objects) : null;
+
+/** With one edited resource, keeping it is keeping all. */
+function listEditOptions(facts: Facts, objects: readonly ObjectDrift[], keep: Option | null): readonly Option[] {
+	const edited = objects.filter(({state}) => state === 'differs').slice(0, maxResourcesWithOptions);
+	return [
+		...(keep !== null && objects.length > 1 ? [keep] : []),
+		...edited.flatMap(resource => [offerKeepEdit(facts, resource, objects), offerEditRevert(facts, resource)]),
+	];
+}
+
+/** Reports only the edits of the resource at `address`, with the options to revert or keep them. */
+export function detectEdit(facts: Facts, address: string): readonly Cause[] {
+	const isDeployed = getLastRevision(facts.history)?.status === 'deployed';
+	const objects = facts.drift.known ? facts.drift.value.report.objects.filter(item => isDrift(item, facts)) : [];
+	const resource = objects.find(object => object.address === address && object.state === 'differs');
+	if (resource === undefined || !isDeployed) {
+		return [];
+	}
+
+	return reportState(facts, {
+		rule: 'drift',
+		summary: `${formatResource(resource)} was edited`,
+		meaning: 'Helm does not record these changes.',
+		evidence: buildResourceDriftEvidence(resource),
+		fixes: [
+			offerEditRevert(facts, resource),
+			offerKeepEdit(facts, resource, objects),
+			objects.length > 1 ? offerKeepingAll(facts, objects) : null,
+		],
+		recommended: null,
+	});
+}
+
 export const detectDrift: Detector = facts => {
 	const last = getLastRevision(facts.history);
 	const report = facts.drift.known ? facts.drift.value.report : null;
@@ -142,7 +177,8 @@ export const detectDrift: Detector = facts => {
 	const worst =
 		(['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
 	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
-	const keep = buildUnreadyEvidence(facts).length === 0 ? offerKeepLiveChanges(facts, objects) : null;
+	const keep = offerKeepingAll(facts, objects);
+	const isSingleEdit = objects.length === 1 && objects[0]!.state === 'differs';
 	return reportState(facts, {
 		rule: 'drift',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
@@ -155,16 +191,14 @@ export const detectDrift: Detector = facts => {
 			createRecordEvidence(last, 'deployed according to Helm'),
 		],
 		fixes: [
-			keep ??
-				offerUpgrade(facts, {
-					title: 'Resolve the drift, then upgrade',
-					effect: describeUpgradeEffect(worst),
-					needs: 'a --set flag for each live change that you want to keep',
-				}),
-			...objects
-				.filter(({state}) => state === 'differs')
-				.slice(0, maxRevertOptions)
-				.map(object => offerEditRevert(facts, object)),
+			keep === null && !isSingleEdit
+				? offerUpgrade(facts, {
+						title: 'Resolve the drift, then upgrade',
+						effect: describeUpgradeEffect(worst),
+						needs: 'a --set flag for each live change that you want to keep',
+					})
+				: null,
+			...listEditOptions(facts, objects, keep),
 		],
 		recommended: keep?.id ?? null,
 		avoid: [

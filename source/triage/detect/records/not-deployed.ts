@@ -3,7 +3,7 @@ import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import {isPending} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {capitalize, formatCount} from '../../../shared/format.ts';
-import {offerKeepLiveChanges} from '../../options/keep-live-changes.ts';
+import {offerKeepAllEdits} from '../../options/keep-edits.ts';
 import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '../../options/options.ts';
 import {offerRetry} from '../../options/upgrade-options.ts';
 import {isPartialHistory} from '../../revisions.ts';
@@ -139,7 +139,7 @@ const canUpgradeFrom = (status: string | null): boolean => status === 'failed' |
 /** The record of a newer revision is gone, but what it deployed may still be running. */
 const offerLostChanges = (facts: Facts): Option | null =>
 	getLastRevision(facts.history)?.status === 'superseded' && facts.drift.known
-		? offerKeepLiveChanges(facts, facts.drift.value.report.objects)
+		? offerKeepAllEdits(facts, facts.drift.value.report.objects)
 		: null;
 
 export const detectNoDeployedRelease: Detector = facts => {

@@ -1,3 +1,4 @@
+import {optionToActionRequest} from '../../../actions/arguments.ts';
 import {listActions} from '../../../actions/registry.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
@@ -13,13 +14,7 @@ import {
 	isWatchingLock,
 	type ReleaseState,
 } from './state.ts';
-import {
-	findSuggestedAction,
-	getActiveOption,
-	getSelectedTriageLine,
-	optionToActionRequest,
-	type TriageLine,
-} from './triage/model.ts';
+import {findSuggestedAction, getActiveOption, getSelectedTriageLine, type TriageLine} from './triage/model.ts';
 
 const tabBindings: readonly Binding[] = [
 	bind('next-tab'),

@@ -1,4 +1,3 @@
-import {parseOptionRequest} from '../../../actions/arguments.ts';
 import {shortenAddress} from '../../../diff/condense.ts';
 import type {DriftSection, DriftText} from '../../../drift/format.ts';
 import {isPending} from '../../../release/history/status.ts';
@@ -117,7 +116,7 @@ export function getDriftBindings(state: ReleaseState): readonly Binding[] {
 	const harmless = text.value?.harmless ?? 0;
 	return [
 		section?.object.state === 'differs'
-			? bind('open', {hint: 'revert…', label: 'plan reverting the edits of this resource'})
+			? bind('open', {hint: 'revert or keep…', label: 'revert or keep the edits of this resource'})
 			: bind('open', {label: 'open the resource YAML', unavailable: noSelection}),
 		bind('next', {hint: (text.value?.outlook.length ?? 0) > 0 && 'next', label: 'next difference'}),
 		bind('previous', {label: 'previous difference'}),
@@ -166,12 +165,8 @@ export function handleDriftCommand(state: ReleaseState, verb: KeyCommand, contex
 		case 'open':
 		case 'yaml': {
 			if (verb === 'open' && object?.state === 'differs') {
-				const actionRequest = parseOptionRequest({
-					action: 'repair',
-					arguments: ['--fix=drift', `--object=${object.address}`],
-				})!;
 				const {release, clientDeadOverride} = state;
-				return withIntents(state, {kind: 'open-plan', release, actionRequest, clientDeadOverride});
+				return withIntents(state, {kind: 'open-repairs', release, clientDeadOverride, address: object.address});
 			}
 
 			const revision = text.value?.release.revision ?? null;

@@ -1,9 +1,7 @@
-import type {ActionRequest} from '../../../actions/action.ts';
-import {parseOptionRequest} from '../../../actions/arguments.ts';
-import {quoteCommand} from '../../../helm/command.ts';
-import type {RepairSuggestion} from '../../../triage/detect/records/repairs/offer.ts';
+import {shortenAddress} from '../../../diff/condense.ts';
+import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {EffectRequest, ReleaseName, RepairChoice} from '../../state/effect.ts';
 import type {Intent, LockOverride} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
@@ -12,38 +10,36 @@ import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
-type RepairsState = {
-	readonly kind: 'repairs';
+type RepairsInput = {
 	readonly release: ReleaseName;
 	readonly clientDeadOverride: LockOverride | null;
-	readonly listed: LoadState<readonly RepairSuggestion[]>;
+	/** Set if the choice is between reverting and keeping the edits of this resource. */
+	readonly address?: string;
+};
+
+type RepairsState = RepairsInput & {
+	readonly kind: 'repairs';
+	readonly listed: LoadState<readonly RepairChoice[]>;
 	readonly position: ListPosition;
 };
 
-const getSelectedRepair = ({listed, position}: RepairsState): RepairSuggestion | null =>
+const getSelectedRepair = ({listed, position}: RepairsState): RepairChoice | null =>
 	listed.value?.[position.cursor] ?? null;
-
-/** Returns null if the repair needs more input from the user. */
-const repairToActionRequest = ({command, fix, more}: RepairSuggestion): ActionRequest | null =>
-	command === null ? null : parseOptionRequest({action: 'repair', arguments: [`--fix=${fix}`, ...more]});
-
-const formatRepairCommand = ({command}: RepairSuggestion): string | null =>
-	command === null ? null : quoteCommand(command);
 
 const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 	const repair = getSelectedRepair(state);
 	const disabledReason =
 		repair === null
-			? 'no repair is selected'
-			: repairToActionRequest(repair) === null
-				? `this repair requires ${repair.needs ?? 'more input'}`
+			? 'no option is selected'
+			: repair.request === null
+				? `this option requires ${nameKeys(repair.needs ?? 'more input')}`
 				: null;
 	const hasCommand = repair !== null && repair.command !== null;
 	return [
 		...navigationBindings,
 		bind('open', {
 			hint: disabledReason === null ? 'preview' : false,
-			label: 'preview the plan for this repair',
+			label: 'preview the plan for this option',
 			unavailable: disabledReason,
 		}),
 		bind('copy', {hint: hasCommand, unavailable: hasCommand ? null : 'there is no command to copy'}),
@@ -52,16 +48,15 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 	];
 };
 
-const requestRepairs = ({release, clientDeadOverride}: RepairsState): EffectRequest => ({
+const requestRepairs = ({release, clientDeadOverride, address}: RepairsState): EffectRequest => ({
 	use: 'list-repairs',
 	key: 'repairs',
 	mode: 'latest',
-	input: {...release, clientDead: clientDeadOverride?.reason ?? null},
+	input: {...release, address, clientDead: clientDeadOverride?.reason ?? null},
 });
 
 const openRepairPlan = (state: RepairsState): Intent | null => {
-	const repair = getSelectedRepair(state);
-	const actionRequest = repair === null ? null : repairToActionRequest(repair);
+	const actionRequest = getSelectedRepair(state)?.request ?? null;
 	return actionRequest === null
 		? null
 		: {kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride};
@@ -85,8 +80,8 @@ export type RepairListModel = {
 
 type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
 
-const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel => {
-	const {title, risk, evidence, effect, needs} = repair;
+const toRepairRow = (repair: RepairChoice, current: boolean): RepairRowModel => {
+	const {title, risk, evidence, effect, needs, command} = repair;
 	return {
 		title,
 		risk,
@@ -94,42 +89,39 @@ const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel
 		detail: [
 			...evidence.map(text => `evidence: ${text}`),
 			effect,
-			...(needs === null ? [] : [`requires: ${needs}`]),
+			...(needs === null ? [] : [`requires: ${nameKeys(needs)}`]),
 		],
-		command: formatRepairCommand(repair),
+		command,
 		current,
 	};
 };
 
-const selectRepairs = ({listed, release: {name}, position: {cursor}}: RepairsState): RepairsModel => {
-	const {value} = listed;
-	if (value === null) {
-		return {kind: 'repairs', body: createLoadingNotice(listed, listed.progress?.what ?? 'reading release records')};
+function selectBody({listed, release: {name}, address, position: {cursor}}: RepairsState): RepairsModel['body'] {
+	const {value, busy, problem} = listed;
+	if (value === null || (value.length === 0 && (busy || problem !== null))) {
+		return createLoadingNotice(listed, listed.progress?.what ?? 'reading release records');
 	}
 
-	const body =
-		value.length === 0
-			? createNotice(
-					`No repairs are available for the release records of ${name}.`,
-					'plain',
-					'See the Triage tab for a diagnosis (press Escape, then 1).',
-				)
-			: ({
-					kind: 'list',
-					title: `Available repairs for ${name}`,
-					offers: value.map((repair, index) => toRepairRow(repair, index === cursor)),
-				} as const);
-	return {kind: 'repairs', body};
-};
+	const resource = address === undefined ? null : shortenAddress(address);
+	if (value.length === 0) {
+		return createNotice(
+			resource === null
+				? `No repairs are available for the release records of ${name}.`
+				: `${resource} has no edit to revert or keep: it matches the latest revision, or that is not deployed.`,
+			'plain',
+			'See the Triage tab for a diagnosis (press Escape, then 1).',
+		);
+	}
 
-export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState, 'release' | 'clientDeadOverride'>> = {
-	open: ({release, clientDeadOverride}) => ({
-		kind: 'repairs',
-		release,
-		clientDeadOverride,
-		listed: notLoaded,
-		position: initialListPosition,
-	}),
+	return {
+		kind: 'list',
+		title: resource === null ? `Available repairs for ${name}` : `Revert or keep the edit of ${resource}`,
+		offers: value.map((repair, index) => toRepairRow(repair, index === cursor)),
+	};
+}
+
+export const repairsScreen: Screen<RepairsState, RepairsModel, RepairsInput> = {
+	open: input => ({...input, kind: 'repairs', listed: notLoaded, position: initialListPosition}),
 	update(state, event, context) {
 		const repair = getSelectedRepair(state);
 		return updateListScreen(state, event, context, {
@@ -137,11 +129,14 @@ export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState
 			listIds: repairs => repairs.map(({title}) => title),
 			pageSize: context.height,
 			opens: openRepairPlan(state),
-			text: repair && formatRepairCommand(repair),
+			text: repair?.command ?? null,
 		});
 	},
-	select: selectRepairs,
+	select: state => ({kind: 'repairs', body: selectBody(state)}),
 	bindings: getRepairsBindings,
 	helpTitle: () => 'repairs',
-	header: ({release, listed}) => ({crumbs: [...getReleaseBreadcrumbs(release), 'repair'], loading: listed}),
+	header: ({release, address, listed}) => ({
+		crumbs: [...getReleaseBreadcrumbs(release), address === undefined ? 'repair' : 'drift'],
+		loading: listed,
+	}),
 };

@@ -1,5 +1,5 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
-import {parseOptionRequest} from '../../../../actions/arguments.ts';
+import {optionToActionRequest} from '../../../../actions/arguments.ts';
 import {listKeyEvidence} from '../../../../triage/render/key-evidence.ts';
 import {isListed, listOptions} from '../../../../triage/render/view.ts';
 import type {Evidence, Option} from '../../../../triage/types.ts';
@@ -133,12 +133,6 @@ export const findSuggestedAction = (state: ReleaseState, kind: string): ActionRe
 			.find(actionRequest => actionRequest?.kind === kind) ?? null
 	);
 };
-
-/** Returns null for a manual option, or one that lacks an input. A rollback or a blocked plan can be previewed. */
-export const optionToActionRequest = ({id, command, request}: Option): ActionRequest | null =>
-	request === undefined || (command === null && id !== 'rollback' && request.isBlocked !== true)
-		? null
-		: parseOptionRequest(request);
 
 type TriageUpdate = ScreenUpdate<ReleaseState>;
 

@@ -1,0 +1,158 @@
+/** Finds the Helm values that would render a manual edit. */
+import type {DriftChange, ObjectDrift} from '../../drift/types.ts';
+import {getKeySensitivity} from '../../redact/secret-names.ts';
+import {computeReleaseValues} from '../../release/record/computed-values.ts';
+import {formatFieldPath, isPathPrefix, type FieldPath} from '../../shared/field-path.ts';
+import type {JsonValue} from '../../shared/json.ts';
+import {mentionsValue, type FieldChange} from '../../values/fields.ts';
+import {formatValuePath, listLeaves} from '../../values/paths.ts';
+import type {Facts} from '../types.ts';
+import {findTrial, findValueKey, formatSetFlag, getLatestRelease, isPrintable} from './upgrade-options.ts';
+
+type Scalar = string | number | boolean;
+
+/** `before` and `after` are the stored and the live content as text. */
+type EditedField = {readonly path: FieldPath; readonly live: Scalar; readonly before: string; readonly after: string};
+
+/** A part of an edited field that one value may set. `key` matches the conventional names of that value. */
+type EditedPart = {readonly before: string; readonly after: string; readonly key: RegExp | null};
+
+/** `flag` is null if the content is too long or too sensitive for a command. */
+type Setting = {readonly key: string; readonly flag: string | null};
+
+export type EditedValue = {
+	readonly path: FieldPath;
+	/** Null if no value was found. */
+	readonly setting: Setting | null;
+	/** The flags that a render has yet to try. */
+	readonly candidates: readonly string[];
+	/** Every field that the setting changes. Empty until it has been rendered. */
+	readonly fields: readonly FieldChange[];
+};
+
+const maxCandidates = 3;
+
+/** More edited lines than this are a rewrite, which only a value with the whole text can reproduce. */
+const maxEditedLines = 3;
+
+const isScalar = (value: JsonValue): value is Scalar => typeof value !== 'object';
+
+/** `LOG_LEVEL` is set by `logLevel` or `log.level`. An environment variable is named by its list item. */
+function buildKeyPattern(path: FieldPath): RegExp | null {
+	const field = path.at(-1);
+	if (field === 'replicas') {
+		return /(?:^|\.)replica(?:s|Count)$/u;
+	}
+
+	const name = field === 'value' ? (/=([^\]]+)\]\.value$/u.exec(formatFieldPath(path))?.[1] ?? field) : field;
+	const words = typeof name === 'string' ? name.match(/[A-Z]?[\da-z]+|[\dA-Z]+/gu) : null;
+	return words && new RegExp(`${words.join('[._-]?')}$`, 'iu');
+}
+
+/** Charts build an image from a repository and a tag, and a file from one value per line. */
+function splitEdit({path, before, after}: EditedField): readonly EditedPart[] {
+	const [oldImage, newImage] = [before, after].map(text => /^([^@]+):([\w.-]+)$/u.exec(text));
+	if (path.at(-1) === 'image' && oldImage && newImage) {
+		return [
+			{before: oldImage[1]!, after: newImage[1]!, key: /image\.?(?:repository|name)?$/iu},
+			{before: oldImage[2]!, after: newImage[2]!, key: /image\.?tag$/iu},
+		].filter(part => part.before !== part.after);
+	}
+
+	const [oldLines, newLines] = [before.split('\n'), after.split('\n')];
+	const lines = oldLines
+		.map((line, index) => ({before: line, after: newLines[index] ?? '', key: null}))
+		.filter(part => part.before !== part.after);
+	return oldLines.length > 1 && oldLines.length === newLines.length && lines.length <= maxEditedLines
+		? lines
+		: [{before, after, key: buildKeyPattern(path)}];
+}
+
+/** Returns what must replace `content` to turn `before` into `after`, or null if the edit lies elsewhere. */
+function findReplacement(content: string, {before, after}: EditedPart): string | null {
+	for (let start = before.indexOf(content); start !== -1; start = before.indexOf(content, start + 1)) {
+		const [prefix, suffix] = [before.slice(0, start), before.slice(start + content.length)];
+		if (after.startsWith(prefix) && after.slice(start).endsWith(suffix)) {
+			return after.slice(start, after.length - suffix.length);
+		}
+	}
+
+	return null;
+}
+
+/** A number or boolean stays one, because templates compare and quote them differently. */
+function toTypeOf(model: JsonValue, text: string): Scalar {
+	if (typeof model === 'number' && /^-?\d+$/u.test(text)) {
+		return Number(text);
+	}
+
+	return typeof model === 'boolean' && /^(?:true|false)$/u.test(text) ? text === 'true' : text;
+}
+
+function buildSetting(facts: Facts, key: string, value: Scalar): Setting {
+	const flag = formatSetFlag(key, value);
+	const isPublic = getKeySensitivity(key.split('.').at(-1)!) === 'none' && isPrintable(facts, flag);
+	return {key, flag: isPublic ? flag : null};
+}
+
+/** Lists the values whose content appears where the edit is, and the unset ones that are named like the field. */
+function listSettings(facts: Facts, field: EditedField, part: EditedPart): readonly Setting[] {
+	const release = getLatestRelease(facts);
+	// Setting an index of a default list would drop the rest of that list.
+	const supplied = new Set(listLeaves(release?.config ?? {}, true).map(({path}) => formatValuePath(path)));
+	return (release === null ? [] : listLeaves(computeReleaseValues(release), true))
+		.flatMap(({path, value}) => {
+			const key = formatValuePath(path);
+			const isNamed = part.key?.test(path.join('.')) === true;
+			if (path.some(segment => typeof segment === 'number') && !supplied.has(key)) {
+				return [];
+			}
+
+			if (value === null || value === '') {
+				return isNamed ? [{key, value: toTypeOf(field.live, part.after), isNamed, length: 0}] : [];
+			}
+
+			const content = isScalar(value) ? String(value) : null;
+			const text = content && (content === field.before ? field.after : findReplacement(content, part));
+			return text ? [{key, value: toTypeOf(value, text), isNamed, length: content.length}] : [];
+		})
+		.toSorted((a, b) => (a.isNamed === b.isNamed ? b.length - a.length : Number(b.isNamed) - Number(a.isNamed)))
+		.map(({key, value}) => buildSetting(facts, key, value));
+}
+
+export const isSameField = (resource: ObjectDrift, path: FieldPath, field: FieldChange): boolean =>
+	field.kind === resource.kind &&
+	field.name === resource.name &&
+	(isPathPrefix(field.path, path) || isPathPrefix(path, field.path));
+
+/** A render decides among the candidates. Without one, a value must have both the field's content and its name. */
+function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, part: EditedPart): EditedValue {
+	const settings = listSettings(facts, edited, part);
+	const candidates = settings
+		.flatMap(({flag}) => flag ?? [])
+		.slice(0, maxCandidates)
+		.filter(flag => findTrial(facts, [flag]) === undefined);
+	const rendered = settings.flatMap(setting => {
+		const trial = setting.flag === null ? undefined : findTrial(facts, [setting.flag]);
+		return trial === undefined ? [] : [{setting, fields: trial.fields}];
+	});
+	const [proven] = rendered
+		.filter(({fields}) =>
+			fields.some(field => isSameField(resource, edited.path, field) && mentionsValue(field.after, part.after)),
+		)
+		.toSorted((a, b) => a.fields.length - b.fields.length);
+	const guess = part.key && findValueKey(facts, resource.name, {key: part.key, from: part.before});
+	const untried = settings.find(setting => setting.key === guess && !rendered.some(item => item.setting === setting));
+	return {path: edited.path, candidates, setting: untried ?? null, fields: [], ...proven};
+}
+
+/** Returns one entry for each part of the change that needs a value of its own. */
+export function findEditedValues(facts: Facts, resource: ObjectDrift, change: DriftChange): readonly EditedValue[] {
+	const {path, stored, live} = change;
+	if (resource.kind === 'Secret' || !isScalar(stored) || !isScalar(live) || String(stored) === String(live)) {
+		return [{path, setting: null, candidates: [], fields: []}];
+	}
+
+	const field = {path, live, before: String(stored), after: String(live)};
+	return splitEdit(field).map(part => findSetting(facts, resource, field, part));
+}

@@ -1,0 +1,151 @@
+/** Offers to keep manual edits by copying them into the values. */
+import type {DriftChange, ObjectDrift} from '../../drift/types.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {formatField, type FieldChange} from '../../values/fields.ts';
+import {buildChartFix, formatNames, formatResource} from '../causes/cause.ts';
+import type {Facts, Option} from '../types.ts';
+import {findEditedValues, isSameField, type EditedValue} from './edited-values.ts';
+import {postpone} from './options.ts';
+import {isController} from './revert-edits.ts';
+import {offerUpgrade} from './upgrade-options.ts';
+
+/** Beyond this, a command is too long to review, and finding its values takes too many renders. */
+const maxKeptFields = 8;
+
+/** What a controller set, such as an autoscaler's replica count, does not belong in the values. */
+const isControlled = ({blame}: DriftChange): boolean => isController(blame?.manager);
+
+const listEditedValues = (facts: Facts, resource: ObjectDrift): readonly EditedValue[] =>
+	resource.changes
+		.filter(change => !isControlled(change))
+		.flatMap((change, index) =>
+			index < maxKeptFields
+				? findEditedValues(facts, resource, change)
+				: [{path: change.path, setting: null, candidates: [], fields: []}],
+		);
+
+const listFlags = (values: readonly EditedValue[]): readonly string[] => [
+	...new Set(values.flatMap(({setting}) => setting?.flag ?? [])),
+];
+
+/** Two edits can call for different contents of one value. */
+const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): boolean =>
+	resources.every(({state, changes}) => state === 'differs' && !changes.some(change => isControlled(change))) &&
+	values.length > 0 &&
+	values.every(({setting}) => typeof setting?.flag === 'string') &&
+	new Set(values.map(({setting}) => setting!.key)).size === listFlags(values).length;
+
+/** The fields that the values would change although nobody edited them. */
+const listSideEffects = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): readonly FieldChange[] =>
+	values
+		.flatMap(({fields}) => fields)
+		.filter(field => !resources.some(item => item.changes.some(({path}) => isSameField(item, path, field))));
+
+const formatAssignments = (flags: readonly string[]): string =>
+	joinWithAnd(
+		flags.map(flag => flag.slice(flag.indexOf('=') + 1)),
+		3,
+	);
+
+function offerValues(
+	facts: Facts,
+	subject: string,
+	resources: readonly ObjectDrift[],
+	values: readonly EditedValue[],
+): Option {
+	const others = [...new Set(listSideEffects(resources, values).map(field => formatField(field)))];
+	// Server-side apply shares a field with the manager that set the same value (verified on Helm 4.3.1).
+	const isShared = resources.some(({changes}) => changes.some(({next}) => next.upgrade.outcome === 'fails'));
+	return offerUpgrade(facts, {
+		title: `Keep ${subject}: set ${formatAssignments(listFlags(values))}`,
+		effect: [
+			'Upgrades with the edited values. Make the same change in your repository.',
+			others.length > 0 && `This also changes ${joinWithAnd(others, 2)}.`,
+			isShared &&
+				'The editor stays a co-owner of these fields, so the next upgrade that changes them needs --force-conflicts.',
+		]
+			.filter(Boolean)
+			.join(' '),
+		flags: listFlags(values),
+	});
+}
+
+/**
+ * Offers one upgrade that keeps every edit. Returns null unless it reproduces what is running: each edit has a value,
+ * the values change at most metadata elsewhere, and no workload stays scaled to zero.
+ */
+export function offerKeepAllEdits(facts: Facts, objects: readonly ObjectDrift[]): Option | null {
+	const resources = objects.filter(({state}) => state !== 'equal');
+	const changes = resources.flatMap(resource => resource.changes);
+	if (changes.length > maxKeptFields || changes.some(({path, live}) => path.at(-1) === 'replicas' && live === 0)) {
+		return null;
+	}
+
+	const values = resources.flatMap(resource => listEditedValues(facts, resource));
+	const subject = resources.length === 1 ? `the edit of ${formatResource(resources[0]!)}` : 'all edits';
+	return isComplete(resources, values) &&
+		listSideEffects(resources, values).every(({path}) => path.includes('metadata'))
+		? offerValues(facts, subject, resources, values)
+		: null;
+}
+
+function describeChartChange({kind, changes}: ObjectDrift, values: readonly EditedValue[]): string {
+	const formatPaths = (items: ReadonlyArray<Pick<DriftChange, 'path'>>): string =>
+		joinWithAnd([...new Set(items.map(({path}) => formatFieldPath(path)))], 3);
+	const unprinted = [...new Set(values.flatMap(({setting}) => (setting?.flag === null ? [setting.key] : [])))];
+	const unmatched = values.filter(({setting, candidates}) => setting === null && candidates.length === 0);
+	const unconfirmed = values.flatMap(({setting, candidates}) => (setting === null ? candidates.slice(0, 1) : []));
+	const controlled = changes.filter(change => isControlled(change));
+	return [
+		listFlags(values).length > 0 && `Set ${formatAssignments(listFlags(values))}.`,
+		unconfirmed.length > 0 && `Try ${formatAssignments(unconfirmed)}, which no render has confirmed.`,
+		unprinted.length > 0 && `Copy the live content into ${joinWithAnd(unprinted, 3)}.`,
+		unmatched.length > 0 &&
+			(kind === 'Secret'
+				? `Copy ${formatPaths(unmatched)} from the live Secret into the values or the chart.`
+				: `No value was found for ${formatPaths(unmatched)}: make that change in the values or the template.`),
+		controlled.length > 0 &&
+			`If ${controlled[0]!.blame!.manager} should control ${formatPaths(controlled)}, remove that from the template.`,
+	]
+		.filter(Boolean)
+		.join(' ');
+}
+
+/** An upgrade applies the whole release, so it reverts the edits of other resources, or fails on them. */
+function describeOtherEdits(resource: ObjectDrift, objects: readonly ObjectDrift[]): string | null {
+	const others = objects.filter(
+		other =>
+			other !== resource &&
+			other.state === 'differs' &&
+			other.changes.some(({next}) => next.upgrade.outcome !== 'survives'),
+	);
+	return others.length === 0
+		? null
+		: `a decision on ${formatNames(others.map(other => formatResource(other)))} first, because an upgrade applies every resource: revert those edits, or add their values`;
+}
+
+/** Includes those of the other resources if all edits could be kept at once. */
+function listCandidates(facts: Facts, resource: ObjectDrift, objects: readonly ObjectDrift[]): readonly string[] {
+	const resources = objects.flatMap(({changes}) => changes).length > maxKeptFields ? [resource] : objects;
+	return resources.flatMap(item => listEditedValues(facts, item)).flatMap(({candidates}) => candidates);
+}
+
+/** Offers to keep the edits of one of `objects`, with the values to set as far as they are known. */
+export function offerKeepEdit(
+	facts: Facts,
+	resource: ObjectDrift,
+	objects: readonly ObjectDrift[] = [resource],
+): Option {
+	const subject = `the edit of ${formatResource(resource)}`;
+	const values = listEditedValues(facts, resource);
+	const candidates = facts.values === undefined ? listCandidates(facts, resource, objects) : [];
+	const untried = candidates.length > 0 && {candidates};
+	if (!isComplete([resource], values)) {
+		return {...buildChartFix(`Keep ${subject}`, describeChartChange(resource, values)), ...untried};
+	}
+
+	const option = offerValues(facts, subject, [resource], values);
+	const first = describeOtherEdits(resource, objects);
+	return {...option, ...(first !== null && option.command !== null && postpone(option, first)), ...untried};
+}
