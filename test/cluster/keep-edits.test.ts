@@ -100,6 +100,19 @@ describe.each(majors)('keeping edits with Helm %i', major => {
 		);
 
 		it(
+			'does not take a value that also changes a line that was not edited',
+			inTrial(async trial => {
+				const twice = config.replace('port 80', 'audit {{ .Values.verbosity }}');
+				const {edit, triage} = await setUp(trial, [deployment('web'), twice]);
+				const patch = JSON.stringify({data: {file: 'log debug\naudit info\ncache 64m\n'}});
+				await edit('patch', 'configmap/config', `--patch=${patch}`);
+				const {recommended, options} = await triage();
+				expect(recommended).toBeNull();
+				expect(options[0]).toMatchObject({title: 'Keep the edit of ConfigMap/config', command: null});
+			}),
+		);
+
+		it(
 			'does not recommend a value that also changes another workload',
 			inTrial(async trial => {
 				const {edit, triage} = await setUp(trial, [deployment('web'), deployment('worker')]);

@@ -1,13 +1,19 @@
 /** Finds the Helm values that would render a manual edit. */
 import type {DriftChange, ObjectDrift} from '../../drift/types.ts';
 import {getKeySensitivity} from '../../redact/secret-names.ts';
-import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, isPathPrefix, type FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {mentionsValue, type FieldChange} from '../../values/fields.ts';
-import {formatValuePath, listLeaves} from '../../values/paths.ts';
+import {formatValuePath, type Assignment} from '../../values/paths.ts';
 import type {Facts} from '../types.ts';
-import {findTrial, findValueKey, formatSetFlag, getLatestRelease, isPrintable} from './upgrade-options.ts';
+import {
+	findTrial,
+	findValueKey,
+	formatSetFlag,
+	getLatestRelease,
+	isPrintable,
+	listSettableValues,
+} from './upgrade-options.ts';
 
 type Scalar = string | number | boolean;
 
@@ -30,7 +36,8 @@ export type EditedValue = {
 	readonly fields: readonly FieldChange[];
 };
 
-const maxCandidates = 3;
+/** A common content such as `1` matches thousands of values in a large chart. Only the likeliest are rendered. */
+const [maxSettings, maxCandidates] = [50, 3];
 
 /** More edited lines than this are a rewrite, which only a value with the whole text can reproduce. */
 const maxEditedLines = 3;
@@ -97,33 +104,41 @@ function buildSetting(facts: Facts, key: string, value: Scalar): Setting {
 
 /** Lists the values whose content appears where the edit is, and the unset ones that are named like the field. */
 function listSettings(facts: Facts, field: EditedField, part: EditedPart): readonly Setting[] {
-	const release = getLatestRelease(facts);
-	// Setting an index of a default list would drop the rest of that list.
-	const supplied = new Set(listLeaves(release?.config ?? {}, true).map(({path}) => formatValuePath(path)));
-	return (release === null ? [] : listLeaves(computeReleaseValues(release), true))
-		.flatMap(({path, value}) => {
-			const key = formatValuePath(path);
-			const isNamed = part.key?.test(path.join('.')) === true;
-			if (path.some(segment => typeof segment === 'number') && !supplied.has(key)) {
-				return [];
-			}
+	const findContent = (value: JsonValue): string | null => {
+		const content = isScalar(value) ? String(value) : null;
+		return content && (content === field.before ? field.after : findReplacement(content, part));
+	};
 
+	const isNamed = ({path}: Assignment): boolean => part.key?.test(path.join('.')) === true;
+	return listSettableValues(getLatestRelease(facts))
+		.flatMap(item => {
+			const {value} = item;
 			if (value === null || value === '') {
-				return isNamed ? [{key, value: toTypeOf(field.live, part.after), isNamed, length: 0}] : [];
+				return isNamed(item) ? [{item, value: toTypeOf(field.live, part.after), isNamed: true, length: 0}] : [];
 			}
 
-			const content = isScalar(value) ? String(value) : null;
-			const text = content && (content === field.before ? field.after : findReplacement(content, part));
-			return text ? [{key, value: toTypeOf(value, text), isNamed, length: content.length}] : [];
+			const text = findContent(value);
+			return text
+				? [{item, value: toTypeOf(value, text), isNamed: isNamed(item), length: JSON.stringify(value).length}]
+				: [];
 		})
 		.toSorted((a, b) => (a.isNamed === b.isNamed ? b.length - a.length : Number(b.isNamed) - Number(a.isNamed)))
-		.map(({key, value}) => buildSetting(facts, key, value));
+		.slice(0, maxSettings)
+		.map(({item, value}) => buildSetting(facts, formatValuePath(item.path), value));
 }
 
 export const isSameField = (resource: ObjectDrift, path: FieldPath, field: FieldChange): boolean =>
 	field.kind === resource.kind &&
 	field.name === resource.name &&
 	(isPathPrefix(field.path, path) || isPathPrefix(path, field.path));
+
+/** A value that appears on several lines of a file must not change those that were not edited. */
+function changesOnlyEditedLines({before, after}: EditedField, rendered: JsonValue): boolean {
+	const known = new Set([...before.split('\n'), ...after.split('\n')]);
+	return (
+		typeof rendered !== 'string' || !before.includes('\n') || rendered.split('\n').every(line => known.has(line))
+	);
+}
 
 /** A render decides among the candidates. Without one, a value must have both the field's content and its name. */
 function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, part: EditedPart): EditedValue {
@@ -138,7 +153,12 @@ function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, p
 	});
 	const [proven] = rendered
 		.filter(({fields}) =>
-			fields.some(field => isSameField(resource, edited.path, field) && mentionsValue(field.after, part.after)),
+			fields.some(
+				field =>
+					isSameField(resource, edited.path, field) &&
+					mentionsValue(field.after, part.after) &&
+					changesOnlyEditedLines(edited, field.after),
+			),
 		)
 		.toSorted((a, b) => a.fields.length - b.fields.length);
 	const guess = part.key && findValueKey(facts, resource.name, {key: part.key, from: part.before});

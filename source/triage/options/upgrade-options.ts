@@ -209,13 +209,26 @@ export type ValueEdit = {
 	readonly to: string | number | null;
 };
 
+const settableValues = new WeakMap<Release, readonly Assignment[]>();
+
 /** Setting an index of a default list would drop the rest of that list, so its items are left out. */
+export function listSettableValues(release: Release | null): readonly Assignment[] {
+	if (release === null) {
+		return [];
+	}
+
+	const values =
+		settableValues.get(release) ??
+		listLeaves(computeReleaseValues(release), true).filter(
+			({path}) =>
+				path.every(segment => typeof segment === 'string') || lookupField(release.config, path) !== null,
+		);
+	settableValues.set(release, values);
+	return values;
+}
+
 const listValuesEqualTo = (release: Release | null, content: string): readonly Assignment[] =>
-	(release === null ? [] : listLeaves(computeReleaseValues(release), true)).filter(
-		({path, value}) =>
-			(typeof value === 'number' ? String(value) : value) === content &&
-			(path.every(segment => typeof segment === 'string') || lookupField(release!.config, path) !== null),
-	);
+	listSettableValues(release).filter(({value}) => (typeof value === 'number' ? String(value) : value) === content);
 
 /** Finds the only matching value, or the only one that is named after the resource. */
 export function findValueKey(facts: Facts, resourceName: string, {key, from}: Omit<ValueEdit, 'to'>): string | null {
