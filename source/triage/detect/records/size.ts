@@ -5,7 +5,7 @@ import {formatBytes, formatCount, formatInteger} from '../../../shared/format.ts
 import {buildRepairOption, buildUpgradeOption} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 import {defaultHistoryMax, minCompletedRevisions, pruneOffers} from './repairs/records.ts';
-import type {Evidence, Facts} from '../../types.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
 import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
 import {buildDeployedEvidence, createRecordEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
 import {
@@ -150,6 +150,17 @@ const largeHistoryRevisions = 100;
 /** The total size at which listing the records becomes slow, however few there are. */
 const largeHistoryBytes = 8 * 1024 * 1024;
 
+/** If a repair can prune, this is advice for the user's own upgrades. A command would cost three renders to plan. */
+function offerHistoryLimit(facts: Facts): Option {
+	const flag = `--history-max=${defaultHistoryMax}`;
+	const title = 'Limit the history at the next upgrade';
+	const needs = 'a backup of any old revisions you may need';
+	const effect = `Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. The deployed revision is kept.`;
+	return pruneOffers(facts).length === 0
+		? offerUpgrade(facts, {title, effect, needs, flags: [flag]})
+		: {...buildUpgradeOption(effect), title, needs: `${flag} in your helm upgrade command, and ${needs}`};
+}
+
 export const detectLargeHistory: Detector = facts => {
 	const {history} = facts;
 	const revisions = getRevisionsVisibleToHelm(history);
@@ -192,17 +203,7 @@ export const detectLargeHistory: Detector = facts => {
 			buildDeployedEvidence(getDeployedRevision(history)),
 			createUncheckedEvidence('other releases in this namespace, and records in other storage drivers'),
 		],
-		fixes: [
-			...pruneOffers(facts).map(offer => buildRepairOption(facts, offer)),
-			offerUpgrade(facts, {
-				title: 'Limit the history at the next upgrade',
-				effect:
-					`Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. ` +
-					'The deployed revision is kept.',
-				flags: [`--history-max=${defaultHistoryMax}`],
-				needs: 'a backup of any old revisions you may need',
-			}),
-		],
+		fixes: [...pruneOffers(facts).map(offer => buildRepairOption(facts, offer)), offerHistoryLimit(facts)],
 		recommended: isHuge && isSafe ? (pruneOffers(facts).length === 0 ? 'upgrade' : 'repair') : null,
 		avoid: [
 			'Do not delete records in bulk by the label owner=helm: that includes the latest and deployed revisions of every release.',
