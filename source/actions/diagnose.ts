@@ -66,13 +66,15 @@ type OptionCheck = DiagnosisScope & {
 	readonly known?: Triage;
 };
 
+type CheckedOptions = {readonly diagnosis: Triage; readonly preflight: Preflight};
+
 /** Plans the options concurrently, and then any that the results bring up. */
 async function checkOptions(
 	session: DiagnosedSession,
 	planned: Preflight,
 	{known, ...check}: OptionCheck,
 	signal: AbortSignal,
-): Promise<{readonly diagnosis: Triage; readonly preflight: Preflight}> {
+): Promise<CheckedOptions> {
 	const diagnosis = known ?? triage(session.diagnosed.facts, planned, check.detect);
 	const options = listOptions(diagnosis, check.scope).filter(
 		option => canPlan(session, option) && check.isWanted(option),
@@ -107,13 +109,12 @@ export async function* diagnoseFacts(
 	scope: DiagnosisScope = fullScope,
 ): AsyncTask<Triage> {
 	const first = triage(read.facts, undefined, scope.detect);
-	const planUpgrades = async (): Promise<readonly [DiagnosedSession, Preflight]> => {
+	const planUpgrades = async (): Promise<readonly [DiagnosedSession, CheckedOptions]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
 		const diagnosed = {...session, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
 		const check = {...scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
-		const {preflight} = await checkOptions(diagnosed, new Map(), check, signal);
-		return [diagnosed, preflight];
+		return [diagnosed, await checkOptions(diagnosed, new Map(), check, signal)];
 	};
 
 	const quick = checkOptions(
@@ -126,12 +127,11 @@ export async function* diagnoseFacts(
 	const initial = await quick;
 	yield {kind: 'partial', value: initial.diagnosis};
 	const [refinedSession, upgrades] = await slow;
-	const check = {
-		...scope,
-		isWanted: () => true,
-		...(refinedSession.diagnosed === read && upgrades.size === 0 && {known: initial.diagnosis}),
-	};
-	const {diagnosis} = await checkOptions(refinedSession, new Map([...initial.preflight, ...upgrades]), check, signal);
+	// If one half learned nothing, the diagnosis of the other is already complete.
+	const isSlowEmpty = refinedSession.diagnosed === read && upgrades.preflight.size === 0;
+	const known = isSlowEmpty ? initial.diagnosis : initial.preflight.size === 0 ? upgrades.diagnosis : undefined;
+	const planned = new Map([...initial.preflight, ...upgrades.preflight]);
+	const {diagnosis} = await checkOptions(refinedSession, planned, {...scope, isWanted: () => true, known}, signal);
 	if (signal.aborted) {
 		return fail('interrupted', `Triage of ${read.history.release.name} was interrupted.`);
 	}
@@ -147,8 +147,9 @@ export async function* diagnoseRelease(
 ): AsyncTask<TriagedRelease> {
 	const cachedSession = createCachedSession(session);
 	if (query.live === true) {
-		// The preflight would otherwise spend a round trip on this.
+		// The preflight and the renders would otherwise each spend a round trip on these.
 		void cachedSession.cluster?.identity(signal);
+		void cachedSession.cluster?.version?.(signal);
 	}
 
 	const read = yield* forwardProgress(collectReleaseFacts(session, query, signal, cachedSession));

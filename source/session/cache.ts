@@ -43,6 +43,7 @@ const createPromiseCache = <T, K = string>(): ((key: K, load: () => Promise<T>) 
 export const createCachedCluster = (cluster: Cluster): Cluster => {
 	const discovery = createPromiseCache<Awaited<ReturnType<Cluster['discover']>>>();
 	const identity = createPromiseCache<Awaited<ReturnType<Cluster['identity']>>>();
+	const version = createPromiseCache<Awaited<ReturnType<NonNullable<Cluster['version']>>>>();
 	const lists = createPromiseCache<Awaited<ReturnType<Cluster['list']>>>();
 	const logs = createPromiseCache<Awaited<ReturnType<Cluster['log']>>>();
 	const dryRuns = createPromiseCache<Awaited<ReturnType<Cluster['dryRunApply']>>>();
@@ -69,6 +70,7 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 		...cluster,
 		identity: async signal => identity('', async () => cluster.identity(signal)),
 		discover: async signal => discovery('', async () => cluster.discover(signal)),
+		...(cluster.version && {version: async signal => version('', async () => cluster.version!(signal))}),
 		list: async (query, signal) =>
 			lists(buildQueryCacheKey(query), async () => {
 				const listed = cluster.list(query, signal);

@@ -5,6 +5,7 @@ import {planRollback} from '../../source/actions/rollback/collect.ts';
 import type {Session} from '../../source/session/types.ts';
 import {systemClock} from '../../source/shared/clock.ts';
 import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';
+import {ok} from '../../source/shared/result.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {diagnoseRelease} from '../../source/actions/diagnose.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
@@ -52,6 +53,7 @@ const recordRounds = async (scenario: string, run: Run): Promise<string[][]> => 
 			...cluster,
 			discover: delay('discover', cluster.discover),
 			identity: delay('identity', cluster.identity),
+			version: delay('version', async () => ok('v1.37.0')),
 			read: delay('read', cluster.read),
 			list: delay('list', cluster.list),
 			log: delay('log', cluster.log),
@@ -104,6 +106,15 @@ describe.each<[string, number, Run]>([
 		);
 		expect(rounds.flat().filter((request, index, all) => all.indexOf(request) < index)).toEqual([]);
 	});
+});
+
+it('asks for the server version in the first round trip, and only once', async () => {
+	const rounds = await recordRounds('scenarios/healthy-store-helm4', (session, release) =>
+		diagnoseRelease(session, {...release, live: true}, signal),
+	);
+	expect(
+		rounds.flatMap((round, index) => round.filter(request => request.startsWith('version')).map(() => index)),
+	).toEqual([0]);
 });
 
 describe('triage of real containers, with logs, dependencies and preflight', () => {
