@@ -101,6 +101,9 @@ function looksIgnored(manifests: string, {path, value}: Assignment, intended: In
 	return intended !== null && !mentionsValue(manifests, trace);
 }
 
+/** Each guess searches all defaults. Beyond this many comparisons, values are reported without the intended key. */
+const maxComparedKeys = 1_000_000;
+
 function createValueCheck({
 	release,
 	previous,
@@ -120,6 +123,7 @@ function createValueCheck({
 		(lookupField(computed, [key, 'enabled'])?.value === false &&
 			usage.children.get(key)?.children.has('enabled') !== true);
 
+	let remainingGuesses = maxComparedKeys / Math.max(listLeaves(defaults, false).length, 1);
 	return leaf => {
 		const {verdict, depth} = getUsage(usage, leaf);
 		const top = String(leaf[0]);
@@ -138,7 +142,7 @@ function createValueCheck({
 			return null;
 		}
 
-		const guess = findIntendedKey({defaults, usage}, computed, subchartKeys, path);
+		const guess = remainingGuesses-- > 0 ? findIntendedKey({defaults, usage}, computed, subchartKeys, path) : null;
 		// A setting that the previous chart named has not moved into a map that accepts any key.
 		const wasNamed = worked && hasPath(previous!.chartValues, path);
 		const intended = guess !== null && wasNamed && !isNamed({defaults, usage}, guess.path) ? null : guess;

@@ -3,6 +3,7 @@ import {createRedactor} from '../../source/redact/redactor.ts';
 import type {Mapping} from '../../source/shared/json.ts';
 import {fail} from '../../source/shared/result.ts';
 import {checkValues} from '../../source/values/collect.ts';
+import {findSuspects} from '../../source/values/ignored.ts';
 import {formatValuePath} from '../../source/values/paths.ts';
 import {buildRelease} from './release.ts';
 
@@ -70,4 +71,20 @@ describe('the static check', () => {
 			renders: 0,
 		});
 	});
+});
+
+it('reports every ignored value of a huge chart, but guesses the intended key only for the first', () => {
+	const buildValues = (prefix: string, length: number) =>
+		Object.fromEntries(Array.from({length}, (_, index) => [`${prefix}${index}`, 'x']));
+	const defaults = {replicaCount: 1, unused: {deeply: {nested: buildValues('default', 499_999)}}};
+	const release = buildRelease({
+		template: '{{ .Values.replicaCount }}',
+		defaults: {replicaCount: 1},
+		config: {replicas: 2, replicaCont: 2, replica: 2},
+	});
+	expect(findSuspects({release, previous: null, defaults}).map(({intended}) => intended?.path)).toEqual([
+		['replicaCount'],
+		['replicaCount'],
+		undefined,
+	]);
 });
