@@ -253,14 +253,21 @@ const listCandidateDefaults = (chartValues: Release['chartValues']): readonly Se
 	return candidates;
 };
 
-/** Collapsing a large document is slow, so this first checks that it has every word of the value. */
-const containsValue = (document: string, value: string): boolean => {
-	const token = collapseWhitespace(value);
-	return (
-		token.split(' ').every(word => document.includes(word)) &&
-		containsToken(token.includes(' ') ? collapseWhitespace(document) : document, token)
-	);
-};
+/** There can be thousands of texts and collapsing a large one is slow, so the search first looks for each word. */
+function createValueSearch(texts: readonly string[]): (value: string) => boolean {
+	const joined = texts.join('\n');
+	return value => {
+		const token = collapseWhitespace(value);
+		const words = token.split(' ');
+		const hasWords = (text: string): boolean => words.every(word => text.includes(word));
+		return (
+			hasWords(joined) &&
+			texts.some(
+				text => hasWords(text) && containsToken(words.length > 1 ? collapseWhitespace(text) : text, token),
+			)
+		);
+	};
+}
 
 /**
  * Finds the values that a chart rendered into Secrets and into no other resource, whatever their key or shape. Pass the
@@ -276,8 +283,9 @@ export const findSecretOnlyValues = (
 	}
 
 	const secrets = collapseWhitespace(secretData.join('\n'));
+	const isInOtherText = createValueSearch(otherText);
 	return [...listCandidateValues(release.config), ...listCandidateDefaults(chartValues)].filter(({text}) => {
 		const isInSecret = text.length < minEmbeddedLength ? secretData.includes(text) : isRenderedIn(secrets, text);
-		return isInSecret && !otherText.some(other => containsValue(other, text));
+		return isInSecret && !isInOtherText(text);
 	});
 };
