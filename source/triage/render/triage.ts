@@ -49,13 +49,18 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
 	};
 	const verdicts = judgeRelease(facts, diagnoses, observed);
+	let lastUpgrade: Triage['lastUpgrade'] | undefined;
 	return {
 		release: facts.history.release,
 		verdict: facts.lock?.verdict ?? 'none',
 		lock: facts.lock,
 		...observed,
 		...verdicts,
-		lastUpgrade: describeLastUpgrade(facts, verdicts.observed),
+		// This compares two revisions, which a scan and the intermediate diagnoses never need.
+		get lastUpgrade() {
+			lastUpgrade ??= describeLastUpgrade(facts, verdicts.observed);
+			return lastUpgrade;
+		},
 		recommended: first?.options.find(({id}) => id === first.recommended) ?? null,
 		target: refineRollbackTarget(recommendTarget(facts), first),
 		match: facts.drift.known
