@@ -12,6 +12,9 @@ import {openNode} from '../test/node/harness/start.ts';
 
 const [runs = 3] = process.argv.slice(2).map(Number);
 const targetSeconds = 5;
+
+/** A container that only stays unready has no crash to measure from. */
+const crashingDeploys = Object.keys(failingDeploys).filter(name => name !== 'wait for readiness');
 const cli = path.join(import.meta.dirname, '../distribution/cli.js');
 
 /** Kubernetes truncates `finishedAt` to seconds, so the result is up to a second too high. */
@@ -55,7 +58,7 @@ const measureInTrial = async (major: Major, name: string): ReturnType<typeof mea
 
 try {
 	for (const major of majors) {
-		for (const name of Object.keys(failingDeploys)) {
+		for (const name of crashingDeploys) {
 			const results = [];
 			for (let run = 0; run < runs; run++) {
 				results.push(await measureInTrial(major, name));
