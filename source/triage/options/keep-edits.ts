@@ -147,5 +147,6 @@ export function offerKeepEdit(
 
 	const option = offerValues(facts, subject, [resource], values);
 	const first = describeOtherEdits(resource, objects);
-	return {...option, ...(first !== null && option.command !== null && postpone(option, first)), ...untried};
+	const {command, needs} = first === null ? option : postpone(option, first);
+	return {...option, command, needs, ...untried};
 }
