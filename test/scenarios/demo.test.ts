@@ -233,6 +233,17 @@ describe('upgrades', () => {
 		expect(options[0].effect).toContain(advice);
 	});
 
+	it('offers to keep a hotfix from another image repository', async () => {
+		const {memory, triage} = await openRelease('shop/orders');
+		const target = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'orders'};
+		const edited = JSON.stringify(memory.live.get(target)).replace('shop/orders:2.8.1', 'shop/other:2.8.1');
+		memory.live.write(target, parseJson(edited));
+		const {findings} = await triage();
+		const {options, recommended} = findings.find(({row}) => row === 'drift')!;
+		expect(recommended).toBeNull();
+		expect(options[0].command).toContain("--set='image.repository=registry.example.com/shop/other'");
+	});
+
 	it('names the recorded values when asked for others', async () => {
 		const release = await openRelease('payments/fraud');
 		const {stderr} = await release.preview('helm-triage upgrade fraud --set=replicaCount=7');
