@@ -153,7 +153,7 @@ const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): r
 	return [{...option, id: 'fix', title: `Apply revision ${to} again with --force-conflicts`}];
 };
 
-/** The other differences from a failed revision are changes that Helm did not reach, not edits. */
+/** Skips the fields that Helm owns: they differ only because the failed upgrade did not apply them. */
 function offerKeepingConflicts(facts: Facts, failure: OperationFailure): readonly Option[] {
 	const rejected = findRejectedResource(facts, failure);
 	const resource = listLiveResources(facts).find(object => isSameResource(object, rejected));
@@ -171,7 +171,7 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 				flags: ['--force-conflicts'],
 			})
 		: null;
-	const canTakeOver = upgrade === null && failure.revision !== null && manager !== null && manager !== 'helm';
+	const canTakeOver = failure.revision !== null && manager !== null && manager !== 'helm';
 	const takeover = offerUpgrade(facts, {
 		title: `Take the field from ${manager}`,
 		effect: `Overwrites its value. ${describeRewrites([manager])}`,
@@ -196,10 +196,9 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
-	const alternatives: readonly Option[] = canTakeOver
-		? [{...takeover, id: 'fix', risk: 'high'}]
-		: upgrade === null
-			? []
-			: offerKeepingConflicts(facts, failure);
-	return {...cause, fixes: [...cause.fixes, ...alternatives]};
+	if (upgrade !== null) {
+		return {...cause, fixes: [...cause.fixes, ...offerKeepingConflicts(facts, failure)]};
+	}
+
+	return canTakeOver ? {...cause, fixes: [...cause.fixes, {...takeover, id: 'fix', risk: 'high'}]} : cause;
 });

@@ -150,15 +150,18 @@ const largeHistoryRevisions = 100;
 /** The total size at which listing the records becomes slow, however few there are. */
 const largeHistoryBytes = 8 * 1024 * 1024;
 
-/** If a repair can prune, this is advice for the user's own upgrades. A command would cost three renders to plan. */
-function offerHistoryLimit(facts: Facts): Option {
+/**
+ * Has a command only if no repair can prune the history. Triage plans every command, and planning an upgrade runs Helm
+ * three times.
+ */
+function offerHistoryLimit(facts: Facts, canPrune: boolean): Option {
 	const flag = `--history-max=${defaultHistoryMax}`;
 	const title = 'Limit the history at the next upgrade';
 	const needs = 'a backup of any old revisions you may need';
 	const effect = `Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. The deployed revision is kept.`;
-	return pruneOffers(facts).length === 0
-		? offerUpgrade(facts, {title, effect, needs, flags: [flag]})
-		: {...buildUpgradeOption(effect), title, needs: `${flag} in your helm upgrade command, and ${needs}`};
+	return canPrune
+		? {...buildUpgradeOption(effect), title, needs: `${flag} in your helm upgrade command, and ${needs}`}
+		: offerUpgrade(facts, {title, effect, needs, flags: [flag]});
 }
 
 export const detectLargeHistory: Detector = facts => {
@@ -181,6 +184,7 @@ export const detectLargeHistory: Detector = facts => {
 	const isSafe =
 		revisions.slice(0, defaultHistoryMax).filter(({completed}) => completed === true).length >=
 		minCompletedRevisions;
+	const repairs = pruneOffers(facts).map(offer => buildRepairOption(facts, offer));
 	return reportState(facts, {
 		rule: 'huge-ledger',
 		severity: isHuge ? 'warning' : 'info',
@@ -203,8 +207,8 @@ export const detectLargeHistory: Detector = facts => {
 			buildDeployedEvidence(getDeployedRevision(history)),
 			createUncheckedEvidence('other releases in this namespace, and records in other storage drivers'),
 		],
-		fixes: [...pruneOffers(facts).map(offer => buildRepairOption(facts, offer)), offerHistoryLimit(facts)],
-		recommended: isHuge && isSafe ? (pruneOffers(facts).length === 0 ? 'upgrade' : 'repair') : null,
+		fixes: [...repairs, offerHistoryLimit(facts, repairs.length > 0)],
+		recommended: isHuge && isSafe ? (repairs.length === 0 ? 'upgrade' : 'repair') : null,
 		avoid: [
 			'Do not delete records in bulk by the label owner=helm: that includes the latest and deployed revisions of every release.',
 			'Do not set --history-max=1: it leaves nothing to roll back to.',
