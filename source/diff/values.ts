@@ -8,7 +8,7 @@ import type {DiffChange} from './types.ts';
 /** The indexes of a list item in both revisions. An index is null if the item was added or removed. */
 type ItemPair = {readonly before: number | null; readonly after: number | null; readonly segment: FieldPathSegment};
 
-/** `reordered` is true if the items common to both sides are in another order. */
+/** `reordered` is true if the list items that both revisions contain have changed order. */
 type ItemPairs = {readonly pairs: readonly ItemPair[]; readonly reordered: boolean};
 
 type JsonList = readonly JsonValue[];

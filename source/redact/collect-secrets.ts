@@ -253,7 +253,10 @@ const listCandidateDefaults = (chartValues: Release['chartValues']): readonly Se
 	return candidates;
 };
 
-/** There can be thousands of texts and collapsing a large one is slow, so the search first looks for each word. */
+/**
+ * Returns a function that checks whether any of the texts contains a value, ignoring differences in whitespace.
+ * Normalizing whitespace is slow, so it is done only for texts that contain every word of the value.
+ */
 function createValueSearch(texts: readonly string[]): (value: string) => boolean {
 	const joined = texts.join('\n');
 	return value => {

@@ -10,7 +10,7 @@ import type {Facts, Triage} from './types.ts';
 
 /**
  * Takes collected facts through the stages detect, link, blame, recommend and render. It is pure, so the UI, the
- * `triage` command and reports always agree. `detect` narrows the diagnosis to one question.
+ * `triage` command and reports always agree. Pass `detect` to run one detector instead of all.
  */
 export function triage(facts: Facts, check?: Preflight, detect: Detector = detectCauses): Triage {
 	const isManualEdit = (cause: Cause): boolean => blameChanges(facts, cause).edits.length > 0;

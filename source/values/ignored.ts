@@ -101,7 +101,10 @@ function looksIgnored(manifests: string, {path, value}: Assignment, intended: In
 	return intended !== null && !mentionsValue(manifests, trace);
 }
 
-/** Each guess searches all defaults. Beyond this many comparisons, values are reported without the intended key. */
+/**
+ * Limits the work for "Did you mean" suggestions, each of which compares an ignored key with every chart default.
+ * Further ignored values are still reported, without a suggestion.
+ */
 const maxComparedKeys = 1_000_000;
 
 function createValueCheck({

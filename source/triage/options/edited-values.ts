@@ -36,15 +36,18 @@ export type EditedValue = {
 	readonly fields: readonly FieldChange[];
 };
 
-/** A common content such as `1` matches thousands of values in a large chart. Only the likeliest are rendered. */
-const [maxSettings, maxCandidates] = [50, 3];
+/** In a large chart, thousands of values can equal a common number such as `1`. Only the best matches are kept. */
+const maxSettings = 50;
+
+/** How many of those matches are tried with `helm template`. */
+const maxCandidates = 3;
 
 /** More edited lines than this are a rewrite, which only a value with the whole text can reproduce. */
 const maxEditedLines = 3;
 
 const isScalar = (value: JsonValue): value is Scalar => typeof value !== 'object';
 
-/** `LOG_LEVEL` is set by `logLevel` or `log.level`. An environment variable is named by its list item. */
+/** Matches the value keys that are named like a field or environment variable: `logLevel` or `log.level` for `LOG_LEVEL`. */
 function buildKeyPattern(path: FieldPath): RegExp | null {
 	const field = path.at(-1);
 	if (field === 'replicas') {
@@ -140,7 +143,10 @@ function changesOnlyEditedLines({before, after}: EditedField, rendered: JsonValu
 	);
 }
 
-/** A render decides among the candidates. Without one, a value must have both the field's content and its name. */
+/**
+ * Picks the value whose `helm template` output shows the edit. If the chart was not rendered, picks a value only if it
+ * equals the stored field and is named like it.
+ */
 function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, part: EditedPart): EditedValue {
 	const settings = listSettings(facts, edited, part);
 	const candidates = settings
@@ -166,7 +172,7 @@ function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, p
 	return {path: edited.path, candidates, setting: untried ?? null, fields: [], ...proven};
 }
 
-/** Returns one entry for each part of the change that needs a value of its own. */
+/** Finds the Helm values for one edited field. An image can need two (repository and tag), and a file one per line. */
 export function findEditedValues(facts: Facts, resource: ObjectDrift, change: DriftChange): readonly EditedValue[] {
 	const {path, stored, live} = change;
 	if (resource.kind === 'Secret' || !isScalar(stored) || !isScalar(live) || String(stored) === String(live)) {

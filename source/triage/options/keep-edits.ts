@@ -29,7 +29,7 @@ const listFlags = (values: readonly EditedValue[]): readonly string[] => [
 	...new Set(values.flatMap(({setting}) => setting?.flag ?? [])),
 ];
 
-/** Two edits can call for different contents of one value. */
+/** Whether --set flags can reproduce every edit. They cannot if two edits would set the same key to different values. */
 const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): boolean =>
 	resources.every(({state, changes}) => state === 'differs' && !changes.some(change => isControlled(change))) &&
 	values.length > 0 &&
@@ -63,7 +63,7 @@ function offerValues(
 			'Upgrades with the edited values. Make the same change in your repository.',
 			others.length > 0 && `This also changes ${joinWithAnd(others, 2)}.`,
 			isShared &&
-				'The editor stays a co-owner of these fields, so the next upgrade that changes them needs --force-conflicts.',
+				'The field manager that made the edit still co-owns these fields, so the next upgrade that changes them needs --force-conflicts.',
 		]
 			.filter(Boolean)
 			.join(' '),
@@ -72,8 +72,8 @@ function offerValues(
 }
 
 /**
- * Offers one upgrade that keeps every edit. Returns null unless it reproduces what is running: each edit has a value,
- * the values change at most metadata elsewhere, and no workload stays scaled to zero.
+ * Offers one upgrade that copies all manual edits into the values. Returns null if an edit has no matching Helm value,
+ * if the values would also change an unedited field outside `metadata`, or if a workload was scaled to zero.
  */
 export function offerKeepAllEdits(facts: Facts, objects: readonly ObjectDrift[]): Option | null {
 	const resources = objects.filter(({state}) => state !== 'equal');
@@ -103,7 +103,7 @@ function describeChartChange({kind, changes}: ObjectDrift, values: readonly Edit
 		unprinted.length > 0 && `Copy the live content into ${joinWithAnd(unprinted, 3)}.`,
 		unmatched.length > 0 &&
 			(kind === 'Secret'
-				? `Copy ${formatPaths(unmatched)} from the live Secret into the values or the chart.`
+				? `Copy ${formatPaths(unmatched)} from the live Secret into your values file or the chart's template.`
 				: `No value was found for ${formatPaths(unmatched)}: make that change in the values or the template.`),
 		controlled.length > 0 &&
 			`If ${controlled[0]!.blame!.manager} should control ${formatPaths(controlled)}, remove that from the template.`,
@@ -125,13 +125,19 @@ function describeOtherEdits(resource: ObjectDrift, objects: readonly ObjectDrift
 		: `a decision on ${formatNames(others.map(other => formatResource(other)))} first, because an upgrade applies every resource: revert those edits, or add their values`;
 }
 
-/** Includes those of the other resources if all edits could be kept at once. */
+/**
+ * Lists the --set flags to try with `helm template`. Keeping all edits at once needs those of every resource, unless
+ * there are too many edits for that.
+ */
 function listCandidates(facts: Facts, resource: ObjectDrift, objects: readonly ObjectDrift[]): readonly string[] {
 	const resources = objects.flatMap(({changes}) => changes).length > maxKeptFields ? [resource] : objects;
 	return resources.flatMap(item => listEditedValues(facts, item)).flatMap(({candidates}) => candidates);
 }
 
-/** Offers to keep the edits of one of `objects`, with the values to set as far as they are known. */
+/**
+ * Offers to keep the manual edits of `resource`. The option has a command only if a Helm value was found for each edit
+ * and the upgrade would not revert or conflict with an edit of the other drifted resources in `objects`.
+ */
 export function offerKeepEdit(
 	facts: Facts,
 	resource: ObjectDrift,

@@ -56,7 +56,7 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		lock: facts.lock,
 		...observed,
 		...verdicts,
-		// This compares two revisions, which a scan and the intermediate diagnoses never need.
+		// Computed on first use, because it diffs two revisions and callers such as `scan` never read it.
 		get lastUpgrade() {
 			lastUpgrade ??= describeLastUpgrade(facts, verdicts.observed);
 			return lastUpgrade;

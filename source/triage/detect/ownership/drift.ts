@@ -123,7 +123,7 @@ const reportUnknownDrift = (facts: Facts, revision: number | null, unsaved: read
 const offerKeepingAll = (facts: Facts, objects: readonly ObjectDrift[]): Option | null =>
 	buildUnreadyEvidence(facts).length === 0 ? offerKeepAllEdits(facts, objects) : null;
 
-/** With one edited resource, keeping it is keeping all. */
+/** `keep` is the option to keep all edits. With one resource it is left out, because it would repeat that one's option. */
 function listEditOptions(facts: Facts, objects: readonly ObjectDrift[], keep: Option | null): readonly Option[] {
 	const edited = objects.filter(({state}) => state === 'differs').slice(0, maxResourcesWithOptions);
 	return [

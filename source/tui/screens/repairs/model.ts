@@ -13,7 +13,7 @@ import {createLoadingNotice, createNotice, type NoticeModel} from '../../state/t
 type RepairsInput = {
 	readonly release: ReleaseName;
 	readonly clientDeadOverride: LockOverride | null;
-	/** Set if the choice is between reverting and keeping the edits of this resource. */
+	/** The edited resource, if the screen was opened from the Drift tab. It then offers to revert or keep its edits. */
 	readonly address?: string;
 };
 
@@ -107,7 +107,7 @@ function selectBody({listed, release: {name}, address, position: {cursor}}: Repa
 		return createNotice(
 			resource === null
 				? `No repairs are available for the release records of ${name}.`
-				: `${resource} has no edit to revert or keep: it matches the latest revision, or that is not deployed.`,
+				: `${resource} has no edit to revert or keep: it matches the latest revision, or the latest revision is not deployed.`,
 			'plain',
 			'See the Triage tab for a diagnosis (press Escape, then 1).',
 		);
