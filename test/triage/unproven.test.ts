@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {getHealthVerdict} from '../../source/triage/render/view.ts';
-import {resource, workload, type Manifest} from '../support/builders/manifests.ts';
+import {resource, service, workload, type Manifest} from '../support/builders/manifests.ts';
 import {at} from '../support/builders/record.ts';
 import {condition, diagnose, now, run, warning} from './causes/situation.ts';
 
@@ -47,6 +47,19 @@ describe('a workload that has just started', () => {
 			getHealthVerdict(await diagnose({live: [...startedAgo(seconds), ...readableKinds], stored: [workload()]}));
 		expect(await getVerdict(5)).toBe('No problem found so far');
 		expect(await getVerdict(600)).toBe('Nothing to do');
+	});
+});
+
+describe('a working release with a note', () => {
+	it.each([
+		['web', [], 'Nothing to do'],
+		['web-api', ['resource-misconfigured'], 'No failure found'],
+	])('has a verdict that depends on whether the address %s resolves', async (host, notes, verdict) => {
+		const client = workload({container: {env: [{name: 'API_URL', value: `http://${host}:80`}]}});
+		const live = [run(client)[0]!, ...startedAgo(600).slice(1), service(), ...readableKinds];
+		const result = await diagnose({live, stored: [client, service()]});
+		expect(result.findings.map(({row}) => row)).toEqual(notes);
+		expect(getHealthVerdict(result)).toBe(verdict);
 	});
 });
 

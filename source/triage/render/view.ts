@@ -37,7 +37,8 @@ export function getHealthVerdict(triage: Triage): string | null {
 		return 'No problem found so far';
 	}
 
-	return triage.lastUpgrade === null ? 'Nothing to do' : 'No failure found';
+	// A note, such as an address that does not resolve, may be the failure that the user is looking for.
+	return triage.lastUpgrade === null && triage.findings.length === 0 ? 'Nothing to do' : 'No failure found';
 }
 
 /** Lists the last upgrade's changes with the risk of each. The heading names the revision, so the lines do not. */
