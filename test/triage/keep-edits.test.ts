@@ -47,6 +47,15 @@ it('gives no command if two edits need different contents of one value', async (
 	expect(options[0]).toMatchObject({title: 'Keep the edit of ConfigMap/settings', command: null});
 });
 
+it('names the fields that it did not search, and gives no command', async () => {
+	const fill = (value: string) => Object.fromEntries(Array.from({length: 9}, (_, index) => [`color${index}`, value]));
+	const {options, recommended} = await diagnoseEdit(fill('red'), fill('blue'), fill('red'));
+	expect(recommended).toBeNull();
+	expect(options[0].command).toBeNull();
+	expect(options[0].effect).toContain('Values were searched for 8 fields only: also copy the edit of data.color8.');
+	expect(options[0].effect).not.toContain('No value was found');
+});
+
 it('names the value of an edited password without its content', async () => {
 	const finding = await diagnoseEdit({password: 'first'}, {password: 'typed-by-hand'}, {password: 'first'});
 	expect(finding.options[0]).toMatchObject({command: null, effect: 'Copy the live content into password.'});

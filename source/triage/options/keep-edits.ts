@@ -16,14 +16,13 @@ const maxKeptFields = 8;
 /** What a controller set, such as an autoscaler's replica count, does not belong in the values. */
 const isControlled = ({blame}: DriftChange): boolean => isController(blame?.manager);
 
+const listManualEdits = ({changes}: ObjectDrift): readonly DriftChange[] =>
+	changes.filter(change => !isControlled(change));
+
 const listEditedValues = (facts: Facts, resource: ObjectDrift): readonly EditedValue[] =>
-	resource.changes
-		.filter(change => !isControlled(change))
-		.flatMap((change, index) =>
-			index < maxKeptFields
-				? findEditedValues(facts, resource, change)
-				: [{path: change.path, setting: null, candidates: [], fields: []}],
-		);
+	listManualEdits(resource)
+		.slice(0, maxKeptFields)
+		.flatMap(change => findEditedValues(facts, resource, change));
 
 const listFlags = (values: readonly EditedValue[]): readonly string[] => [
 	...new Set(values.flatMap(({setting}) => setting?.flag ?? [])),
@@ -31,7 +30,10 @@ const listFlags = (values: readonly EditedValue[]): readonly string[] => [
 
 /** Whether --set flags can reproduce every edit. They cannot if two edits would set the same key to different values. */
 const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): boolean =>
-	resources.every(({state, changes}) => state === 'differs' && !changes.some(change => isControlled(change))) &&
+	resources.every(
+		({state, changes}) =>
+			state === 'differs' && changes.length <= maxKeptFields && !changes.some(change => isControlled(change)),
+	) &&
 	values.length > 0 &&
 	values.every(({setting}) => typeof setting?.flag === 'string') &&
 	new Set(values.map(({setting}) => setting!.key)).size === listFlags(values).length;
@@ -90,12 +92,14 @@ export function offerKeepAllEdits(facts: Facts, objects: readonly ObjectDrift[])
 		: null;
 }
 
-function describeChartChange({kind, changes}: ObjectDrift, values: readonly EditedValue[]): string {
+function describeChartChange(resource: ObjectDrift, values: readonly EditedValue[]): string {
+	const {kind, changes} = resource;
 	const formatPaths = (items: ReadonlyArray<Pick<DriftChange, 'path'>>): string =>
 		joinWithAnd([...new Set(items.map(({path}) => formatFieldPath(path)))], 3);
 	const unprinted = [...new Set(values.flatMap(({setting}) => (setting?.flag === null ? [setting.key] : [])))];
 	const unmatched = values.filter(({setting, candidates}) => setting === null && candidates.length === 0);
 	const unconfirmed = values.flatMap(({setting, candidates}) => (setting === null ? candidates.slice(0, 1) : []));
+	const unsearched = listManualEdits(resource).slice(maxKeptFields);
 	const controlled = changes.filter(change => isControlled(change));
 	return [
 		listFlags(values).length > 0 && `Set ${formatAssignments(listFlags(values))}.`,
@@ -105,6 +109,8 @@ function describeChartChange({kind, changes}: ObjectDrift, values: readonly Edit
 			(kind === 'Secret'
 				? `Copy ${formatPaths(unmatched)} from the live Secret into your values file or the chart's template.`
 				: `No value was found for ${formatPaths(unmatched)}: make that change in the values or the template.`),
+		unsearched.length > 0 &&
+			`Values were searched for ${maxKeptFields} fields only: also copy the edit of ${formatPaths(unsearched)}.`,
 		controlled.length > 0 &&
 			`If ${controlled[0]!.blame!.manager} should control ${formatPaths(controlled)}, remove that from the template.`,
 	]
