@@ -20,7 +20,8 @@ import {until} from '../test/cluster/harness/trial.ts';
 import {computeMedianUsage, measureProcess, type ProcessUsage} from './fleet/measured.ts';
 
 const [releases = 1000, revisions = 3, perNamespace = 25] = process.argv.slice(2).map(Number);
-const helmSampleSize = Math.min(releases, 25);
+const rounds = 5;
+const helmCallsPerRound = Math.min(releases, 5);
 const print = (line: string): void => {
 	process.stdout.write(`${line}\n`);
 };
@@ -130,8 +131,7 @@ async function install(index: number): Promise<void> {
 	}
 }
 
-/** Grows the fleet and scans it. The fleet is healthy, so a false alarm fails the benchmark. */
-async function measureScan(from: number, to: number): Promise<ProcessUsage> {
+async function growFleet(from: number, to: number): Promise<void> {
 	await pLimit(8).map(range(from, to), install);
 	for (const index of range(from, to)) {
 		const target = `/apis/apps/v1/namespaces/${getNamespace(index)}/deployments/rel-${index}`;
@@ -141,27 +141,36 @@ async function measureScan(from: number, to: number): Promise<ProcessUsage> {
 			600,
 		);
 	}
+}
 
-	const command = {
-		file: process.execPath,
-		arguments: [path.join(import.meta.dirname, '../distribution/cli.js'), 'scan', `--helm=${programs.helm4}`],
-	};
-	const usage = computeMedianUsage(await pLimit(1).map(range(0, 3), async () => measureProcess(command, context)));
+/** The fleet is healthy, so a false alarm fails the benchmark. */
+const runScan = async (): Promise<ProcessUsage> =>
+	measureProcess(
+		{
+			file: process.execPath,
+			arguments: [path.join(import.meta.dirname, '../distribution/cli.js'), 'scan', `--helm=${programs.helm4}`],
+		},
+		context,
+	);
+
+function summarizeScans(size: number, runs: readonly ProcessUsage[]): ProcessUsage {
+	const usage = computeMedianUsage(runs);
 	print(
-		`scan of ${to} releases: ${usage.wall.toFixed(2)} s, ${usage.cpu.toFixed(2)} s CPU, ${usage.memory.toFixed(0)} MiB`,
+		`scan of ${size} releases: ${usage.wall.toFixed(2)} s, ${usage.cpu.toFixed(2)} s CPU, ${usage.memory.toFixed(0)} MiB`,
 	);
 	return usage;
 }
 
-/** Each call is a new process, so the time of the whole loop is extrapolated from a sample. */
-async function measureHelmLoop(label: string, file: string, ...flags: string[]): Promise<number> {
-	const {wall} = computeMedianUsage(
-		await pLimit(1).map(range(0, helmSampleSize), async index =>
-			measureProcess({file, arguments: ['status', `rel-${index}`, '-n', getNamespace(index), ...flags]}, context),
-		),
+const sampleHelmStatus = async (file: string, ...flags: string[]): Promise<readonly ProcessUsage[]> =>
+	pLimit(1).map(range(0, helmCallsPerRound), async index =>
+		measureProcess({file, arguments: ['status', `rel-${index}`, '-n', getNamespace(index), ...flags]}, context),
 	);
-	print(`${label}: ${(wall * releases).toFixed(1)} s (${releases} × the median of ${helmSampleSize} calls)`);
-	return wall * releases;
+
+/** Each call is a new process, so the time of the whole loop is extrapolated from a sample. */
+function summarizeHelmLoop(label: string, calls: readonly ProcessUsage[]): number {
+	const seconds = computeMedianUsage(calls).wall * releases;
+	print(`${label}: ${seconds.toFixed(1)} s (${releases} × the median of ${calls.length} calls)`);
+	return seconds;
 }
 
 try {
@@ -170,11 +179,28 @@ try {
 	}
 
 	const tenth = Math.ceil(releases / 10);
-	const small = await measureScan(0, tenth);
-	const full = await measureScan(tenth, releases);
+	await growFleet(0, tenth);
+	const small = summarizeScans(tenth, await pLimit(1).map(range(0, 3), runScan));
+	await growFleet(tenth, releases);
+	// The machine's speed changes from minute to minute, so the programs take turns.
+	const runs = await pLimit(1).map(range(0, rounds), async () => ({
+		scan: await runScan(),
+		helm3: await sampleHelmStatus(programs.helm3, '--show-resources'),
+		helm4: await sampleHelmStatus(programs.helm4),
+	}));
+	const full = summarizeScans(
+		releases,
+		runs.map(({scan}) => scan),
+	);
 	const helm = Math.min(
-		await measureHelmLoop('helm status --show-resources (3)', programs.helm3, '--show-resources'),
-		await measureHelmLoop('helm status (4)', programs.helm4),
+		summarizeHelmLoop(
+			'helm status --show-resources (3)',
+			runs.flatMap(({helm3}) => helm3),
+		),
+		summarizeHelmLoop(
+			'helm status (4)',
+			runs.flatMap(({helm4}) => helm4),
+		),
 	);
 	print('\ntargets, which apply to 1,000 releases');
 	for (const [isReached, target] of [
