@@ -1,6 +1,7 @@
 import {readHelmRelease} from '../gitops/collect.ts';
 import {createReader} from '../gitops/reader.ts';
 import {inspectHealth, prefetchHealthInputs} from '../health/collect.ts';
+import {omitManagedFields} from '../kubernetes/fields.ts';
 import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
@@ -180,7 +181,8 @@ async function* compareRelease(
 	for (const [index, object] of objects.entries()) {
 		const result = liveResults[index]!;
 		if (result.ok && result.value.found === 'here') {
-			redactor.learnJson(result.value.value);
+			// About half of a live resource is `managedFields`, which lists field names and holds no secret.
+			redactor.learnJson(omitManagedFields(result.value.value));
 		}
 
 		compared.push(compareStoredResource(object, result, context));

@@ -1,5 +1,5 @@
 import {stripStoredOnlyAnnotation} from '../sequence/annotations.ts';
-import {getObjectField, getStringMapField, isMapping, type JsonValue} from '../shared/json.ts';
+import {getObjectField, getStringField, isMapping, type JsonValue} from '../shared/json.ts';
 
 type DesiredObjectOptions = {
 	/** The release's name and namespace. */
@@ -64,10 +64,10 @@ export type HelmOwnershipMetadata = {
 
 export const readHelmOwnership = (object: JsonValue): HelmOwnershipMetadata => {
 	const metadata = getObjectField(object, 'metadata');
-	const annotations = getStringMapField(metadata, 'annotations');
+	const annotations = getObjectField(metadata, 'annotations');
 	return {
-		managedBy: getStringMapField(metadata, 'labels')[managedByLabel] ?? null,
-		release: annotations[releaseNameAnnotation] ?? null,
-		namespace: annotations[releaseNamespaceAnnotation] ?? null,
+		managedBy: getStringField(getObjectField(metadata, 'labels'), managedByLabel),
+		release: getStringField(annotations, releaseNameAnnotation),
+		namespace: getStringField(annotations, releaseNamespaceAnnotation),
 	};
 };

@@ -1,6 +1,9 @@
 import {
+	asMapping,
+	getChildMapping,
 	getNonEmptyStringField,
 	getObjectField,
+	getOwnField,
 	getStringMapField,
 	type ApiObject,
 	type JsonValue,
@@ -17,17 +20,25 @@ import {
 
 export type Labels = Readonly<Record<string, string>>;
 
+/** Paths come from our own code, so there are few, and each is used for every resource. */
+const splitPaths = new Map<string, {readonly parents: readonly string[]; readonly key: string}>();
+
 /** Extends a field getter to dotted paths such as `spec.template.spec`. */
 const withPath =
 	<T>(getField: (object: unknown, key: string) => T) =>
 	(object: unknown, path: string): T => {
-		const keys = path.split('.');
-		let parent = object;
-		for (const key of keys.slice(0, -1)) {
-			parent = getObjectField(parent, key);
+		if (!splitPaths.has(path)) {
+			const keys = path.split('.');
+			splitPaths.set(path, {parents: keys.slice(0, -1), key: keys.at(-1)!});
 		}
 
-		return getField(parent, keys.at(-1)!);
+		const {parents, key} = splitPaths.get(path)!;
+		let parent = object;
+		for (const name of parents) {
+			parent = getOwnField(parent, name);
+		}
+
+		return getField(parent, key);
 	};
 
 export const objectAt = withPath(getObjectField);
@@ -84,3 +95,8 @@ export const getFinalizers = (object: unknown): readonly string[] =>
 
 export const getRawManagedFields = (object: JsonValue): readonly Mapping[] =>
 	listAt(object, 'metadata.managedFields') as readonly Mapping[];
+
+export function omitManagedFields(object: JsonValue): Mapping {
+	const {managedFields: _managedFields, ...metadata} = getChildMapping(object, 'metadata');
+	return {...asMapping(object), metadata};
+}

@@ -7,6 +7,7 @@ import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import {isRecordInScope} from '../release/history/identity.ts';
 import {parseRecordResponse} from '../release/storage/reader.ts';
 import type {ReleaseRecordListing, ReleaseStore} from '../release/storage/types.ts';
+import {buildListCacheKey} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import type {Session} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
@@ -55,11 +56,8 @@ class ResponseCache {
 }
 
 function shareCluster(cluster: Cluster, cache: ResponseCache): Cluster {
-	const list: Cluster['list'] = async (query, signal) => {
-		const {apiVersion, kind, namespace, labelSelector, fieldSelector, limit} = query;
-		const key = ['list', apiVersion, kind, labelSelector, fieldSelector, limit].join('\n');
-		return cache.get(namespace, key, async () => cluster.list(query, signal));
-	};
+	const list: Cluster['list'] = async (query, signal) =>
+		cache.get(query.namespace, `list ${buildListCacheKey(query)}`, async () => cluster.list(query, signal));
 
 	/** Drift detection sends this request anyway. */
 	const indexHelmResources = async (

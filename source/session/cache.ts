@@ -1,7 +1,7 @@
 import type {HelmRunner} from '../helm/types.ts';
 import {minBatchSizeForList} from '../kubernetes/read-objects.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
-import type {Cluster, PermissionQuery, ResourceLookup} from '../kubernetes/types.ts';
+import type {Cluster, ListQuery, PermissionQuery, ResourceLookup} from '../kubernetes/types.ts';
 import {readManifestDocuments} from '../manifest/objects.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
@@ -13,6 +13,15 @@ import type {CachedSession, Session} from './types.ts';
 
 const buildQueryCacheKey = (value: object): string =>
 	JSON.stringify(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+
+export const buildListCacheKey = ({
+	apiVersion,
+	kind,
+	namespace,
+	labelSelector,
+	fieldSelector,
+	limit,
+}: ListQuery): string => [apiVersion, kind, namespace, labelSelector, fieldSelector, limit].join('\n');
 
 const buildResourceCacheKey = ({apiVersion, kind, namespace, name}: ObjectName): string =>
 	[apiVersion, kind, namespace ?? '', name].join('\n');
@@ -72,7 +81,7 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 		discover: async signal => discovery('', async () => cluster.discover(signal)),
 		...(cluster.version && {version: async signal => version('', async () => cluster.version!(signal))}),
 		list: async (query, signal) =>
-			lists(buildQueryCacheKey(query), async () => {
+			lists(buildListCacheKey(query), async () => {
 				const listed = cluster.list(query, signal);
 				if (query.labelSelector === helmManagedSelector) {
 					collections.set(buildCollectionKey(query), listed);

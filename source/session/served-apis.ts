@@ -145,13 +145,12 @@ export const readRemovedApis = async (
 	}
 
 	const {kinds: served, unavailableGroups: unanswered} = discovery.value;
-	const servedKeys = new Set(served.map(kind => formatKindVersionKey(kind)));
 	const unavailableGroups = new Set(unanswered.map(apiVersion => getApiGroup(apiVersion)));
 	const stored = await readRevisionKinds(session, history, served, signal);
 	const unservedKinds = new Map(
 		stored.flatMap(({kinds}) =>
 			kinds
-				.filter(kind => !servedKeys.has(formatKindVersionKey(kind)))
+				.filter(kind => !served.some(entry => entry.kind === kind.kind && entry.apiVersion === kind.apiVersion))
 				.map(({apiVersion, kind}) => [`${apiVersion} ${kind}`, {apiVersion, kind}] as const),
 		),
 	)

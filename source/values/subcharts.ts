@@ -87,7 +87,10 @@ function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
 			? earliest[index]
 			: lock.find(({name}) => name === dependency['name']),
 	);
-	const sources = [...(manifest.match(/(?<=^# Source: ).+/gmu) ?? []), ...hooks.map(({path}) => path)];
+	const sources = [
+		...Array.from(manifest.matchAll(/^# Source: (.+)/gmu), match => match[1]!),
+		...hooks.map(({path}) => path),
+	];
 	const rendered = new Set(sources.flatMap(source => /(?<=^[^/]+\/charts\/)[^/]+/u.exec(source) ?? []));
 	const declared = dependencies.map((stored, index): Subchart => {
 		const dependency = {...stored, ...matches[index]} as Mapping;

@@ -10,11 +10,20 @@ import type {Facts, ResourceReference, Workload} from '../types.ts';
 export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
 	health.known ? (health.value.workloads ?? []) : [];
 
-/** Classifies a workload's pods by the server's clock, least healthy first. */
-export const evaluateWorkloadPods = (
-	{now}: Pick<Facts, 'now'>,
-	{live, pods, podOwners, events}: Workload,
-): readonly EvaluatedPod[] => evaluatePods(live, {pods: pods ?? [], between: podOwners}, indexWarnings(events), now);
+const evaluatedPods = new WeakMap<Workload, Pick<Facts, 'now'> & {readonly pods: readonly EvaluatedPod[]}>();
+
+/** Classifies a workload's pods by the server's clock, least healthy first. Detectors share the result. */
+export function evaluateWorkloadPods({now}: Pick<Facts, 'now'>, workload: Workload): readonly EvaluatedPod[] {
+	const cached = evaluatedPods.get(workload);
+	if (cached?.now === now) {
+		return cached.pods;
+	}
+
+	const {live, podOwners, events} = workload;
+	const pods = evaluatePods(live, {pods: workload.pods ?? [], between: podOwners}, indexWarnings(events), now);
+	evaluatedPods.set(workload, {now, pods});
+	return pods;
+}
 
 export const isSameResource = (a: ResourceReference, b: ResourceReference): boolean =>
 	a.kind === b.kind &&

@@ -2,12 +2,13 @@
 import {describeRevisionChanges} from '../../diff/revision-changes.ts';
 import {LogReader} from '../../health/logs/reader.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
+import {omitManagedFields} from '../../kubernetes/fields.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {History} from '../../release/history/types.ts';
 import {createReleaseReport} from '../../report/collect.ts';
 import {formatReportMarkdown} from '../../report/markdown.ts';
 import type {Session} from '../../session/types.ts';
-import {asMapping, getChildMapping, isApiObject, type JsonValue} from '../../shared/json.ts';
+import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
@@ -100,8 +101,7 @@ export async function* writeReport(
 
 export async function* formatLiveYaml({redactor}: Session, live: JsonValue): AsyncTask<string> {
 	yield createProgressStep('formatting the resource');
-	const {managedFields: _managedFields, ...metadata} = getChildMapping(live, 'metadata');
-	const object = {...asMapping(live), metadata};
+	const object = omitManagedFields(live);
 	redactor.learnJson(object);
 	return ok(redactor.text(printYaml(redactor.json(object))));
 }
