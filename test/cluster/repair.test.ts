@@ -476,8 +476,12 @@ describe.concurrent.each(majors)('repair of live resources with Helm %i', major 
 				'--finalizer=example.test/guard',
 			];
 			const stopped = await program.plan(command);
-			expect(stopped.reasons.map(({code}) => code)).toEqual(['controller-not-seen']);
-			await planAndExecute({program}, [...command, '--acknowledge=controller-not-seen']);
+			// Helm deleted the release records when its wait timed out, so the ConfigMap has the only copy of its values.
+			const records = await trial.kubectl(['get', 'secrets', '--selector=owner=helm', '-o', 'name']);
+			expect(records.stdout).toBe('');
+			const blockers = ['loses-values', 'controller-not-seen'];
+			expect(stopped.reasons.map(({code}) => code)).toEqual(blockers);
+			await planAndExecute({program}, [...command, ...blockers.map(code => `--acknowledge=${code}`)]);
 			const now = await trial.kubectl(['get', 'configmap', name, '--ignore-not-found', '-o', 'name']);
 			expect(now.stdout).toBe('');
 			await trial.helm(major, ['install', release, chart('web')]);
@@ -524,10 +528,11 @@ describe.concurrent.each(majors)('repair of live resources with Helm %i', major 
 				'--fix=finalizer',
 				`--object=ConfigMap/${release}-config`,
 				`--finalizer=${domain}/guard`,
+				'--acknowledge=loses-values',
 			];
 			const {reasons, verdict} = await program.plan([...command, '--acknowledge=controller-not-seen']);
 			expect({codes: reasons.map(({code}) => code), verdict}).toEqual({
-				codes: ['controller-alive'],
+				codes: ['loses-values', 'controller-alive'],
 				verdict: 'stop',
 			});
 
