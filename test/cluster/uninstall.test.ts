@@ -267,7 +267,8 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			expect(await recordStatus(trial, release, 1)).toBe('uninstalling');
 
 			const again = await plan(command);
-			expect(again.reasons.map(({code}) => code).toSorted()).toEqual(['hook-failed-before', 'uninstall-may-run']);
+			// The journal shows that Helm has exited, so the uninstall cannot still be running.
+			expect(again.reasons.map(({code}) => code)).toEqual(['hook-failed-before']);
 			const triaged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
 			const {recommended, findings} = JSON.parse(triaged.stdout) as {
 				recommended: {command: string};

@@ -254,7 +254,7 @@ describe.each(majors)('upgrade with Helm %i', major => {
 				await trial.kubectl(['set', 'image', 'deployment/web', 'web=other', '--field-manager=helm']);
 				expect(await preview()).toMatchObject({reasons: [{code: 'conflict'}]});
 				const {reasons, hookChanges, notes} = await preview('--set=extra={a,b},tag=2', '--force-conflicts');
-				expect(reasons.map(({message}) => /adopt \S+ ConfigMap\/.*\/(?<name>.)/v.exec(message)?.[1])).toEqual([
+				expect(reasons.map(({message}) => /--adopt=ConfigMap\/.*\/(?<name>.)/v.exec(message)?.[1])).toEqual([
 					'a',
 					'b',
 				]);
