@@ -190,11 +190,11 @@ const incidents: Readonly<Record<string, Incident>> = {
 		await deployHealthy(widget({size: 1}));
 		await writeCrd(widgetCrd(group, 'size', 'shards'));
 		await deploy(widget({size: 1, shards: 3}));
-		await follow('crd-outdated', /show shop crds .*\| kubectl apply/v);
-		if (major === 4) {
-			await deploy(widget({size: 1, shards: 3}));
-		}
-
+		// Helm 4 fails on the unknown field. With Helm 3, the API server drops it and the upgrade succeeds.
+		await follow(
+			'crd-outdated',
+			major === 4 ? /upgrade shop --apply-crds /v : /show shop crds .*\| kubectl apply/v,
+		);
 		expect(await trial.kubectl(['get', `widgets.${group}/one`, '--output=jsonpath={.spec.shards}'])).toMatchObject({
 			stdout: '3',
 		});

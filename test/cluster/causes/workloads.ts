@@ -170,7 +170,7 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		const manifests = [workload({kind: 'StatefulSet', spec: {podManagementPolicy: '{{ .Values.order }}'}})];
 		await deployHealthy(manifests, '--set=order=Parallel');
 		await deploy(manifests, '--set=order=OrderedReady');
-		await follow('immutable-field', /upgrade shop --set='order=Parallel' /v);
+		await follow('immutable-field', /upgrade shop --recreate=statefulset\/web /v);
 	},
 	async 'a switch to Recreate'({deployHealthy, deploy, follow}) {
 		const manifests = [workload({spec: {strategy: '{{ toJson .Values.strategy }}'}})];
