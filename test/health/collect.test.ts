@@ -305,6 +305,21 @@ describe('inspectHealth', () => {
 		expect(health.get('Deployment/web')).toMatchObject({logOf: {previous}});
 	});
 
+	it.each([
+		[[], 'no such queue'],
+		[['starting'], 'starting'],
+	])('for a restarted, unready container that has logged %j, uses "%s"', async (current, line) => {
+		const restarted = pod({
+			containers: [{lastState: terminated(1), restarts: 1}],
+			metadata: ownedBy('ReplicaSet', 'web-new', 'uid-set'),
+		});
+		const {health} = await inspectOrThrow([target(rollingDeployment)], {
+			objects: [replicaSet, restarted],
+			log: query => ok(query.previous ? ['no such queue'] : current),
+		});
+		expect(health.get('Deployment/web')).toMatchObject({log: [line]});
+	});
+
 	it('does not report an empty log as an error', async () => {
 		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], {
 			...clusterState,

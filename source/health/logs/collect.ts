@@ -126,8 +126,9 @@ function hasEndedAlike({pod, source}: LogChoice): boolean {
 /** A crashing container can restart at any moment, and the node may have removed a run. Both runs are requested. */
 async function readEitherRun(reader: LogReader, choice: LogChoice, signal: AbortSignal): Promise<LogResponse> {
 	const {source, purpose, pod} = choice;
+	const isCrashing = pod.status === 'failed' || (pod.status === 'progressing' && pod.restarts > 0);
 	const runs =
-		purpose === 'failure' && pod.status === 'failed' && pod.phase !== 'Failed'
+		purpose === 'failure' && isCrashing && pod.phase !== 'Failed'
 			? [source.previous, !source.previous]
 			: [source.previous];
 	const responses = await Promise.all(
