@@ -76,6 +76,8 @@ export type Cause = {
 	};
 	/** How long the failing container ran before it last failed. */
 	readonly survivedMs?: number | null;
+	/** Whether the evidence of a pod that is still starting includes lines of its log. */
+	readonly quotesLog?: boolean;
 	/** Changes that the detector has already blamed. */
 	readonly changes?: readonly Change[];
 	/** A sentence that says why undoing the change would not help. */

@@ -38,6 +38,9 @@ function joinStates(problem: Problem, explained: readonly ConfirmedState[]): Pro
 	};
 }
 
+/** A starting pod is expected while Helm runs, but its log can say what it is waiting for. */
+const explainsWait = ({root}: Problem): boolean => root.code === 'pod-starting' && root.quotesLog === true;
+
 /** Groups causes into problems. Each release state goes to the worst root that explains it, or stands by itself. */
 export function linkCauses(
 	facts: Facts,
@@ -60,7 +63,7 @@ export function linkCauses(
 			explanations.set(state, joinStates(problem, explained));
 		}
 
-		if (explained.length === 0 && facts.lock?.verdict !== 'held') {
+		if (explained.length === 0 && (facts.lock?.verdict !== 'held' || explainsWait(problem))) {
 			standalone.push(problem);
 		}
 	}

@@ -1,8 +1,10 @@
 /** Waiting is not failing, and a failure that repeats is one even while every pod is ready. */
 import {describe, expect, it} from 'vitest';
+import {triage} from '../../../source/triage/evaluate.ts';
+import {getWorkloads} from '../../../source/triage/facts/workloads.ts';
 import {claim, resource, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
-import {condition, container, diagnose, listCodes, now, run, warning} from './situation.ts';
+import {collectFacts, condition, container, diagnose, listCodes, now, run, warning} from './situation.ts';
 
 describe('an unschedulable pod', () => {
 	const pending = (age: number) =>
@@ -57,6 +59,26 @@ it.each([
 		{...warning('Unhealthy', 'Readiness probe failed: HTTP probe failed with statuscode: 500'), count: 9},
 	];
 	expect(await listCodes({live})).toEqual([code]);
+});
+
+it.each([
+	[['waiting for the queue'], ['log: waiting for the queue']],
+	[[], []],
+])('quotes the log %j of a starting pod while Helm waits for it', async (lines, quoted) => {
+	const facts = await collectFacts({
+		live: run(workload(), container({running: {startedAt: at(now - 5)}})),
+		revisions: [{}, {status: 'pending-upgrade', created: now - 10}],
+	});
+	const source = {namespace: 'shop', pod: 'web-0', container: 'main', previous: false};
+	const workloads = getWorkloads(facts).map(item => ({...item, logs: [{source, purpose: 'failure', lines}]}));
+	const {findings} = triage({
+		...facts,
+		lock: {...facts.lock, verdict: 'held'},
+		health: {known: true, value: {...(facts.health.known && facts.health.value), workloads}},
+	});
+	expect(findings[0]?.row).toBe('operation-in-progress');
+	const evidence = findings.flatMap(finding => finding.evidence.map(({what}) => what));
+	expect(evidence.filter(text => text.startsWith('log: '))).toEqual(quoted);
 });
 
 it('does not report a claim that waits for its first consumer', async () => {
