@@ -78,11 +78,11 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 
 		const young = await run('triage', 'command', '-o', 'json');
 		expect(young.code).toBe(0);
-		expect(JSON.parse(young.stdout)).toMatchObject({
-			verdict: 'held',
-			recommended: null,
-			findings: [{row: 'operation-in-progress', severity: 'info'}],
-		});
+		expect(JSON.parse(young.stdout)).toMatchObject({verdict: 'held', recommended: null});
+		// The pod is listed too once it has started and logged, which depends on timing.
+		const [lock, ...others] = (JSON.parse(young.stdout) as {findings: Array<{cause: {code: string}}>}).findings;
+		expect(lock).toMatchObject({row: 'operation-in-progress', severity: 'info'});
+		expect(others.filter(({cause}) => cause.code !== 'pod-starting')).toEqual([]);
 
 		const clientDeadFlag = '--client-dead=it was killed by this test';
 		const refused = await run('rollback', 'command', '--dry-run');
