@@ -73,7 +73,9 @@ const runTriage = async (
 			signal,
 		),
 	);
-	return triage;
+	// A starting pod is listed beside a held lock once it has logged something, which depends on timing.
+	const findings = triage.findings.filter(({cause}, index) => index === 0 || cause?.code !== 'pod-starting');
+	return {...triage, findings};
 };
 
 const formatEvidence = ({findings}: Triage): string => findings[0]?.evidence.map(({what}) => what).join('\n') ?? '';
