@@ -38,7 +38,7 @@ function joinStates(problem: Problem, explained: readonly ConfirmedState[]): Pro
 	};
 }
 
-/** A starting pod is expected while Helm runs, but its log can say what it is waiting for. */
+/** While Helm is running, a pod that is still starting is reported only if it has a log, which may show why it is not ready. */
 const explainsWait = ({root}: Problem): boolean => root.code === 'pod-starting' && root.quotesLog === true;
 
 /** Groups causes into problems. Each release state goes to the worst root that explains it, or stands by itself. */

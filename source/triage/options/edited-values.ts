@@ -172,7 +172,10 @@ function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, p
 	return {path: edited.path, candidates, setting: untried ?? null, fields: [], ...proven};
 }
 
-/** Finds the Helm values for one edited field. An image can need two (repository and tag), and a file one per line. */
+/**
+ * Finds the Helm values that would reproduce one edited field. There can be several: the repository and tag of an image,
+ * or one value for each edited line of a config file.
+ */
 export function findEditedValues(facts: Facts, resource: ObjectDrift, change: DriftChange): readonly EditedValue[] {
 	const {path, stored, live} = change;
 	if (resource.kind === 'Secret' || !isScalar(stored) || !isScalar(live) || String(stored) === String(live)) {

@@ -132,8 +132,8 @@ function describeOtherEdits(resource: ObjectDrift, objects: readonly ObjectDrift
 }
 
 /**
- * Lists the --set flags to try with `helm template`. Keeping all edits at once needs those of every resource, unless
- * there are too many edits for that.
+ * Lists the --set flags to try with `helm template`. Covers all drifted resources, so that one upgrade can keep every
+ * edit. If more than `maxKeptFields` fields were edited in total, covers only `resource`.
  */
 function listCandidates(facts: Facts, resource: ObjectDrift, objects: readonly ObjectDrift[]): readonly string[] {
 	const resources = objects.flatMap(({changes}) => changes).length > maxKeptFields ? [resource] : objects;

@@ -37,7 +37,7 @@ export function getHealthVerdict(triage: Triage): string | null {
 		return 'No problem found so far';
 	}
 
-	// A note, such as an address that does not resolve, may be the failure that the user is looking for.
+	// Even an informational finding, such as a reference to a missing Service, may be the user's problem.
 	return triage.lastUpgrade === null && triage.findings.length === 0 ? 'Nothing to do' : 'No failure found';
 }
 

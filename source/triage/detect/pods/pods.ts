@@ -315,7 +315,7 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 			? {level: 'blocked', summary: 'Helm stopped waiting, but the pod still has time to start.'}
 			: {level: 'info', summary: 'The pod is not ready yet, and may only be slow to start.'},
 		evidence,
-		// The first item is the pod's status.
+		// The first evidence item is the pod's status, and any others are log lines.
 		quotesLog: evidence.length > 1,
 		fixes: [
 			buildWaitOption(

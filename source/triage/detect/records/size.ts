@@ -151,8 +151,8 @@ const largeHistoryRevisions = 100;
 const largeHistoryBytes = 8 * 1024 * 1024;
 
 /**
- * Has a command only if no repair can prune the history. Triage plans every command, and planning an upgrade runs Helm
- * three times.
+ * Offers to set --history-max. If `repair` can delete the old revisions instead, this option is advice without a command,
+ * because triage dry-runs every command that it prints, and the dry run of an upgrade runs Helm three times.
  */
 function offerHistoryLimit(facts: Facts, canPrune: boolean): Option {
 	const flag = `--history-max=${defaultHistoryMax}`;
