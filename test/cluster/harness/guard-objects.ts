@@ -99,6 +99,10 @@ export async function guardObjects(trial: Trial): Promise<Trial> {
 	return {
 		...trial,
 		async helm(major, arguments_, options) {
+			if (plannedLosses.has(arguments_)) {
+				await recorder.refresh();
+			}
+
 			const result = await trial.helm(major, arguments_, options).finally(begin(arguments_));
 			if (['install', 'upgrade'].includes(arguments_[0]!)) {
 				await recorder.discover();
@@ -116,8 +120,11 @@ export async function guardObjects(trial: Trial): Promise<Trial> {
 			const operations = [...commands, ...(await readActions(trial.home))].toSorted((a, b) => a.start - b.start);
 			let versions: readonly ObjectVersion[];
 			try {
-				versions = await recorder.stop(Boolean(operations.at(-1)?.action));
+				if (operations.at(-1)?.action) {
+					await recorder.refresh();
+				}
 			} finally {
+				versions = recorder.stop();
 				await trial.end();
 			}
 

@@ -128,27 +128,27 @@ export async function recordObjects(kubeconfig: string, namespace: string) {
 		}
 	};
 
+	const refresh = async (): Promise<void> => {
+		for (const [path, existing] of [...collections].filter(([, {size}]) => size > 0)) {
+			const {items = [], code = 404} = (await json(get(path))) as {items?: readonly LiveObject[]; code?: number};
+			if (code !== 404) {
+				throw new Error(`Listing ${path} failed with status ${code}`);
+			}
+
+			for (const [uid, object] of [...existing]) {
+				const current = items.find(item => item.metadata.uid === uid);
+				record(existing, {...object, ...current}, current === undefined);
+			}
+		}
+	};
+
 	await discover();
 	return {
 		/** Starts to watch the kinds that have been defined since. */
 		discover,
-		/** With `isSettled`, also reads which objects are gone, because the last events may not have arrived. */
-		async stop(isSettled: boolean): Promise<readonly ObjectVersion[]> {
-			for (const [path, existing] of [...collections].filter(([, {size}]) => isSettled && size > 0)) {
-				const {items = [], code = 404} = (await json(get(path))) as {
-					items?: readonly LiveObject[];
-					code?: number;
-				};
-				if (code !== 404) {
-					throw new Error(`Listing ${path} failed with status ${code}`);
-				}
-
-				for (const [uid, object] of [...existing]) {
-					const current = items.find(item => item.metadata.uid === uid);
-					record(existing, {...object, ...current}, current === undefined);
-				}
-			}
-
+		/** Reads the known objects again, because their latest events may not have arrived. */
+		refresh,
+		stop(): readonly ObjectVersion[] {
 			connection.destroy();
 			return versions;
 		},
