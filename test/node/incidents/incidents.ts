@@ -282,6 +282,8 @@ threading.Thread(target=work).start()`;
 		async reproduce({trial, major, install, deploy, waitForCrashes}) {
 			await install([...postgres(), ...postgresClient()]);
 			await trial.helm(major, ['uninstall', 'shop', '--wait', '--cascade=foreground']);
+			// Helm 4 can stop waiting early. The next install would then adopt workloads that are being deleted.
+			await trial.kubectl(['wait', '--for=delete', 'deployment/web', 'statefulset/db', '--timeout=2m']);
 			await deploy('shop', [...postgres(), ...postgresClient()], '--set=dbPassword=second-Pw-27y');
 			await waitForCrashes('authentication failed');
 		},
