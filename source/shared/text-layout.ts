@@ -92,14 +92,18 @@ export const fitToWidth = (text: SafeText, columns: number, align: 'left' | 'rig
 	return (align === 'left' ? shortened + padding : padding + shortened) as SafeText;
 };
 
+/** Most text needs neither splitting nor measuring, and loading wrap-ansi takes 6% of a small triage. */
+const breakIntoLines = (text: string, columns: number): readonly string[] =>
+	isSingleWidthText(text) && text.split(' ').every(word => word.length <= columns)
+		? (text.match(new RegExp(`(?! ).{1,${columns}}(?<! )(?= |$)`, 'gu')) ?? [''])
+		: wrapAnsi(text, columns, {hard: true}).split('\n');
+
 /** Continuation lines keep the indentation, unless it would leave too little room for text. */
 const wrapLine = (line: string, columns: number): string[] => {
 	const indentation = /^ */u.exec(line)?.[0] ?? '';
 	const margin = indentation.length > columns / 2 || indentation.length + 2 > columns ? '' : indentation;
 	const availableColumns = Math.max(1, columns - margin.length);
-	return wrapAnsi(line.slice(indentation.length), availableColumns, {hard: true})
-		.split('\n')
-		.map(text => margin + text);
+	return breakIntoLines(line.slice(indentation.length), availableColumns).map(text => margin + text);
 };
 
 /** Wraps text at spaces, preserving line breaks and indentation. Words longer than `columns` are split. */

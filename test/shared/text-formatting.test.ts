@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
+import wrapAnsi from 'wrap-ansi';
 import {formatBytes, formatInteger, formatPercent, formatSafeCount, pluralize} from '../../source/shared/format.ts';
 import {
 	formatSafeNumber,
@@ -74,6 +75,18 @@ describe('wrapText', () => {
 		['', 4, ['']],
 	])('wraps %j at %i columns', (text, columns, expected) => {
 		expect(wrapText(text as SafeText, columns)).toEqual(expected);
+	});
+
+	it('breaks single-width text where wrap-ansi does', () => {
+		const line = fc.string({unit: fc.constantFrom('a', 'bc', '→', ' '), size: 'medium'}).map(text => `a${text}`);
+		fc.assert(
+			fc.property(line, fc.integer({min: 1, max: 30}), (text, columns) => {
+				fc.pre(text.length > columns);
+				const expected = wrapAnsi(text, columns, {hard: true}).split('\n');
+				expect(wrapText(text as SafeText, columns)).toEqual(expected);
+			}),
+			{numRuns: 500},
+		);
 	});
 
 	it('never exceeds the width and drops only whitespace', () => {
