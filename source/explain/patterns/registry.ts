@@ -65,8 +65,11 @@ export const contextKindByLiteralIndex: ReadonlyArray<ContextKind | null> = [
 	...contextLiteralEntries.map(([, kind]) => kind),
 ];
 
+/** Built on first use, because most commands explain no error. */
+let scanner: LiteralScanner | undefined;
+
 /** Finds all error and context literals in a single pass. */
-export const scanKnownLiterals: LiteralScanner = createLiteralScanner([
-	...errorLiterals,
-	...contextLiteralEntries.map(([literal]) => literal),
-]);
+export const scanKnownLiterals: LiteralScanner = texts => {
+	scanner ??= createLiteralScanner([...errorLiterals, ...contextLiteralEntries.map(([literal]) => literal)]);
+	return scanner(texts);
+};

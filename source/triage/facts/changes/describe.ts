@@ -147,12 +147,6 @@ export function describeRevisionChanges(
 	const valueChanges = [...compareValues(values.before, values.after, null)].flatMap(change => flattenChange(change));
 	const redactValue = createValuesDiffRedactor(facts.redactor, values);
 	const sources = fields.map(field => findSourceValue(facts, field, valueChanges));
-	// A value that leaves no trace in what it renders is still to blame if nothing else changed.
-	const blamed = sources.every(source => source !== null)
-		? sources
-		: valueChanges.length === 1 && hasSameTemplates(baseline.release, revisions[0]!.release)
-			? valueChanges
-			: [];
 	const changes = fields.map((field, index) => {
 		const {kind, namespace, name} = field.suspect.resource;
 		const resource = {kind, namespace, name};
@@ -197,7 +191,19 @@ export function describeRevisionChanges(
 			reason,
 		};
 	});
-	return {changes, values: listBlamedValues(blamed, valueChanges, values.before)};
+	return {
+		changes,
+		// Computed only when read, because comparing templates parses both records.
+		get values() {
+			// A value that leaves no trace in what it renders is still to blame if nothing else changed.
+			const blamed = sources.every(source => source !== null)
+				? sources
+				: valueChanges.length === 1 && hasSameTemplates(baseline.release, revisions[0]!.release)
+					? valueChanges
+					: [];
+			return listBlamedValues(blamed, valueChanges, values.before);
+		},
+	};
 }
 
 const isInside = (path: string, parent: string): boolean =>
