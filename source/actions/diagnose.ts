@@ -127,7 +127,7 @@ export async function* diagnoseFacts(
 	const initial = await quick;
 	yield {kind: 'partial', value: initial.diagnosis};
 	const [refinedSession, upgrades] = await slow;
-	// `quick` and `slow` each return a diagnosis. If one of them found nothing new, the other's is final and is reused.
+	// `quick` (dry runs) and `slow` (Helm renders) each produce a diagnosis. Diagnose again only if both added results.
 	const isSlowEmpty = refinedSession.diagnosed === read && upgrades.preflight.size === 0;
 	const known = isSlowEmpty ? initial.diagnosis : initial.preflight.size === 0 ? upgrades.diagnosis : undefined;
 	const planned = new Map([...initial.preflight, ...upgrades.preflight]);

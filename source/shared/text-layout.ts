@@ -92,7 +92,10 @@ export const fitToWidth = (text: SafeText, columns: number, align: 'left' | 'rig
 	return (align === 'left' ? shortened + padding : padding + shortened) as SafeText;
 };
 
-/** Most text needs neither splitting nor measuring, and loading wrap-ansi takes 6% of a small triage. */
+/**
+ * Uses wrap-ansi only for wide characters and for words longer than a line, because it is slow to load. Otherwise, the
+ * pattern matches as many whole words as fit on each line.
+ */
 const breakIntoLines = (text: string, columns: number): readonly string[] =>
 	isSingleWidthText(text) && text.split(' ').every(word => word.length <= columns)
 		? (text.match(new RegExp(`(?! ).{1,${columns}}(?<! )(?= |$)`, 'gu')) ?? [''])

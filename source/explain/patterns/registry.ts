@@ -65,7 +65,7 @@ export const contextKindByLiteralIndex: ReadonlyArray<ContextKind | null> = [
 	...contextLiteralEntries.map(([, kind]) => kind),
 ];
 
-/** Built on first use, because most commands explain no error. */
+/** Built on first use to shorten start-up. Most commands never search a text for Helm errors. */
 let scanner: LiteralScanner | undefined;
 
 /** Finds all error and context literals in a single pass. */

@@ -123,7 +123,7 @@ const reportUnknownDrift = (facts: Facts, revision: number | null, unsaved: read
 const offerKeepingAll = (facts: Facts, objects: readonly ObjectDrift[]): Option | null =>
 	buildUnreadyEvidence(facts).length === 0 ? offerKeepAllEdits(facts, objects) : null;
 
-/** `keep` is the option to keep all edits. It is omitted if only one resource was edited, which has the same option. */
+/** `keep` keeps the manual edits of all resources. With one edited resource, it would duplicate that resource's option. */
 function listEditOptions(facts: Facts, objects: readonly ObjectDrift[], keep: Option | null): readonly Option[] {
 	const edited = objects.filter(({state}) => state === 'differs').slice(0, maxResourcesWithOptions);
 	return [

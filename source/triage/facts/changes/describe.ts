@@ -193,9 +193,9 @@ export function describeRevisionChanges(
 	});
 	return {
 		changes,
-		// Computed only when read, because comparing templates parses both records.
+		// A getter, because `hasSameTemplates` parses two release records and some callers need only `changes`.
 		get values() {
-			// A value that leaves no trace in what it renders is still to blame if nothing else changed.
+			// If only one Helm value changed and the templates did not, that value caused every changed field.
 			const blamed = sources.every(source => source !== null)
 				? sources
 				: valueChanges.length === 1 && hasSameTemplates(baseline.release, revisions[0]!.release)
