@@ -52,7 +52,10 @@ it('keeps the UI and watch running while kube-apiserver is killed and started ag
 	expect(await watching).toBe(3);
 });
 
-it('completes scans that a restart of kube-apiserver interrupts', async () => {
+it.each([
+	['refuses connections', true],
+	['already accepts connections', false],
+])('completes scans that begin while a restarting kube-apiserver %s', async (_, startsDuringOutage) => {
 	const {cluster, trial, session} = await startOwnCluster();
 	await trial.helm(4, ['install', 'web', chart('fixable'), '--set=memory=64Mi']);
 	const {signal} = new AbortController();
@@ -65,7 +68,10 @@ it('completes scans that a restart of kube-apiserver interrupts', async () => {
 	let timer: NodeJS.Timeout | undefined;
 	await cluster
 		.restartApiServer(async () => {
-			scans.push(scan());
+			if (startsDuringOutage) {
+				scans.push(scan());
+			}
+
 			timer = setInterval(() => {
 				scans.push(scan());
 			}, 500);
@@ -74,6 +80,7 @@ it('completes scans that a restart of kube-apiserver interrupts', async () => {
 			clearInterval(timer);
 		});
 	const results = await Promise.all(scans);
+	expect(results).not.toHaveLength(0);
 	expect(results.filter(({ok}) => !ok)).toEqual([]);
 	expect(results).toMatchObject(scans.map(() => complete));
 });

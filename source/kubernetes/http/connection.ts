@@ -55,6 +55,8 @@ const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | nu
 const isConnectionRefused = (outcome: HttpResult): boolean =>
 	!outcome.ok && outcome.why === 'network' && getFileErrorCode(outcome.error) === 'ECONNREFUSED';
 
+const getStatus = (sent: Result<HttpResult>): number | null => (sent.ok && sent.value.ok ? sent.value.status : null);
+
 const maxOutageMs = 30_000;
 const maxOutageDelayMs = 4000;
 
@@ -232,10 +234,11 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	const trackOutage = createOutageTracker(requestTimeout > 0 ? Math.min(requestTimeout, maxOutageMs) : maxOutageMs);
 	const basePath = server.pathname.replace(/\/$/u, '');
 	let mayBeStarting = false;
+	const allowedReads = new Set<string>();
 
 	/**
 	 * A starting API server denies every request until it has loaded its RBAC rules (verified on Kubernetes 1.37.2). After
-	 * a refused connection, requests therefore wait for it to report that it is ready.
+	 * a sign of a restart, requests therefore wait for it to report that it is ready.
 	 */
 	const sendWhenReady: typeof sender.send = async (request, state) => {
 		const {signal} = request;
@@ -261,6 +264,32 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		return sent;
 	};
 
+	/**
+	 * A restarted server accepts connections seconds before it answers, so the only sign may be that it denies a read that
+	 * it allowed before. Such a read is sent once more.
+	 */
+	const sendAcrossRestart: typeof sender.send = async (request, state) => {
+		let sent = await sendWhenReady(request, state);
+		if (isWriteRequest(request)) {
+			return sent;
+		}
+
+		const read = `${request.method} ${request.path.split('?', 1)[0]!}`;
+		if (getStatus(sent) === 403 && (mayBeStarting || allowedReads.has(read))) {
+			mayBeStarting = true;
+			sent = await sendWhenReady(request, state);
+		}
+
+		const status = getStatus(sent);
+		if (status === 403) {
+			allowedReads.delete(read);
+		} else if (status === 200 || status === 404) {
+			allowedReads.add(read);
+		}
+
+		return sent;
+	};
+
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		const {watchIdleMs} = request.stream ?? {};
 		let renewed = false;
@@ -268,7 +297,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		let path = basePath + request.path;
 		for (let attempt = 1; ; attempt += 1) {
 			const state = login.value.current();
-			const sent = await sendWhenReady({...request, path}, state);
+			const sent = await sendAcrossRestart({...request, path}, state);
 			if (!sent.ok) {
 				return sent;
 			}

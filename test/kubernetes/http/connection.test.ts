@@ -519,3 +519,29 @@ describe('after a refused connection', () => {
 		expect(await get(connection)).toMatchObject({value: {status}});
 	});
 });
+
+describe('after a denial', () => {
+	it.each([
+		['waits for a restarted server if the read was allowed before', [200, 403, 200], [403, 500, 200], [200, 200]],
+		['reports a revoked permission, and checks the server only once', [200, 403, 403, 403], [200], [200, 403, 403]],
+		['sends nothing more if the read was never allowed', [403, 403], [], [403, 403]],
+	])('%s', async (_, reads, checks, statuses) => {
+		const remaining = {reads: [...reads], checks: [...checks]};
+		let requestCount = 0;
+		const server = http.createServer(({url}, response) => {
+			requestCount += 1;
+			response.writeHead(remaining[url === '/readyz' ? 'checks' : 'reads'].shift() ?? 418).end('{}');
+		});
+		await once(server.listen(0, '127.0.0.1'), 'listening');
+		cleanups.push(() => {
+			server.close();
+		});
+		const {port} = server.address() as AddressInfo;
+		const connection = openConnection(`http://127.0.0.1:${port}`, {options: {sleep: async () => undefined}});
+		for (const status of statuses) {
+			expect(await get(connection)).toMatchObject({value: {status}});
+		}
+
+		expect(requestCount).toBe(reads.length + checks.length);
+	});
+});
