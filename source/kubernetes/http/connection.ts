@@ -238,7 +238,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 
 	/**
 	 * A starting API server denies every request until it has loaded its RBAC rules (verified on Kubernetes 1.37.2). After
-	 * a sign of a restart, requests therefore wait for it to report that it is ready.
+	 * a refused connection or an unexpected 403, requests therefore wait until `/readyz` succeeds.
 	 */
 	const sendWhenReady: typeof sender.send = async (request, state) => {
 		const {signal} = request;
@@ -265,8 +265,8 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	};
 
 	/**
-	 * A restarted server accepts connections seconds before it answers, so the only sign may be that it denies a read that
-	 * it allowed before. Such a read is sent once more.
+	 * Retries a read once if it gets a 403 but was allowed before. kube-apiserver opens its port seconds before it loads
+	 * RBAC, so a client can get that 403 after a restart without ever seeing a refused connection.
 	 */
 	const sendAcrossRestart: typeof sender.send = async (request, state) => {
 		let sent = await sendWhenReady(request, state);
