@@ -19,11 +19,9 @@ const backends: SessionFactories = {
 	},
 };
 
-const smallHeapCommands = new Set(['triage', 'status', 'scan']);
-
 /**
- * Parsing large or many releases makes V8 grow its young generation, which adds 50 to 100 MiB and saves these commands
- * almost no time. The flag is set late because it invalidates cached code for the modules that load after it.
+ * Parsing a large release makes V8 grow its young generation, which adds 50 MiB and saves triage no time. The flag is
+ * set late because it invalidates cached code for the modules that load after it.
  */
 const createSessionWithSmallHeap: typeof createSession = async options => {
 	const [session, {setFlagsFromString}] = await Promise.all([createSession(options), import('node:v8')]);
@@ -36,7 +34,7 @@ export const start = async (argv: readonly string[], host: Host): Promise<number
 	// The actions are not known yet, so any word may name one.
 	const {command} = splitCommand(argv, globalFlags, argv);
 	if (command !== null && command !== 'help' && listCommandNames(commandTable).includes(command)) {
-		const compose = smallHeapCommands.has(command) ? createSessionWithSmallHeap : createSession;
+		const compose = command === 'triage' || command === 'status' ? createSessionWithSmallHeap : createSession;
 		return runCommandLine(argv, host, {...backends, compose}, commandTable);
 	}
 
