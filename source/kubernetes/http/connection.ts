@@ -6,7 +6,8 @@ import type {ApiResponse, BodyStream, HttpResult} from './exchange.ts';
 import {createRequestError, type RequestDestination} from './network-errors.ts';
 import type {ConnectOptions} from './options.ts';
 import {chooseProxy, createHttpTransport} from './proxy.ts';
-import {createRequestSender, type ApiRequest} from './request.ts';
+import {applyPatchContentType, createRequestSender, isWriteRequest, type ApiRequest} from './request.ts';
+import {createOutageTracker, createRestartAwareSender} from './restart.ts';
 
 /** Client-go's limit, for `Retry-After` and reset connections. */
 const maxRetries = 10;
@@ -51,40 +52,6 @@ const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | nul
  */
 const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null =>
 	outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;
-
-const isConnectionRefused = (outcome: HttpResult): boolean =>
-	!outcome.ok && outcome.why === 'network' && getFileErrorCode(outcome.error) === 'ECONNREFUSED';
-
-const getStatus = (sent: Result<HttpResult>): number | null => (sent.ok && sent.value.ok ? sent.value.status : null);
-
-const maxOutageMs = 30_000;
-const maxOutageDelayMs = 4000;
-
-/**
- * A server that has answered before and now refuses connections is probably restarting. All requests share one
- * deadline, so that a scan of many releases does not wait again for each. Returns the delay before the next attempt.
- */
-const createOutageTracker = (limitMs: number): ((outcome: HttpResult, attempt: number) => number | null) => {
-	let deadline: number | null = 0;
-	return (outcome, attempt) => {
-		if (outcome.ok) {
-			deadline = null;
-			return null;
-		}
-
-		if (!isConnectionRefused(outcome)) {
-			return null;
-		}
-
-		deadline ??= performance.now() + limitMs;
-		return performance.now() < deadline && attempt <= maxRetries
-			? Math.min(resetDelayMs * 2 ** attempt, maxOutageDelayMs)
-			: null;
-	};
-};
-
-const readinessIntervalMs = 500;
-const maxReadinessChecks = 30;
 
 /** The HTTP client for all requests to the API server. */
 export type Connection = {
@@ -153,14 +120,6 @@ const sleepUnlessAborted = async (milliseconds: number, signal: AbortSignal): Pr
 };
 
 const uncancelableRequest = new AbortController();
-
-const applyPatchContentType = 'application/apply-patch+yaml';
-
-/** Server-side apply is only ever sent as a dry run, and the server does not store reviews. */
-const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
-	method !== 'GET' &&
-	body?.type !== applyPatchContentType &&
-	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/u.test(path);
 
 const redactProxyUrl = (proxy: URL | null): string | null =>
 	proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
@@ -231,64 +190,9 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		proxy.value,
 	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
-	const trackOutage = createOutageTracker(requestTimeout > 0 ? Math.min(requestTimeout, maxOutageMs) : maxOutageMs);
+	const trackOutage = createOutageTracker(requestTimeout);
 	const basePath = server.pathname.replace(/\/$/u, '');
-	let mayBeStarting = false;
-	const allowedReads = new Set<string>();
-
-	/**
-	 * A starting API server denies every request until it has loaded its RBAC rules (verified on Kubernetes 1.37.2). After
-	 * a refused connection or an unexpected 403, requests therefore wait until `/readyz` succeeds.
-	 */
-	const sendWhenReady: typeof sender.send = async (request, state) => {
-		const {signal} = request;
-		const path = `${basePath}/readyz`;
-		for (let count = 1; mayBeStarting; count += 1) {
-			const check = await sender.send(
-				{method: 'GET', path, accept: '*/*', body: null, signal, onHeaders: null},
-				state,
-			);
-			if (!check.ok || !check.value.ok) {
-				return check;
-			}
-
-			if ([403, 500].includes(check.value.status) && count < maxReadinessChecks) {
-				await sleep(readinessIntervalMs, signal);
-			} else {
-				mayBeStarting = false;
-			}
-		}
-
-		const sent = await sender.send(request, state);
-		mayBeStarting ||= sent.ok && isConnectionRefused(sent.value);
-		return sent;
-	};
-
-	/**
-	 * Retries a read once if it gets a 403 but was allowed before. kube-apiserver opens its port seconds before it loads
-	 * RBAC, so a client can get that 403 after a restart without ever seeing a refused connection.
-	 */
-	const sendAcrossRestart: typeof sender.send = async (request, state) => {
-		let sent = await sendWhenReady(request, state);
-		if (isWriteRequest(request)) {
-			return sent;
-		}
-
-		const read = `${request.method} ${request.path.split('?', 1)[0]!}`;
-		if (getStatus(sent) === 403 && (mayBeStarting || allowedReads.has(read))) {
-			mayBeStarting = true;
-			sent = await sendWhenReady(request, state);
-		}
-
-		const status = getStatus(sent);
-		if (status === 403) {
-			allowedReads.delete(read);
-		} else if (status === 200 || status === 404) {
-			allowedReads.add(read);
-		}
-
-		return sent;
-	};
+	const send = createRestartAwareSender(sender.send, `${basePath}/readyz`, sleep);
 
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		const {watchIdleMs} = request.stream ?? {};
@@ -297,7 +201,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		let path = basePath + request.path;
 		for (let attempt = 1; ; attempt += 1) {
 			const state = login.value.current();
-			const sent = await sendAcrossRestart({...request, path}, state);
+			const sent = await send({...request, path}, state);
 			if (!sent.ok) {
 				return sent;
 			}

@@ -155,8 +155,16 @@ export type ApiRequest = {
 	readonly stream?: BodyStream | undefined;
 };
 
+export const applyPatchContentType = 'application/apply-patch+yaml';
+
+/** Server-side apply is only ever sent as a dry run, and the server does not store reviews. */
+export const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
+	method !== 'GET' &&
+	body?.type !== applyPatchContentType &&
+	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/u.test(path);
+
 /** Sends requests with the current credentials. */
-type RequestSender = {
+export type RequestSender = {
 	readonly send: (request: ApiRequest, login: LoginState) => Promise<Result<HttpResult>>;
 	/**
 	 * Loads the system CAs after an untrusted certificate error. Returns true if the request should be retried with
