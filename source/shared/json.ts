@@ -1,5 +1,4 @@
 /** Unvalidated data from the API server or from a file. */
-import {isDeepStrictEqual} from 'node:util';
 
 export type ApiObject = Readonly<Record<string, unknown>>;
 
@@ -135,9 +134,20 @@ export const parseJson = (text: string): JsonValue => {
 	}
 };
 
-/** Deep equality that ignores key order. `===` comes first so that the scalars 0 and -0 are equal. */
-export const isJsonEqual = (left: JsonValue, right: JsonValue): boolean =>
-	left === right || isDeepStrictEqual(left, right);
+/** Deep equality that ignores key order and prototypes. 0 equals -0, and NaN (`.nan` in YAML) equals itself. */
+export const isJsonEqual = (left: JsonValue, right: JsonValue): boolean => {
+	if (isMapping(left) && isMapping(right)) {
+		const keys = Object.keys(left);
+		return (
+			keys.length === Object.keys(right).length &&
+			keys.every(key => Object.hasOwn(right, key) && isJsonEqual(left[key]!, right[key]!))
+		);
+	}
+
+	return isList(left) && isList(right)
+		? left.length === right.length && left.every((item, index) => isJsonEqual(item, right[index]!))
+		: left === right || Object.is(left, right);
+};
 
 /**
  * Checks that `actual` has every field of `expected`. Extra keys and expected nulls are ignored; lists must have the
