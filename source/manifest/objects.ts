@@ -1,4 +1,4 @@
-import type {Hook} from '../helm/types.ts';
+import type {Hook, Release} from '../helm/types.ts';
 import {getAnnotations} from '../kubernetes/fields.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress, isNamespaced, listKnownKinds, type KindScope} from './address.ts';
@@ -167,6 +167,15 @@ export const scanManifestKinds = (manifest: string): readonly KindVersion[] => {
 		.values()
 		.filter(found => !isListKind(found))
 		.toArray();
+};
+
+const manifestKinds = new WeakMap<Release, readonly KindVersion[]>();
+
+/** Like {@link scanManifestKinds}, but scans each revision once, although drift, API and permission checks all ask. */
+export const listManifestKinds = (release: Release): readonly KindVersion[] => {
+	const kinds = manifestKinds.get(release) ?? scanManifestKinds(release.manifest);
+	manifestKinds.set(release, kinds);
+	return kinds;
 };
 
 type Annotations = Readonly<Record<string, string>>;

@@ -3,18 +3,18 @@ import type {Hook, Release} from '../helm/types.ts';
 import {listKnownKinds} from '../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
+import {readChartObject} from '../release/record/chart-files.ts';
 import type {CachedSession} from '../session/types.ts';
-import {getObjectField, parseJson} from '../shared/json.ts';
+import {getObjectField} from '../shared/json.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {buildSequence} from './build.ts';
 import {evaluateSequence, getOperation, type LiveRelease, type Observation} from './evaluate.ts';
 import type {ChartTree, SequenceReport} from './types.ts';
 
-const readStoredChart = ({json}: Release): ChartTree => {
-	const record = parseJson(json);
-	const chart = getObjectField(record, 'chart');
-	return {metadata: getObjectField(chart, 'metadata'), subcharts: null};
-};
+const readStoredChart = (release: Release): ChartTree => ({
+	metadata: getObjectField(readChartObject(release), 'metadata'),
+	subcharts: null,
+});
 
 const observeHooks = async (
 	session: CachedSession,

@@ -1,7 +1,7 @@
 import type {Release} from '../helm/types.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from '../kubernetes/types.ts';
-import {scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
+import {listManifestKinds, type ManifestObject} from '../manifest/objects.ts';
 import {
 	findReplacementApi,
 	formatKindVersionKey,
@@ -94,19 +94,15 @@ const readRevisionKinds = async (
 			}),
 		),
 	);
-	const kindsByManifest = new Map<string, readonly KindVersion[]>();
 	const stored: RevisionKinds[] = [];
 	for (const {revision, record} of getRevisionsVisibleToHelm(history)) {
-		const manifest = record.decoded?.release?.manifest ?? null;
-		if (revision === null || manifest === null) {
+		const release = record.decoded?.release ?? null;
+		if (revision === null || release === null) {
 			continue;
 		}
 
 		const objects = resourcesByRevision.get(revision) ?? [];
-		const kinds = resourcesByRevision.has(revision)
-			? objects
-			: (kindsByManifest.get(manifest) ?? scanManifestKinds(manifest));
-		kindsByManifest.set(manifest, kinds);
+		const kinds = resourcesByRevision.has(revision) ? objects : listManifestKinds(release);
 		stored.push({revision, kinds, objects});
 	}
 

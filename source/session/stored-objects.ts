@@ -1,6 +1,7 @@
 import type {Release} from '../helm/types.ts';
 import {listKnownKinds, type KindScope} from '../manifest/address.ts';
 import {
+	listManifestKinds,
 	readHookDocuments,
 	resolveManifestObjects,
 	scanManifestKinds,
@@ -42,16 +43,16 @@ export const readStoredManifest = async (
  * Lists the top-level kinds in all readable revisions and their hooks, to search for resources that a failed revision
  * left behind.
  *
- * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines of distinct manifests are read.
+ * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines are read.
  */
 export const listKindsInHistory = async (history: History): Promise<readonly ApiVersionKind[]> => {
 	const kinds = new Map<string, ApiVersionKind>();
 	const releases = getRevisionsVisibleToHelm(history)
 		.map(({record}) => record.decoded?.release ?? null)
 		.filter(release => release !== null);
-	const manifests = new Set(releases.flatMap(({manifest, hooks}) => [manifest, ...hooks.map(hook => hook.manifest)]));
-	for (const manifest of manifests) {
-		for (const kind of scanManifestKinds(manifest)) {
+	for (const release of releases) {
+		const hookKinds = release.hooks.flatMap(({manifest}) => scanManifestKinds(manifest));
+		for (const kind of [...listManifestKinds(release), ...hookKinds]) {
 			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
 		}
 	}

@@ -3,15 +3,9 @@ import {Buffer} from 'node:buffer';
 import type {Release} from '../helm/types.ts';
 import {listAt} from '../kubernetes/fields.ts';
 import {getObjectList} from '../kubernetes/object-fields.ts';
+import {readChartObject} from '../release/record/chart-files.ts';
 import {getSubchartKey} from '../sequence/subcharts.ts';
-import {
-	getNonEmptyStringField,
-	getObjectField,
-	getStringField,
-	parseJson,
-	type ApiObject,
-	type Mapping,
-} from '../shared/json.ts';
+import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject, type Mapping} from '../shared/json.ts';
 import {overlaps, type ValuePath} from './paths.ts';
 
 export type Subchart = {
@@ -74,9 +68,9 @@ export const summaryTemplateName = 'templates/_helm-triage-values.tpl';
 const isFingerprint = (file: ApiObject): boolean =>
 	/[\da-f]{32}-redacted\n?$/iu.test(Buffer.from(getStringField(file, 'data')?.slice(-80) ?? '', 'base64').toString());
 
-function parseStoredChart({json, manifest, hooks}: Release): StoredChart {
-	const record = parseJson(json);
-	const chart = getObjectField(record, 'chart');
+function parseStoredChart(release: Release): StoredChart {
+	const {manifest, hooks} = release;
+	const chart = readChartObject(release);
 	const metadata = getObjectField(chart, 'metadata') as Mapping;
 	const dependencies = getObjectList(metadata, 'dependencies');
 	const lock = listAt(chart, 'lock.dependencies');

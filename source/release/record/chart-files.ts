@@ -8,15 +8,25 @@ import {
 	isList,
 	parseJson,
 	truncateToDisplayDepth,
+	type ApiObject,
 } from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 
 type ChartFile = {readonly name: string; readonly text: string};
 
+/** A parsed chart can take megabytes, so it is shared only until the garbage collector reclaims it. */
+const parsedCharts = new WeakMap<Release, WeakRef<ApiObject>>();
+
+/** Returns the `chart` field of the release record. */
+export function readChartObject(release: Release): ApiObject {
+	const chart = parsedCharts.get(release)?.deref() ?? getObjectField(parseJson(release.json), 'chart');
+	parsedCharts.set(release, new WeakRef(chart));
+	return chart;
+}
+
 /** Decodes the stored chart's files whose path passes the filter. Helm does not store subcharts. */
-export function readChartFiles({json}: Release, isWanted: (path: string) => boolean): readonly ChartFile[] {
-	const record = parseJson(json);
-	const chart = getObjectField(record, 'chart');
+export function readChartFiles(release: Release, isWanted: (path: string) => boolean): readonly ChartFile[] {
+	const chart = readChartObject(release);
 	return [...getObjectList(chart, 'templates'), ...getObjectList(chart, 'files')].flatMap(file => {
 		const name = getStringField(file, 'name') ?? '';
 		return isWanted(name)

@@ -5,7 +5,7 @@ import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, Discovery, ListQuery, Permission, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
-import {hasLiveKeepPolicy, scanManifestKinds} from '../../manifest/objects.ts';
+import {hasLiveKeepPolicy, listManifestKinds} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
@@ -40,7 +40,7 @@ function listLikelyPlanQueries(
 ): readonly PermissionQuery[] {
 	const releases = revisions.map(({record}) => record.decoded?.release);
 	const [latest = [], previous = latest] = releases.slice(0, 2).map(release => {
-		const kinds = scanManifestKinds(release?.manifest ?? '');
+		const kinds = release ? listManifestKinds(release) : [];
 		return served.filter(({apiVersion, kind}) =>
 			kinds.some(used => used.apiVersion === apiVersion && used.kind === kind),
 		);
