@@ -13,7 +13,7 @@ import {
 	type Manifest,
 } from '../support/builders/manifests.ts';
 import {controllerIncidents} from './causes/controllers.ts';
-import {badUpgrade, openRelease, rollback, volume, type Incident} from './causes/release.ts';
+import {badUpgrade, claimForVolume, openRelease, rollback, volume, type Incident} from './causes/release.ts';
 import {workloadIncidents} from './causes/workloads.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {majors, until} from './harness/trial.ts';
@@ -224,7 +224,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 				volumeClaimTemplates: [{metadata: {name: 'data'}, spec: {...claimSpec, storageClassName}}],
 			}),
 		];
-		await createClusterResources(volume(trial.namespace, {storageClassName: trial.namespace}));
+		await createClusterResources(volume(trial.namespace, {}));
 		await deploy(withClass('gone'));
 		await follow('storage-class-missing', /^kubectl delete statefulset\/web persistentvolumeclaim\/data-web-0/v);
 		await deploy(withClass(trial.namespace));
@@ -249,7 +249,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 	},
 	async 'a volume retained from an earlier install'({deploy, follow, createClusterResources, trial: {namespace}}) {
 		await createClusterResources(volume(namespace, {claimRef: {namespace, name: 'data', uid: 'deleted'}}));
-		await deploy([claimUser, claim({volumeName: namespace})]);
+		await deploy([claimUser, claimForVolume(namespace)]);
 		await follow('volume-unavailable', /^kubectl patch persistentvolume\//v);
 	},
 };

@@ -14,7 +14,7 @@ import {
 	type Manifest,
 } from '../../support/builders/manifests.ts';
 import {apply} from '../harness/trial.ts';
-import {badUpgrade, rollback, volume, type Incident} from './release.ts';
+import {badUpgrade, claimForVolume, rollback, volume, type Incident} from './release.ts';
 
 const web = workload();
 const gatewayGroup = 'gateway.networking.k8s.io';
@@ -53,7 +53,7 @@ const withBoundClaim =
 	(incident: Incident): Incident =>
 	async release => {
 		await release.createClusterResources(volume(release.trial.namespace, {}));
-		await release.deployHealthy([claimUser, claim({volumeName: release.trial.namespace})]);
+		await release.deployHealthy([claimUser, claimForVolume(release.trial.namespace)]);
 		await incident(release);
 	};
 
@@ -185,9 +185,7 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await deploy([claim({storageClassName: namespace})]);
 		skipGracePeriods();
 		await follow('provisioning-failed', /^kubectl describe persistentvolumeclaim\/data/v);
-		await createClusterResources(
-			volume(namespace, {storageClassName: namespace, claimRef: {namespace, name: 'data'}}),
-		);
+		await createClusterResources(volume(namespace, {claimRef: {namespace, name: 'data'}}));
 	},
 	async 'a claim that no pod mounts'({createClusterResources, deploy, expectCause, trial: {namespace}}) {
 		const spec = {storageClassName: namespace};
@@ -219,7 +217,7 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await trial.kubectl(['delete', 'pvc/data', '--wait=false']);
 		await follow('claim-terminating', /^kubectl patch persistentvolume\/.*Retain/v);
 		await trial.kubectl(['delete', 'deployment/web', 'pvc/data', '--ignore-not-found']);
-		await deploy([claimUser, claim({volumeName: trial.namespace})]);
+		await deploy([claimUser, claimForVolume(trial.namespace)]);
 		await follow('volume-unavailable', /^kubectl patch persistentvolume\//v);
 	}),
 	async 'a field that the CRD lacks'({createClusterResources, deployHealthy, deploy, expectCause, trial}) {

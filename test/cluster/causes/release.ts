@@ -9,7 +9,7 @@ import type {Session} from '../../../source/session/types.ts';
 import {collectReleaseFacts, type TriageQuery} from '../../../source/triage/pipeline.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
-import {resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';
+import {claim, resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';
 import {getBundle} from '../harness/built.ts';
 import {openClusterSession} from '../harness/session.ts';
 import {apply, until, type Major, type Trial} from '../harness/trial.ts';
@@ -154,7 +154,16 @@ export const badUpgrade =
 
 export const rollback = /helm rollback shop 1 /v;
 
+/** Each volume has a class of its own name. Without one, a pending claim of a concurrent test could bind it. */
 export const volume = (name: string, spec: object) =>
 	resource('v1', 'PersistentVolume', name, {
-		spec: {accessModes: ['ReadWriteOnce'], capacity: {storage: '1Gi'}, hostPath: {path: '/data'}, ...spec},
+		spec: {
+			storageClassName: name,
+			accessModes: ['ReadWriteOnce'],
+			capacity: {storage: '1Gi'},
+			hostPath: {path: '/data'},
+			...spec,
+		},
 	});
+
+export const claimForVolume = (name: string) => claim({volumeName: name, storageClassName: name});
