@@ -196,7 +196,7 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 /** A container that keeps crashing has recovered only once it has clearly outlived its last run. */
 function isBetweenCrashes(
 	{status, spec, restarts, startedAt}: ContainerContext,
-	run: ContainerRun,
+	run: Pick<ContainerRun, 'durationMs'>,
 	{code}: PodProblem,
 	now: number | null,
 ): boolean {
@@ -248,19 +248,28 @@ const isCrash = ({reason, exitCode, durationMs}: ContainerRun, {code}: PodProble
 	!reason.endsWith('Unknown') && (exitCode !== 0 || code !== 'crash-loop' || (durationMs ?? 0) <= stableRunMs);
 
 function evaluateRunningContainer(container: ContainerContext, now: number | null): PodDiagnosis {
-	const {title, role, spec, status, restarts, lastRun} = container;
+	const {title, role, spec, status, restarts, lastRun, meanCycleMs} = container;
 	const isStarting = status['started'] === false && 'startupProbe' in spec;
 	const unready = status['ready'] === true ? null : classifyUnreadyContainer(container, isStarting);
 	const activity =
 		role === 'init container' ? 'still running' : isStarting ? 'still starting' : 'running but not ready';
 	const state =
 		unready === null ? `${title} is ready` : joinReasons(`${title} is ${activity}`, describeProbeFailure(unready));
+	const describeRestarts = (ending: string): string =>
+		joinReasons(
+			state,
+			`it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${ending}`,
+		);
 	if (lastRun === null) {
+		const loop: PodProblem = {code: 'crash-loop', reason: 'CrashLoopBackOff'};
+		if (meanCycleMs !== null && isBetweenCrashes(container, {durationMs: meanCycleMs}, loop, now)) {
+			return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), loop);
+		}
+
 		return unready === null ? createPodDiagnosis('ready', null) : createPodDiagnosis('progressing', state, unready);
 	}
 
-	const count = restarts === 1 ? 'once' : `${restarts} times`;
-	const reason = joinReasons(state, `it restarted ${count}, and the previous run ${describeRun(container, lastRun)}`);
+	const reason = describeRestarts(describeRun(container, lastRun));
 	const crash = classifyLastRun(container);
 	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun, crash, now)) {
 		return {...createPodDiagnosis('failed', reason, crash), previous: true};
@@ -339,6 +348,9 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 				state => Object.keys(state).length > 0,
 			);
 			const lastRun = terminated === undefined ? null : parseRun(terminated);
+			const restarts = getIntegerField(status, 'restartCount') ?? 0;
+			const [podStart, startedAt] = [timeAt(pod, 'status.startTime'), timeAt(status, 'state.running.startedAt')];
+			const hasRestarted = restarts > 0 && podStart !== null && startedAt !== null && startedAt > podStart;
 			return {
 				name,
 				role,
@@ -347,9 +359,10 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 				status,
 				events: events.filter(({container}) => (container ?? name) === name),
 				restartPolicy: resolveRestartPolicy(pod, {spec, role, lastRun}),
-				restarts: getIntegerField(status, 'restartCount') ?? 0,
+				restarts,
 				lastRun,
-				startedAt: timeAt(status, 'state.running.startedAt'),
+				meanCycleMs: hasRestarted ? (startedAt - podStart) / restarts : null,
+				startedAt,
 				// The status has the limit in effect, which differs from the spec during a resize.
 				memoryLimit:
 					textAt(status, 'resources.limits.memory') ??

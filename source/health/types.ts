@@ -152,6 +152,11 @@ export type ContainerContext = {
 	readonly restartPolicy: string;
 	readonly restarts: number;
 	readonly lastRun: ContainerRun | null;
+	/**
+	 * The time from the pod's start to the current run, divided by the restart count. It stands in for the last run,
+	 * which the kubelet stops reporting once that container is garbage-collected. Null unless running after a restart.
+	 */
+	readonly meanCycleMs: number | null;
 	/** Null unless the container is running. */
 	readonly startedAt: number | null;
 	/** The container's own limit, or else that of the pod. */

@@ -45,6 +45,15 @@ describe('a container that crashes after 20 seconds', () => {
 		expect(findFailure({containers: [{...crashed, ...upSince(30), ...change}]}, seconds)).toBeUndefined();
 	});
 
+	it.each([
+		[2, 60, 'crash-loop'],
+		[2, 120, undefined],
+		[1, 60, undefined],
+	])('with %i restarts and no recorded last run, gives at %i seconds: %s', (restarts, seconds, expected) => {
+		const input = {containers: [{restarts, ...upSince(52)}], status: {startTime: at(0)}};
+		expect(findFailure(input, seconds)).toBe(expected);
+	});
+
 	it('is not blamed for being unready a week later', () => {
 		expect(findFailure({containers: [{...crashed, ...upSince(30), ready: false}]}, 604_800)).toBe('pod-not-ready');
 	});

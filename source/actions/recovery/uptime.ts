@@ -1,5 +1,7 @@
 /** Measures how long containers have run since an action, and how long they must run to confirm it. */
+import {listContainers} from '../../health/containers.ts';
 import {isBatchKind} from '../../health/owned-pods.ts';
+import type {ContainerContext} from '../../health/types.ts';
 import {
 	getContainerStatuses,
 	getName,
@@ -40,18 +42,28 @@ export const countRestarts = (pods: readonly ApiObject[]): number =>
 		.flatMap(pod => getContainerStatuses(pod))
 		.reduce((sum, status) => sum + (getIntegerField(status, 'restartCount') ?? 0), 0);
 
+type Run = {readonly endedAt: number; readonly seconds: number};
+
+function readRun(terminated: ApiObject): Run | null {
+	const [start, end] = [timeAt(terminated, 'startedAt') ?? 0, timeAt(terminated, 'finishedAt')];
+	// A container that could not be started reports 1970.
+	return end === null ? null : {endedAt: end, seconds: start === 0 ? 0 : (end - start) / 1000};
+}
+
+/** The estimate includes the back-off between runs, so it is at least the average run. */
+const estimateRun = ({startedAt, meanCycleMs}: ContainerContext): Run | null =>
+	startedAt === null || meanCycleMs === null ? null : {endedAt: startedAt, seconds: meanCycleMs / 1000};
+
 /** The longest run that ended recently, in seconds. Init containers that completed do not count. */
 export function measureSurvival(pods: readonly ApiObject[], now: number | null): number | null {
 	const runs = pods.flatMap(pod => [
-		...getContainerStatuses(pod).map(status => objectAt(status, 'lastState.terminated')),
-		...listAt(pod, 'status.containerStatuses').map(status => objectAt(status, 'state.terminated')),
+		...listContainers(pod).map(
+			container => readRun(objectAt(container.status, 'lastState.terminated')) ?? estimateRun(container),
+		),
+		...listAt(pod, 'status.containerStatuses').map(status => readRun(objectAt(status, 'state.terminated'))),
 	]);
 	return findMaxOrNull(
-		runs.map(run => {
-			const [start, end] = [timeAt(run, 'startedAt') ?? 0, timeAt(run, 'finishedAt')];
-			// A container that could not be started reports 1970.
-			return end === null || (now ?? end) - end > recentCrashMs ? null : start === 0 ? 0 : (end - start) / 1000;
-		}),
+		runs.map(run => (run === null || (now ?? run.endedAt) - run.endedAt > recentCrashMs ? null : run.seconds)),
 	);
 }
 

@@ -2,10 +2,12 @@ import {describe, expect, it} from 'vitest';
 import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
 import {executeAction} from '../../../source/actions/execute/recheck.ts';
 import {planAction} from '../../../source/actions/registry.ts';
+import type {Scenario} from '../../../source/offline/scenario.ts';
 import {recommendRevision} from '../../../source/release/history/rollback-target.ts';
 import {createReleaseReport} from '../../../source/report/collect.ts';
 import {markFailingRevisions} from '../../../source/session/failing-revisions.ts';
 import {loadHistory} from '../../../source/session/load-history.ts';
+import {asMapping} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {openSlowCrash, slowCrashRelease} from '../../support/slow-crash.ts';
 import {recordTaskRun} from '../rollback/setup.ts';
@@ -39,6 +41,25 @@ const restartPods = async (
 	return {...unwrapResult(result).recheck!, partials};
 };
 
+/** The container has just restarted, and the kubelet no longer reports how the last run ended. */
+const removeLastState = (scenario: Scenario): Scenario => {
+	const timeAgo = (seconds: number) => new Date(scenario.serverTime - seconds * 1000).toISOString();
+	const status = {
+		phase: 'Running',
+		startTime: timeAgo(54),
+		conditions: [{type: 'Ready', status: 'True'}],
+		containerStatuses: [
+			{name: 'web', ready: true, restartCount: 2, state: {running: {startedAt: timeAgo(2)}}, lastState: {}},
+		],
+	};
+	return {
+		...scenario,
+		objects: scenario.objects.map(object =>
+			object.kind === 'Pod' ? {...object, value: {...asMapping(object.value), status}} : object,
+		),
+	};
+};
+
 const readHistory = async ({session}: Incident) =>
 	unwrapResult(await drainSteps(loadHistory(session, slowCrashRelease, signal))).history;
 
@@ -62,6 +83,15 @@ describe('the watch after an action', () => {
 		expect(recheck).toMatchObject({verdict: 'not-recovered', status: 'remains'});
 		expect(recheck.observations[0]).toContain('restarts');
 		expect(recheck.watchedSeconds).toBeLessThan(120);
+	});
+
+	it.each([
+		['remains', 20],
+		['resolved', forever],
+	])('reports "%s" if the last run is no longer recorded and the next lasts %i seconds', async (status, seconds) => {
+		const recheck = await restartPods(await openSlowCrash({}, 'slow-crash', removeLastState), seconds);
+		expect(recheck.status).toBe(status);
+		expect(recheck.watchedSeconds).toBeGreaterThanOrEqual(30);
 	});
 
 	it.each([0, 15])('confirms nothing within a limit of %i seconds', async watchFor => {
