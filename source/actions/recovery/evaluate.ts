@@ -69,6 +69,7 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 	return {
 		findings,
 		running: workloads.filter(workload => listActivePods(workload).length > 0).map(item => formatResource(item)),
+		unread: workloads.filter(({pods}) => pods === null).map(item => formatResource(item)),
 		survivedSeconds: Object.fromEntries(survived),
 		podUids: workloads.flatMap(({pods}) => (pods ?? []).map(pod => getPodUid(pod))),
 	};
@@ -313,6 +314,18 @@ function findMissingEvidence(sample: Sample, expectation: Expectation): Assessme
 	);
 }
 
+/** The uptime needed to confirm recovery depends on the earlier pods, so it is unknown if they were unreadable. */
+function findMissingBaseline({symptoms, action}: Expectation): Assessment | null {
+	const [name] = symptoms.unread ?? [];
+	return name === undefined
+		? null
+		: notConfirmed(
+				'unknown',
+				'final',
+				`the pods of ${name} are ready, but could not be read before the ${action}.`,
+			);
+}
+
 export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {
 	const {last} = sample.facts.history.helmView;
 	if (expectation.revision !== null && last !== expectation.revision) {
@@ -327,7 +340,8 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 			: `The ${expectation.action === 'unlock' ? 'lock' : 'problem'} is gone. `;
 	return (
 		findRemainingProblem(sample, expectation) ??
-		findMissingEvidence(sample, expectation) ?? {
+		findMissingEvidence(sample, expectation) ??
+		findMissingBaseline(expectation) ?? {
 			verdict: 'recovered',
 			status: other === undefined ? 'resolved' : 'changed',
 			outlook: 'final',

@@ -9,6 +9,8 @@ export type Symptoms = {
 	readonly survivedSeconds: Readonly<Record<string, number>>;
 	/** The workloads that had pods, as `Kind/name`. */
 	readonly running?: readonly string[];
+	/** The workloads whose pods could not be read, as `Kind/name`. */
+	readonly unread?: readonly string[];
 	readonly podUids: readonly string[];
 };
 

@@ -1,5 +1,10 @@
 import {expect, it} from 'vitest';
-import {assessRecovery, findRevisionFailure, type Sample} from '../../../source/actions/recovery/evaluate.ts';
+import {
+	assessRecovery,
+	captureSymptoms,
+	findRevisionFailure,
+	type Sample,
+} from '../../../source/actions/recovery/evaluate.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import type {Finding} from '../../../source/triage/types.ts';
@@ -100,4 +105,20 @@ it.each([
 	const expectation = {symptoms, action: 'rollback', from: 1, revision: 1, settleSeconds: 10};
 	const sample = {facts, triage: {findings: []}, pods: null} as unknown as Sample;
 	expect(assessRecovery(sample, expectation).verdict).toBe(verdict);
+});
+
+it.each([
+	['unreadable', 'not-confirmed', null],
+	['readable', 'recovered', []],
+])('a ready workload whose pods were %s before the action is %s', (_, verdict, podsBefore) => {
+	const base = buildFacts(buildTestHistory({revision: 1, status: 'deployed'}));
+	const takeSample = (pods: unknown) => {
+		const workload = {kind: 'Deployment', name: 'web', health: {status: 'ready'}, pods, logs: []};
+		const facts = {...base, health: toKnown({objects: [], hooks: [], workloads: [workload]})};
+		return {facts, triage: {findings: []}, pods: null} as unknown as Sample;
+	};
+
+	const symptoms = captureSymptoms(takeSample(podsBefore));
+	const expectation = {symptoms, action: 'rollback', from: 1, revision: 1, settleSeconds: 10};
+	expect(assessRecovery(takeSample([]), expectation).verdict).toBe(verdict);
 });
