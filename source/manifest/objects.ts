@@ -171,7 +171,7 @@ export const scanManifestKinds = (manifest: string): readonly KindVersion[] => {
 
 const manifestKinds = new WeakMap<Release, readonly KindVersion[]>();
 
-/** Like {@link scanManifestKinds}, but scans each revision once, although drift, API and permission checks all ask. */
+/** Caches {@link scanManifestKinds} per revision. The drift, API and permission checks each need the result. */
 export const listManifestKinds = (release: Release): readonly KindVersion[] => {
 	const kinds = manifestKinds.get(release) ?? scanManifestKinds(release.manifest);
 	manifestKinds.set(release, kinds);

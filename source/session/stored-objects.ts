@@ -50,8 +50,13 @@ export const listKindsInHistory = async (history: History): Promise<readonly Api
 	const releases = getRevisionsVisibleToHelm(history)
 		.map(({record}) => record.decoded?.release ?? null)
 		.filter(release => release !== null);
+	const scannedHooks = new Set<string>();
 	for (const release of releases) {
-		const hookKinds = release.hooks.flatMap(({manifest}) => scanManifestKinds(manifest));
+		const hookKinds = release.hooks.flatMap(({manifest}) => {
+			const isScanned = scannedHooks.has(manifest);
+			scannedHooks.add(manifest);
+			return isScanned ? [] : scanManifestKinds(manifest);
+		});
 		for (const kind of [...listManifestKinds(release), ...hookKinds]) {
 			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
 		}

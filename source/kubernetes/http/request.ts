@@ -157,7 +157,10 @@ export type ApiRequest = {
 
 export const applyPatchContentType = 'application/apply-patch+yaml';
 
-/** Server-side apply is only ever sent as a dry run, and the server does not store reviews. */
+/**
+ * Whether the request can change the cluster. Server-side apply cannot, because it is always sent as a dry run.
+ * Neither can a self-subject review, which the API server answers without storing anything.
+ */
 export const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
 	method !== 'GET' &&
 	body?.type !== applyPatchContentType &&

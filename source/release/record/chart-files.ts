@@ -9,6 +9,7 @@ import {
 	parseJson,
 	truncateToDisplayDepth,
 	type ApiObject,
+	type JsonValue,
 } from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 
@@ -56,7 +57,7 @@ export const listChartFiles = (release: Release): readonly ExtractedFile[] => {
 		schema,
 		templates = null,
 		files = null,
-	} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
+	} = asMapping(truncateToDisplayDepth(readChartObject(release) as JsonValue));
 	const stored = [templates, files].flatMap(list => (isList(list) ? list : [])).map(file => asMapping(file));
 	return [
 		...(metadata === null
