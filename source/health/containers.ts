@@ -111,6 +111,8 @@ export const stableRunMs = 10 * 60_000;
 /** How long a running container may take to become ready, beyond what its probes allow. */
 export const readinessGracePeriodMs = 120_000;
 
+const crashLoop: PodProblem = {code: 'crash-loop', reason: 'CrashLoopBackOff'};
+
 /** Decides why the latest run ended. */
 function classifyLastRun(container: ContainerContext): PodProblem {
 	const run = container.lastRun ?? parseRun({});
@@ -135,7 +137,7 @@ function classifyLastRun(container: ContainerContext): PodProblem {
 
 	return container.restartPolicy === 'Never'
 		? {code: 'container-failed', reason: reason === '' ? 'Error' : reason}
-		: {code: 'crash-loop', reason: 'CrashLoopBackOff'};
+		: crashLoop;
 }
 
 const describeProbeFailure = ({reason, detail = ''}: PodProblem): string | null =>
@@ -196,25 +198,22 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 /** A container that keeps crashing has recovered only once it has clearly outlived its last run. */
 function isBetweenCrashes(
 	{status, spec, restarts, startedAt}: ContainerContext,
-	run: Pick<ContainerRun, 'durationMs'>,
+	runMs: number | null,
 	{code}: PodProblem,
 	now: number | null,
 ): boolean {
 	const isReady = status['ready'] === true;
-	if (run.durationMs === null || startedAt === null || now === null) {
+	if (runMs === null || startedAt === null || now === null) {
 		return !isReady && restarts >= 3;
 	}
 
 	// A probe that stopped a short run will stop the next one too, unless that becomes ready.
 	const minRestarts = code.endsWith('-probe') && !isReady ? 1 : 2;
-	const isRepeated =
-		run.durationMs <= stableRunMs
-			? restarts >= minRestarts
-			: restarts >= 3 && run.durationMs <= recentCrashWindowMs;
+	const isRepeated = runMs <= stableRunMs ? restarts >= minRestarts : restarts >= 3 && runMs <= recentCrashWindowMs;
 	// Many programs exit at once until their database is up. Passing a readiness probe shows that they got further.
 	const exitMarginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
 	const marginMs = code === 'crash-loop' ? exitMarginMs : 30_000;
-	return isRepeated && now - startedAt <= 2 * run.durationMs + marginMs;
+	return isRepeated && now - startedAt <= 2 * runMs + marginMs;
 }
 
 function classifyUnreadyContainer(container: ContainerContext, isStarting: boolean): PodProblem {
@@ -248,7 +247,7 @@ const isCrash = ({reason, exitCode, durationMs}: ContainerRun, {code}: PodProble
 	!reason.endsWith('Unknown') && (exitCode !== 0 || code !== 'crash-loop' || (durationMs ?? 0) <= stableRunMs);
 
 function evaluateRunningContainer(container: ContainerContext, now: number | null): PodDiagnosis {
-	const {title, role, spec, status, restarts, lastRun, meanCycleMs} = container;
+	const {title, role, spec, status, restarts, lastRun, estimatedRunMs} = container;
 	const isStarting = status['started'] === false && 'startupProbe' in spec;
 	const unready = status['ready'] === true ? null : classifyUnreadyContainer(container, isStarting);
 	const activity =
@@ -260,18 +259,17 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 			state,
 			`it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${ending}`,
 		);
-	if (lastRun === null) {
-		const loop: PodProblem = {code: 'crash-loop', reason: 'CrashLoopBackOff'};
-		if (meanCycleMs !== null && isBetweenCrashes(container, {durationMs: meanCycleMs}, loop, now)) {
-			return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), loop);
-		}
+	const crash = lastRun === null ? crashLoop : classifyLastRun(container);
+	if (estimatedRunMs !== null && isBetweenCrashes(container, estimatedRunMs, crash, now)) {
+		return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), crash);
+	}
 
+	if (lastRun === null) {
 		return unready === null ? createPodDiagnosis('ready', null) : createPodDiagnosis('progressing', state, unready);
 	}
 
 	const reason = describeRestarts(describeRun(container, lastRun));
-	const crash = classifyLastRun(container);
-	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun, crash, now)) {
+	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun.durationMs, crash, now)) {
 		return {...createPodDiagnosis('failed', reason, crash), previous: true};
 	}
 
@@ -298,7 +296,7 @@ export function evaluateContainer(container: ContainerContext, now: number | nul
 		: {...evaluateWaitingContainer(container), container: name};
 }
 
-function parseRun(terminated: ApiObject): ContainerRun {
+export function parseRun(terminated: ApiObject): ContainerRun {
 	const startedAt = timeAt(terminated, 'startedAt');
 	const finishedAt = timeAt(terminated, 'finishedAt');
 	// A container that could not start reports the epoch as its start time. One that exits at once may end before it starts.
@@ -350,6 +348,7 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 			const lastRun = terminated === undefined ? null : parseRun(terminated);
 			const restarts = getIntegerField(status, 'restartCount') ?? 0;
 			const [podStart, startedAt] = [timeAt(pod, 'status.startTime'), timeAt(status, 'state.running.startedAt')];
+			const hasRecordedRun = lastRun !== null && lastRun.finishedAt !== null;
 			const hasRestarted = restarts > 0 && podStart !== null && startedAt !== null && startedAt > podStart;
 			return {
 				name,
@@ -361,7 +360,7 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 				restartPolicy: resolveRestartPolicy(pod, {spec, role, lastRun}),
 				restarts,
 				lastRun,
-				meanCycleMs: hasRestarted ? (startedAt - podStart) / restarts : null,
+				estimatedRunMs: hasRestarted && !hasRecordedRun ? (startedAt - podStart) / restarts : null,
 				startedAt,
 				// The status has the limit in effect, which differs from the spec during a resize.
 				memoryLimit:

@@ -153,10 +153,10 @@ export type ContainerContext = {
 	readonly restarts: number;
 	readonly lastRun: ContainerRun | null;
 	/**
-	 * The time from the pod's start to the current run, divided by the restart count. It stands in for the last run,
-	 * which the kubelet stops reporting once that container is garbage-collected. Null unless running after a restart.
+	 * The mean time between restarts, including back-off. Set only for a running container whose last run has no
+	 * timestamps, which the kubelet loses when the exited container is garbage-collected.
 	 */
-	readonly meanCycleMs: number | null;
+	readonly estimatedRunMs: number | null;
 	/** Null unless the container is running. */
 	readonly startedAt: number | null;
 	/** The container's own limit, or else that of the pod. */

@@ -54,6 +54,13 @@ describe('a container that crashes after 20 seconds', () => {
 		expect(findFailure(input, seconds)).toBe(expected);
 	});
 
+	it('is in a crash loop if the status of its last run has no timestamps', () => {
+		const lastState = {terminated: {exitCode: 137, reason: 'ContainerStatusUnknown'}};
+		const input = {containers: [{restarts: 2, ...upSince(52), lastState}], status: {startTime: at(0)}};
+		expect(findFailure(input, 60)).toBe('crash-loop');
+		expect(findFailure(input, 120)).toBeUndefined();
+	});
+
 	it('is not blamed for being unready a week later', () => {
 		expect(findFailure({containers: [{...crashed, ...upSince(30), ready: false}]}, 604_800)).toBe('pod-not-ready');
 	});

@@ -69,7 +69,7 @@ export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms
 	return {
 		findings,
 		running: workloads.filter(workload => listActivePods(workload).length > 0).map(item => formatResource(item)),
-		unread: workloads.filter(({pods}) => pods === null).map(item => formatResource(item)),
+		workloadsWithUnreadablePods: workloads.filter(({pods}) => pods === null).map(item => formatResource(item)),
 		survivedSeconds: Object.fromEntries(survived),
 		podUids: workloads.flatMap(({pods}) => (pods ?? []).map(pod => getPodUid(pod))),
 	};
@@ -314,16 +314,12 @@ function findMissingEvidence(sample: Sample, expectation: Expectation): Assessme
 	);
 }
 
-/** The uptime needed to confirm recovery depends on the earlier pods, so it is unknown if they were unreadable. */
+/** New pods must outlast the crashes of the earlier ones. If those could not be read, no uptime is known to suffice. */
 function findMissingBaseline({symptoms, action}: Expectation): Assessment | null {
-	const [name] = symptoms.unread ?? [];
+	const [name] = symptoms.workloadsWithUnreadablePods ?? [];
 	return name === undefined
 		? null
-		: notConfirmed(
-				'unknown',
-				'final',
-				`the pods of ${name} are ready, but could not be read before the ${action}.`,
-			);
+		: notConfirmed('unknown', 'final', `the pods of ${name} could not be read before the ${action}.`);
 }
 
 export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {

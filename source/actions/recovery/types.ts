@@ -10,7 +10,7 @@ export type Symptoms = {
 	/** The workloads that had pods, as `Kind/name`. */
 	readonly running?: readonly string[];
 	/** The workloads whose pods could not be read, as `Kind/name`. */
-	readonly unread?: readonly string[];
+	readonly workloadsWithUnreadablePods?: readonly string[];
 	readonly podUids: readonly string[];
 };
 

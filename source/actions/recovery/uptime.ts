@@ -1,5 +1,5 @@
 /** Measures how long containers have run since an action, and how long they must run to confirm it. */
-import {listContainers} from '../../health/containers.ts';
+import {listContainers, parseRun} from '../../health/containers.ts';
 import {isBatchKind} from '../../health/owned-pods.ts';
 import type {ContainerContext} from '../../health/types.ts';
 import {
@@ -45,14 +45,12 @@ export const countRestarts = (pods: readonly ApiObject[]): number =>
 type Run = {readonly endedAt: number; readonly seconds: number};
 
 function readRun(terminated: ApiObject): Run | null {
-	const [start, end] = [timeAt(terminated, 'startedAt') ?? 0, timeAt(terminated, 'finishedAt')];
-	// A container that could not be started reports 1970.
-	return end === null ? null : {endedAt: end, seconds: start === 0 ? 0 : (end - start) / 1000};
+	const {finishedAt, durationMs} = parseRun(terminated);
+	return finishedAt === null ? null : {endedAt: finishedAt, seconds: (durationMs ?? 0) / 1000};
 }
 
-/** The estimate includes the back-off between runs, so it is at least the average run. */
-const estimateRun = ({startedAt, meanCycleMs}: ContainerContext): Run | null =>
-	startedAt === null || meanCycleMs === null ? null : {endedAt: startedAt, seconds: meanCycleMs / 1000};
+const estimateRun = ({startedAt, estimatedRunMs}: ContainerContext): Run | null =>
+	startedAt === null || estimatedRunMs === null ? null : {endedAt: startedAt, seconds: estimatedRunMs / 1000};
 
 /** The longest run that ended recently, in seconds. Init containers that completed do not count. */
 export function measureSurvival(pods: readonly ApiObject[], now: number | null): number | null {
