@@ -8,6 +8,7 @@ import {
 	textAt,
 	isPodActive,
 	listAt,
+	type Labels,
 } from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {getOwnField, isApiObject, type ApiObject} from '../shared/json.ts';
@@ -65,12 +66,13 @@ const isSelectable = (object: ApiObject): boolean =>
 
 const toKey = ({kind, name}: NodeName): string => `${kind}/${name}`;
 
-/** Whether a Service's selector matches a pod or pod template. An empty selector matches nothing. */
-export function selects(service: ApiObject | null, pod: ApiObject): boolean {
+function createSelector(service: ApiObject | null): (labels: Labels) => boolean {
 	const selector = Object.entries(mapAt(service, 'spec.selector'));
-	const labels = getLabels(pod);
-	return selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
+	return labels => selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
 }
+
+/** Whether a Service's selector matches a pod or pod template. An empty selector matches nothing. */
+export const selects = (service: ApiObject | null, pod: ApiObject): boolean => createSelector(service)(getLabels(pod));
 
 /** Of two objects with the same name, the first counts. Objects from a manifest must have their namespace set. */
 export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Coverage = {}): ResourceGraph {
@@ -89,15 +91,20 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 	const byKind = Map.groupBy(objects, object => object['kind']);
 	const outgoing = new Map<ReferenceType, WeakMap<ApiObject, readonly Edge[]>>();
 	const incoming = new Map<ReferenceType, ReadonlyMap<string, ReadonlyArray<{name: NodeName; edge: Edge}>>>();
-	let podSources: ReadonlyMap<string | null, readonly ApiObject[]> | undefined;
+	let podSources: ReadonlyMap<string | null, ReadonlyArray<{object: ApiObject; labels: Labels}>> | undefined;
 
 	function findTargets(from: ApiObject, to: Reference, source: ApiObject): readonly ApiObject[] | undefined {
 		if (to.name === '') {
 			podSources ??= Map.groupBy(
-				objects.filter(object => isSelectable(object)),
-				object => getNamespace(object),
+				objects
+					.filter(object => isSelectable(object))
+					.map(object => ({object, labels: getLabels(getPodTemplate(object))})),
+				({object}) => getNamespace(object),
 			);
-			const selected = (podSources.get(to.namespace) ?? []).filter(item => selects(from, getPodTemplate(item)));
+			const matches = createSelector(from);
+			const selected = (podSources.get(to.namespace) ?? [])
+				.filter(({labels}) => matches(labels))
+				.map(({object}) => object);
 			return selected.length > 0 || graph.isListed('Pod', to.namespace) ? selected : undefined;
 		}
 

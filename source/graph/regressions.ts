@@ -91,9 +91,17 @@ function listUnserved({graph, object}: Version): readonly string[] {
 	return isScaledToZero ? ['selects only workloads with 0 replicas'] : [];
 }
 
+/** Lists the problems that only the new version has. Most have none, so the old edges are rarely resolved. */
+const compareProblems =
+	(listProblems: (version: Version, before: Version) => readonly string[]): Check['compare'] =>
+	(before, after) => {
+		const problems = listProblems(after, before);
+		return problems.length === 0 ? [] : listLost(problems, listProblems(before, before));
+	};
+
 const checks: readonly Check[] = [
-	{type: 'edge', compare: (before, after) => listLost(listUnserved(after), listUnserved(before))},
-	{type: 'edge', compare: (before, after) => listLost(listBroken(after, before), listBroken(before, before))},
+	{type: 'edge', compare: compareProblems(listUnserved)},
+	{type: 'edge', compare: compareProblems(listBroken)},
 	{type: 'address', compare: listLostAddresses},
 	{type: 'mount', compare: (before, after) => listLost(listMounts(before), listMounts(after))},
 	{type: 'port', compare: (before, after) => listLost(listPorts(before), listPorts(after))},

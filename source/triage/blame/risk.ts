@@ -14,7 +14,7 @@ const configurationRisk = 5;
 
 /** The first pattern that matches `KIND PATH` and the changed text applies. A score of zero is not worth listing. */
 const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: string]> = [
-	[/^\w+ metadata\.labels|checksum|restartedAt|template\.metadata\.labels\S*(?:chart|version)/u, 0, ''],
+	[/checksum|restartedAt|template\.metadata\.labels\S*(?:chart|version)/u, 0, ''],
 	[/log.?level|verbos/iu, 1, 'it changes logging'],
 	[
 		/^(?!Ingress|Service )\w+ \S*metadata\.|\.resources\.requests|Probe\.\w+(?:Seconds|Threshold)|\.description/u,

@@ -25,7 +25,11 @@ export const detectUnmountedClaims: Detector = facts => {
 				containers.has(old.container) &&
 				!mounts.some(({claim, path}) => claim === old.claim || mentionsPath(old.path, path)),
 		);
-		const claim = {kind: 'PersistentVolumeClaim', namespace: workload.namespace, name: lost?.claim ?? ''};
+		if (lost === undefined) {
+			return [];
+		}
+
+		const claim = {kind: 'PersistentVolumeClaim', namespace: workload.namespace, name: lost.claim};
 		// A claim that the upgrade deleted is reported as such, and one that moved to another workload is still in use.
 		const isDeleted = findStored(facts, claim) !== null && !isApiObject(graph.find(claim));
 		const hasMoved = getWorkloads(facts).some(
@@ -33,7 +37,7 @@ export const detectUnmountedClaims: Detector = facts => {
 				findStored(facts, other) === null &&
 				listClaimMounts(other.live).some(mount => mount.claim === claim.name),
 		);
-		return lost === undefined || isDeleted || hasMoved
+		return isDeleted || hasMoved
 			? []
 			: createCause({
 					code: 'claim-unmounted',

@@ -53,12 +53,15 @@ function undoChange(field: FieldChange, {before, after}: ReleasePair): readonly 
 
 type ReleasePair = Readonly<Record<'before' | 'after', Release>>;
 
-/** Lists the changes to every resource of two revisions. */
+/** Most charts put their version in the labels of every resource, so those change with each upgrade. */
+const exceptLabelsPattern = /^(?!metadata\.labels)/u;
+
+/** Lists the changes to every resource of two revisions, except those to a resource's own labels. */
 export function listAllChanges({redactor}: Facts, {before, after}: ReleasePair): readonly FieldChange[] {
 	const resources = [after, before].flatMap(release => getReleaseResources(release));
 	return listFieldChanges(
 		redactor,
-		resources.map(resource => ({resource, relation: 'neighbor'})),
+		resources.map(resource => ({resource, path: exceptLabelsPattern, relation: 'neighbor'})),
 		before,
 		after,
 	);
