@@ -45,17 +45,13 @@ export const deploy = async (
 ): Promise<void> => {
 	const chart = path.join(cluster.folder, 'charts', name);
 	writeChart(chart, name, shape);
-	const flags = [
-		'--install',
-		'--create-namespace',
-		'--history-max=0',
-		`--namespace=${name}`,
-		...(shape.replicas === undefined ? [] : ['--wait']),
-	];
+	const flags = ['--install', '--create-namespace', '--history-max=0', `--namespace=${name}`];
 	for (let revision = 1; revision <= revisions; revision++) {
+		// A rollout in progress would compete with the measured command for the CPU.
+		const wait = `--wait=${revision === revisions || shape.replicas !== undefined ? 'watcher' : 'hookOnly'}`;
 		await execa(
 			cluster.programs.helm4,
-			['upgrade', name, chart, ...flags, `--set=password=tulip-${revision}-bulb`],
+			['upgrade', name, chart, ...flags, wait, `--set=password=tulip-${revision}-bulb`],
 			getProcessOptions(cluster),
 		);
 	}
