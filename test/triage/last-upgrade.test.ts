@@ -22,6 +22,13 @@ it('lists the changes riskiest first, and offers the rollback without recommendi
 const withSettings = (settings: Readonly<Record<string, string>>) =>
 	workload({container: {env: Object.entries(settings).map(([name, value]) => ({name, value}))}});
 
+it('does not present the number of ranked changes as the total', async () => {
+	const withAll = (value: string) =>
+		withSettings(Object.fromEntries(Array.from({length: 30}, (_, index) => [`SETTING_${index}`, value])));
+	const result = await diagnose({before: [withAll('fast')], live: run(withAll('safe'))});
+	expect(listLastChanges(result, 5)?.lines.slice(4)).toEqual(['At least 6 more changes']);
+});
+
 it.each([
 	['8080', '8081', 'Deployment/web still uses 8080'],
 	['orders', 'ordrs', 'ordrs looks like a typo'],

@@ -58,8 +58,11 @@ export function listLastChanges({lastUpgrade}: Pick<Triage, 'lastUpgrade'>, limi
 	];
 	return {
 		label: `If something is wrong, check what revision ${lastUpgrade.revision} changed${age ? ` ${age}` : ''} (riskiest first)`,
+		// The ranking keeps only the riskiest changes, so the upgrade may have more than `lines`.
 		lines:
-			lines.length > limit ? [...lines.slice(0, limit - 1), `${lines.length - limit + 1} more changes`] : lines,
+			lines.length > limit
+				? [...lines.slice(0, limit - 1), `At least ${lines.length - limit + 1} more changes`]
+				: lines,
 	};
 }
 
