@@ -1,4 +1,4 @@
-import {listAt, objectAt, textAt, timeAt} from '../kubernetes/fields.ts';
+import {getTransitionTime, listAt, objectAt, textAt, timeAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
 import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
@@ -195,25 +195,37 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 	return createPodDiagnosis('failed', reason, classifyLastRun(container));
 }
 
-/** A container that keeps crashing has recovered only once it has clearly outlived its last run. */
-function isBetweenCrashes(
-	{status, spec, restarts, startedAt}: ContainerContext,
+/**
+ * Returns `crash` while a running container may be between two crashes. One that keeps crashing has recovered only once
+ * it has clearly outlived its last run, and it is not given the time to start that `unready` would allow.
+ */
+function findCrashLoop(
+	{status, spec, restarts, startedAt, wasReady}: ContainerContext,
 	runMs: number | null,
-	{code}: PodProblem,
+	{crash, unready}: {readonly crash: PodProblem; readonly unready: PodProblem | null},
 	now: number | null,
-): boolean {
+): PodProblem | null {
 	const isReady = status['ready'] === true;
 	if (runMs === null || startedAt === null || now === null) {
-		return !isReady && restarts >= 3;
+		return !isReady && restarts >= 3 ? crash : null;
 	}
 
 	// A probe that stopped a short run will stop the next one too, unless that becomes ready.
-	const minRestarts = code.endsWith('-probe') && !isReady ? 1 : 2;
+	const minRestarts = crash.code.endsWith('-probe') && !isReady ? 1 : 2;
 	const isRepeated = runMs <= stableRunMs ? restarts >= minRestarts : restarts >= 3 && runMs <= recentCrashWindowMs;
+	if (!isRepeated) {
+		return null;
+	}
+
 	// Many programs exit at once until their database is up. Passing a readiness probe shows that they got further.
 	const exitMarginMs = isReady && 'readinessProbe' in spec ? 1000 : 5000;
-	const marginMs = code === 'crash-loop' ? exitMarginMs : 30_000;
-	return isRepeated && now - startedAt <= 2 * runMs + marginMs;
+	const marginMs = crash.code === 'crash-loop' ? exitMarginMs : 30_000;
+	if (now - startedAt <= 2 * runMs + marginMs) {
+		return crash;
+	}
+
+	const mayBeStarting = unready !== null && !wasReady && now < (unready.graceEndsAt ?? startedAt + stableRunMs);
+	return mayBeStarting ? {...crash, mayBeRecovering: true} : null;
 }
 
 function classifyUnreadyContainer(container: ContainerContext, isStarting: boolean): PodProblem {
@@ -260,8 +272,11 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 			`it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${ending}`,
 		);
 	const crash = lastRun === null ? crashLoop : classifyLastRun(container);
-	if (estimatedRunMs !== null && isBetweenCrashes(container, estimatedRunMs, crash, now)) {
-		return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), crash);
+	const findLoop = (runMs: number | null): PodProblem | null =>
+		findCrashLoop(container, runMs, {crash, unready}, now);
+	const estimatedLoop = estimatedRunMs === null ? null : findLoop(estimatedRunMs);
+	if (estimatedLoop !== null) {
+		return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), estimatedLoop);
 	}
 
 	if (lastRun === null) {
@@ -269,8 +284,9 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 	}
 
 	const reason = describeRestarts(describeRun(container, lastRun));
-	if (isCrash(lastRun, crash) && isBetweenCrashes(container, lastRun.durationMs, crash, now)) {
-		return {...createPodDiagnosis('failed', reason, crash), previous: true};
+	const loop = isCrash(lastRun, crash) ? findLoop(lastRun.durationMs) : null;
+	if (loop !== null) {
+		return {...createPodDiagnosis('failed', reason, loop), previous: true};
 	}
 
 	if (unready !== null) {
@@ -362,6 +378,7 @@ export const listContainers = (pod: ApiObject, events: readonly EventRecord[] = 
 				lastRun,
 				estimatedRunMs: hasRestarted && !hasRecordedRun ? (startedAt - podStart) / restarts : null,
 				startedAt,
+				wasReady: (getTransitionTime(pod, 'Ready') ?? 0) > (startedAt ?? Infinity) + 2000,
 				// The status has the limit in effect, which differs from the spec during a resize.
 				memoryLimit:
 					textAt(status, 'resources.limits.memory') ??

@@ -1,7 +1,8 @@
 /** Evicted pods stay until they are garbage collected. They are a failure only if their replacements are evicted too. */
+import {getTransitionTime} from '../kubernetes/fields.ts';
 import {findMaxOrNull} from '../shared/time.ts';
 import {stableRunMs} from './containers.ts';
-import {getTransitionTime, type EvaluatedPod} from './pods.ts';
+import type {EvaluatedPod} from './pods.ts';
 import type {EventRecord} from './types.ts';
 
 const repetitionWindowMs = 60 * 60_000;

@@ -52,13 +52,6 @@ type PodContext = {
 	readonly now: number | null;
 };
 
-/** When a condition last changed, in milliseconds since the epoch. */
-export const getTransitionTime = (object: ApiObject, conditionType: string): number | null =>
-	timeAt(
-		listAt(object, 'status.conditions').find(({type}) => type === conditionType),
-		'lastTransitionTime',
-	);
-
 /** The cluster autoscaler's default `--max-node-provision-time`. */
 const nodeProvisioningMs = 15 * 60_000;
 
@@ -219,13 +212,6 @@ function evaluateReadyCondition(pod: ApiObject): PodDiagnosis | null {
 	return createPodDiagnosis('progressing', text, {code, reason});
 }
 
-/** A pod that lost its readiness after its containers started is no longer starting. */
-const hasLostReadiness = ({pod, containers}: PodContext): boolean =>
-	containers.every(
-		({role, startedAt}) =>
-			role === 'init container' || (getTransitionTime(pod, 'Ready') ?? 0) > (startedAt ?? Infinity) + 2000,
-	);
-
 function evaluateScheduledPod(context: PodContext): PodDiagnosis {
 	const {pod, containers, events, now} = context;
 	const blocker =
@@ -260,7 +246,8 @@ function evaluateScheduledPod(context: PodContext): PodDiagnosis {
 		return {...diagnosis, problem: nodeNotReady};
 	}
 
-	if (hasLostReadiness(context)) {
+	// A pod that lost its readiness after its containers started is no longer starting.
+	if (containers.every(({role, wasReady}) => role === 'init container' || wasReady)) {
 		return {...diagnosis, problem: {...problem, graceEndsAt: 0}};
 	}
 

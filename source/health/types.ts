@@ -126,6 +126,8 @@ export type PodProblem = {
 	readonly detail?: string;
 	/** Until this time, in milliseconds since the epoch, the problem is part of a normal start or shutdown. */
 	readonly graceEndsAt?: number;
+	/** The container has outlived the runs that crashed, but is not ready yet. */
+	readonly mayBeRecovering?: true;
 };
 
 /** A run of a container that has ended. Times are in milliseconds since the epoch. */
@@ -159,6 +161,8 @@ export type ContainerContext = {
 	readonly estimatedRunMs: number | null;
 	/** Null unless the container is running. */
 	readonly startedAt: number | null;
+	/** Whether the pod has been ready during the current run. */
+	readonly wasReady: boolean;
 	/** The container's own limit, or else that of the pod. */
 	readonly memoryLimit: string | null;
 	readonly terminationGraceMs: number;

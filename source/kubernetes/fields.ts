@@ -74,6 +74,13 @@ export const getAllContainers = (pod: unknown): readonly ApiObject[] => [
 export const isPodReady = (pod: ApiObject): boolean =>
 	!isTerminating(pod) && findConditionWithStatus(pod, 'Ready', 'True') !== null;
 
+/** When a condition last changed, in milliseconds since the epoch. */
+export const getTransitionTime = (object: ApiObject, conditionType: string): number | null =>
+	timeAt(
+		listAt(object, 'status.conditions').find(({type}) => type === conditionType),
+		'lastTransitionTime',
+	);
+
 export const isPodActive = (pod: ApiObject): boolean =>
 	!isTerminating(pod) && !['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? '');
 

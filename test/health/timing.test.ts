@@ -61,6 +61,21 @@ describe('a container that crashes after 20 seconds', () => {
 		expect(findFailure(input, 120)).toBeUndefined();
 	});
 
+	it.each([
+		[2, 100, 'crash-loop'],
+		[1, 100, undefined],
+		[2, 160, 'pod-not-ready'],
+	])('with %i restarts and not ready since, gives at %i seconds: %s', (restarts, seconds, expected) => {
+		const containers = [{...crashed, ...upSince(30), restarts, ready: false}];
+		expect(findFailure({containers}, seconds)).toBe(expected);
+	});
+
+	it('is not blamed for a loss of readiness after it had recovered', () => {
+		const conditions = [{...condition('Ready', 'False', 'ContainersNotReady'), lastTransitionTime: at(90)}];
+		const containers = [{...crashed, ...upSince(30), ready: false}];
+		expect(findFailure({containers, conditions}, 100, [probeEvent('Readiness', 3)])).toBe('readiness-probe');
+	});
+
 	it('is not blamed for being unready a week later', () => {
 		expect(findFailure({containers: [{...crashed, ...upSince(30), ready: false}]}, 604_800)).toBe('pod-not-ready');
 	});

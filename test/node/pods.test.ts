@@ -9,6 +9,7 @@ import {
 	getHeadlines,
 	noisyWorkloads,
 	toHeadlineMatchers,
+	unreadyAfterCrashes,
 	type RealWorkload,
 } from '../support/real-workloads.ts';
 import {eventually, image, waitForRestarts, workload, writeChart} from './harness/applications.ts';
@@ -83,6 +84,21 @@ it.each(majors)('diagnoses failing workloads, also while they are ready, with He
 		const {stdout} = await triage(trial);
 		expect(getHeadlines(stdout)).toMatchObject(toHeadlineMatchers(failingWorkloads));
 		expect(stdout).not.toContain(externalSecret);
+	})(),
+);
+
+it.each(majors)('reports a crash loop until the container becomes ready, with Helm %i', async major =>
+	inTrial(async trial => {
+		await install(trial, major, unreadyAfterCrashes.flatMap(toDeployment));
+		await eventually('each third run to last 10 seconds', async () => {
+			const {stdout} = await trial.kubectl(['get', 'pods', '-o=jsonpath={..state.running.startedAt}']);
+			const lasting = stdout.split(' ').filter(startedAt => Date.now() - Date.parse(startedAt) > 10_000);
+			return lasting.length === unreadyAfterCrashes.length;
+		});
+		await record(trial, 'unready-after-crashes');
+		const {code, stdout} = await triage(trial);
+		expect(getHeadlines(stdout)).toMatchObject(toHeadlineMatchers(unreadyAfterCrashes));
+		expect(code).toBe(3);
 	})(),
 );
 

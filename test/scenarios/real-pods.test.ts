@@ -20,6 +20,7 @@ import {
 	getHeadlines,
 	noisyWorkloads,
 	toHeadlineMatchers,
+	unreadyAfterCrashes,
 } from '../support/real-workloads.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {valueOf} from './value-of.ts';
@@ -48,9 +49,17 @@ describe('triage', () => {
 	it.each([
 		['exiting-programs', exitingPrograms],
 		['failing-workloads', failingWorkloads],
+		['unready-after-crashes', unreadyAfterCrashes],
 	])('names the cause for each of the %s', async (recording, workloads) => {
 		const {stdout} = await run(recording, 'triage', 'shop', '-o', 'json');
 		expect(getHeadlines(stdout)).toMatchObject(toHeadlineMatchers(workloads));
+	});
+
+	it('exits 3, but is not certain, while containers that crashed twice are still not ready', async () => {
+		const {code, stdout} = await run('unready-after-crashes', 'triage', 'shop', '-o', 'json');
+		const {findings} = JSON.parse(stdout) as {findings: Array<{confidence: string}>};
+		expect(code).toBe(3);
+		expect(findings.map(({confidence}) => confidence)).toEqual(['likely', 'likely', 'likely']);
 	});
 
 	it(`exits 0 for ${noisyWorkloads.length} healthy but noisy workloads`, async () => {
@@ -121,6 +130,7 @@ describe('the release list', () => {
 		['failing-workloads', 'between-crashes', 'CrashLoopBackOff'],
 		['failing-workloads', 'liveness', 'CrashLoopBackOff (liveness probe fails)'],
 		['failing-workloads', 'readiness', 'readiness probe fails'],
+		['unready-after-crashes', 'readiness-probe', 'CrashLoopBackOff'],
 		['exiting-programs', 'nginx', 'Job/nginx failed (BackoffLimitExceeded)'],
 		['noisy-workloads', 'slow-start', 'rollout in progress'],
 		['noisy-workloads', 'startup-crashes', null],

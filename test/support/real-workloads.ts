@@ -54,6 +54,9 @@ const httpProbe = (port: number, path = '/', settings: object = {}): object => (
 const initDatabase = 'initdb -N -D /tmp/pg -U shop -A trust';
 const asPostgres = {securityContext: {runAsUser: 999}};
 const idle = 'exec sleep 3600';
+const stateVolume = {volumes: [{name: 'state', emptyDir: {}}]};
+const stateMount = {volumeMounts: [{name: 'state', mountPath: '/state'}]};
+const crashTwice = 'echo >>/state/runs; [ $(wc -l </state/runs) -gt 2 ] || exec redis-cli ping';
 
 export const noisyWorkloads: readonly RealWorkload[] = [
 	{name: 'nginx-404', script: withRequests('/favicon.ico', nginx('root /tmp;'))},
@@ -70,12 +73,7 @@ export const noisyWorkloads: readonly RealWorkload[] = [
 		name: 'startup-retries',
 		script: `(sleep 12; exec redis-server >/dev/null) & until redis-cli ping; do sleep 1; done; ${idle}`,
 	},
-	{
-		name: 'startup-crashes',
-		script: `echo >>/state/runs; [ $(wc -l </state/runs) -gt 2 ] || exec redis-cli ping; ${idle}`,
-		container: {volumeMounts: [{name: 'state', mountPath: '/state'}]},
-		pod: {volumes: [{name: 'state', emptyDir: {}}]},
-	},
+	{name: 'startup-crashes', script: `${crashTwice}; ${idle}`, container: stateMount, pod: stateVolume},
 	{name: 'rare-500', script: withRequests('/orders', serve('lambda n: 1 / (n % 12)'))},
 	{name: 'json-warnings', script: repeat(`echo '{"level":"warn","msg":"slow query","error":"timed out"}'`)},
 	{name: 'error-counters', script: repeat('echo "synced 40 items, 0 failed, errors=0"')},
@@ -151,6 +149,24 @@ export const exitingPrograms: readonly FailingWorkload[] = [
 		headline: /logging: Format 9/v,
 	},
 ];
+
+const crashTwiceThenHang = `${crashTwice}; ${repeat('echo Connecting')}`;
+
+/** Each crashes twice at once. Its third run lasts, but does not become ready. */
+export const unreadyAfterCrashes: readonly FailingWorkload[] = [
+	{name: 'readiness-probe', container: {...stateMount, readinessProbe: httpProbe(8080)}},
+	{name: 'startup-probe', container: {...stateMount, startupProbe: httpProbe(8080, '/', {failureThreshold: 600})}},
+	{
+		name: 'init-container',
+		script: idle,
+		pod: {
+			...stateVolume,
+			initContainers: [
+				{name: 'wait', image: 'registry.test/apps:1', command: ['sh', '-c', crashTwiceThenHang], ...stateMount},
+			],
+		},
+	},
+].map(workload => ({script: crashTwiceThenHang, pod: stateVolume, headline: /keeps crashing.*Redis/v, ...workload}));
 
 export const failingWorkloads: readonly FailingWorkload[] = [
 	{

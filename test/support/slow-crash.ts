@@ -9,17 +9,20 @@ import {demoSession} from './ui/demo-session.ts';
 
 export const slowCrashRelease = {namespace: 'payments', name: 'web'};
 
-type Replacement = {readonly at: number; readonly lifetimeSeconds: number};
+/** With `startSeconds`, the container crashes only twice, and its third run takes that long to become ready. */
+type Replacement = {readonly at: number; readonly lifetimeSeconds: number; readonly startSeconds: number | undefined};
 
-const replacePod = (pod: ApiObject, {at, lifetimeSeconds}: Replacement, now: number): ApiObject => {
-	const restartCount = Math.floor((now - at) / 1000 / lifetimeSeconds);
+const replacePod = (pod: ApiObject, {at, lifetimeSeconds, startSeconds}: Replacement, now: number): ApiObject => {
+	const ageSeconds = (now - at) / 1000;
+	const restartCount = Math.min(Math.floor(ageSeconds / lifetimeSeconds), startSeconds === undefined ? Infinity : 2);
+	const ready = startSeconds === undefined || ageSeconds >= 2 * lifetimeSeconds + startSeconds;
 	const startOf = (run: number) => new Date(at + run * lifetimeSeconds * 1000).toISOString();
 	const startedAt = startOf(restartCount);
 	const terminated = {exitCode: 1, reason: 'Error', startedAt: startOf(restartCount - 1), finishedAt: startedAt};
 	const [recorded] = getContainerStatuses(pod);
 	const container = {
 		...recorded,
-		ready: true,
+		ready,
 		started: true,
 		restartCount,
 		state: {running: {startedAt}},
@@ -28,7 +31,11 @@ const replacePod = (pod: ApiObject, {at, lifetimeSeconds}: Replacement, now: num
 	return {
 		...pod,
 		metadata: {...objectAt(pod, 'metadata'), uid: 'replacement', creationTimestamp: startOf(0)},
-		status: {phase: 'Running', conditions: [{type: 'Ready', status: 'True'}], containerStatuses: [container]},
+		status: {
+			phase: 'Running',
+			conditions: [{type: 'Ready', status: ready ? 'True' : 'False'}],
+			containerStatuses: [container],
+		},
 	};
 };
 
@@ -91,8 +98,8 @@ export const openSlowCrash = async (
 		memory,
 		deniedKinds,
 		/** From now on the Deployment has a new pod, whose container exits after this time. */
-		replacePod(lifetimeSeconds: number) {
-			replacement ??= {at: memory.clock.now(), lifetimeSeconds};
+		replacePod(lifetimeSeconds: number, startSeconds?: number) {
+			replacement ??= {at: memory.clock.now(), lifetimeSeconds, startSeconds};
 		},
 	};
 };

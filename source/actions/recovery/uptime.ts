@@ -70,6 +70,7 @@ type WorkloadState = {
 	readonly restarts: number;
 	readonly survived: number | null;
 	readonly uptime: Uptime | null;
+	/** Whether a new pod is failing, other than one that may still start after its crashes. */
 	readonly isFailing: boolean;
 	readonly pods: PodProgress;
 };
@@ -95,7 +96,9 @@ export function measureWorkloads(
 		const passed =
 			youngest === null || facts.now === null ? 0 : Math.max(Math.floor((facts.now - youngest) / 1000), 0);
 		const total = survived === null ? minSeconds : Math.ceil(survived + Math.max(minMarginSeconds, survived / 4));
-		const failing = evaluateWorkloadPods(facts, workload).filter(({isFailing}) => isFailing);
+		const failing = evaluateWorkloadPods(facts, workload).filter(
+			({isFailing, problem}) => isFailing && problem?.mayBeRecovering !== true,
+		);
 		return {
 			name,
 			survived,

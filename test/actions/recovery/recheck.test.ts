@@ -21,7 +21,7 @@ const {signal} = new AbortController();
 const restartPods = async (
 	incident: Incident,
 	lifetimeSeconds: number,
-	onObserve?: (stop: AbortController) => void,
+	{startSeconds, onObserve}: {startSeconds?: number; onObserve?: (stop: AbortController) => void} = {},
 ) => {
 	const stop = new AbortController();
 	const request = {kind: 'restart', targets: ['deployment/web']};
@@ -32,7 +32,7 @@ const restartPods = async (
 		executeAction(incident.session, request, plan, stop.signal),
 		({phase}) => {
 			if (phase === 'check') {
-				incident.replacePod(lifetimeSeconds);
+				incident.replacePod(lifetimeSeconds, startSeconds);
 			} else if (phase === 'observe') {
 				onObserve?.(stop);
 			}
@@ -94,6 +94,15 @@ describe('the watch after an action', () => {
 		expect(recheck.watchedSeconds).toBeGreaterThanOrEqual(30);
 	});
 
+	it.each([
+		['recovered', 70],
+		['not-recovered', forever],
+	])('reports "%s" if the new container crashes twice and is ready after %i seconds', async (verdict, seconds) => {
+		const recheck = await restartPods(await openSlowCrash(), 2, {startSeconds: seconds});
+		expect(recheck.verdict).toBe(verdict);
+		expect(recheck.watchedSeconds).toBeGreaterThanOrEqual(70);
+	});
+
 	it.each([0, 15])('confirms nothing within a limit of %i seconds', async watchFor => {
 		const incident = await openSlowCrash({watchFor});
 		expect(await restartPods(incident, forever)).toMatchObject({
@@ -106,8 +115,10 @@ describe('the watch after an action', () => {
 	});
 
 	it('can be stopped', async () => {
-		const recheck = await restartPods(await openSlowCrash(), forever, stop => {
-			stop.abort();
+		const recheck = await restartPods(await openSlowCrash(), forever, {
+			onObserve(stop) {
+				stop.abort();
+			},
 		});
 		expect(recheck.verdict).toBe('not-confirmed');
 		expect(recheck.observations.at(-1)).toBe('The watch was stopped after 2s.');
@@ -115,8 +126,10 @@ describe('the watch after an action', () => {
 
 	it('confirms nothing if pods become unreadable', async () => {
 		const incident = await openSlowCrash();
-		const recheck = await restartPods(incident, forever, () => {
-			incident.deniedKinds.add('Pod');
+		const recheck = await restartPods(incident, forever, {
+			onObserve() {
+				incident.deniedKinds.add('Pod');
+			},
 		});
 		expect(recheck).toMatchObject({verdict: 'not-confirmed', status: 'unknown'});
 	});

@@ -3,8 +3,8 @@ import {findDecisiveJob, isJobFinished, usesCurrentTemplate} from '../../../heal
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
-import {getTransitionTime, podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
-import {objectAt, timeAt} from '../../../kubernetes/fields.ts';
+import {podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
+import {getTransitionTime, objectAt, timeAt} from '../../../kubernetes/fields.ts';
 import {
 	findCondition,
 	findConditionWithStatus,
@@ -235,6 +235,13 @@ function listSymptoms({isHook}: Workload, {reason, code}: PodFailure): readonly 
 		: unreadySymptoms;
 }
 
+function getConfidence({failure, pod}: Observation): Cause['confidence'] {
+	const problem = pod?.problem;
+	// A probe that has no event is inferred from the timing of the restarts.
+	const isInferredProbe = failure.reason === 'Unhealthy' && problem?.detail === '';
+	return failure.code === 'pod-not-ready' || isInferredProbe || problem?.mayBeRecovering ? 'likely' : 'certain';
+}
+
 function reportFailure(
 	facts: Facts,
 	workload: Workload,
@@ -259,9 +266,7 @@ function reportFailure(
 		resource: workload,
 		reason,
 		summary: `${isHook ? 'Hook ' : ''}${formatResource(workload)} ${message}`,
-		// A probe that has no event is inferred from the timing of the restarts.
-		confidence:
-			code === 'pod-not-ready' || (reason === 'Unhealthy' && problem?.detail === '') ? 'likely' : 'certain',
+		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,
 		error: {text, pod: name, container, isApplication},
