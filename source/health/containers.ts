@@ -196,8 +196,8 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 }
 
 /**
- * Returns `crash` while a running container may be between two crashes. One that keeps crashing has recovered only once
- * it has clearly outlived its last run, and it is not given the time to start that `unready` would allow.
+ * Returns `crash` if a running container is still in a crash loop. After repeated crashes, it must run more than twice as
+ * long as its previous run and become ready. If its startup grace period ends first, it is reported as not ready instead.
  */
 function findCrashLoop(
 	{status, spec, restarts, startedAt, wasReady}: ContainerContext,

@@ -246,7 +246,7 @@ function evaluateScheduledPod(context: PodContext): PodDiagnosis {
 		return {...diagnosis, problem: nodeNotReady};
 	}
 
-	// A pod that lost its readiness after its containers started is no longer starting.
+	// The startup grace period does not apply to a pod that was ready and then became unready.
 	if (containers.every(({role, wasReady}) => role === 'init container' || wasReady)) {
 		return {...diagnosis, problem: {...problem, graceEndsAt: 0}};
 	}

@@ -126,7 +126,7 @@ export type PodProblem = {
 	readonly detail?: string;
 	/** Until this time, in milliseconds since the epoch, the problem is part of a normal start or shutdown. */
 	readonly graceEndsAt?: number;
-	/** The container has outlived the runs that crashed, but is not ready yet. */
+	/** The container crashed repeatedly and is not ready, but has now run more than twice as long as last time. */
 	readonly mayBeRecovering?: true;
 };
 

@@ -65,12 +65,12 @@ describe('a container that crashes after 20 seconds', () => {
 		[2, 100, 'crash-loop'],
 		[1, 100, undefined],
 		[2, 160, 'pod-not-ready'],
-	])('with %i restarts and not ready since, gives at %i seconds: %s', (restarts, seconds, expected) => {
+	])('when unready after %i restarts, is diagnosed at %i seconds as %s', (restarts, seconds, expected) => {
 		const containers = [{...crashed, ...upSince(30), restarts, ready: false}];
 		expect(findFailure({containers}, seconds)).toBe(expected);
 	});
 
-	it('is not blamed for a loss of readiness after it had recovered', () => {
+	it('is reported as failing its readiness probe if it recovered and then became unready', () => {
 		const conditions = [{...condition('Ready', 'False', 'ContainersNotReady'), lastTransitionTime: at(90)}];
 		const containers = [{...crashed, ...upSince(30), ready: false}];
 		expect(findFailure({containers, conditions}, 100, [probeEvent('Readiness', 3)])).toBe('readiness-probe');

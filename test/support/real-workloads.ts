@@ -152,7 +152,7 @@ export const exitingPrograms: readonly FailingWorkload[] = [
 
 const crashTwiceThenHang = `${crashTwice}; ${repeat('echo Connecting')}`;
 
-/** Each crashes twice at once. Its third run lasts, but does not become ready. */
+/** Each container exits immediately on its first two runs. The third keeps running, but never becomes ready. */
 export const unreadyAfterCrashes: readonly FailingWorkload[] = [
 	{name: 'readiness-probe', container: {...stateMount, readinessProbe: httpProbe(8080)}},
 	{name: 'startup-probe', container: {...stateMount, startupProbe: httpProbe(8080, '/', {failureThreshold: 600})}},

@@ -70,7 +70,7 @@ type WorkloadState = {
 	readonly restarts: number;
 	readonly survived: number | null;
 	readonly uptime: Uptime | null;
-	/** Whether a new pod is failing, other than one that may still start after its crashes. */
+	/** Whether a pod created since the action is failing. Pods whose problem has `mayBeRecovering` do not count. */
 	readonly isFailing: boolean;
 	readonly pods: PodProgress;
 };

@@ -237,7 +237,7 @@ function listSymptoms({isHook}: Workload, {reason, code}: PodFailure): readonly 
 
 function getConfidence({failure, pod}: Observation): Cause['confidence'] {
 	const problem = pod?.problem;
-	// A probe that has no event is inferred from the timing of the restarts.
+	// Without an Unhealthy event, the probe failure was only inferred from how long the container ran.
 	const isInferredProbe = failure.reason === 'Unhealthy' && problem?.detail === '';
 	return failure.code === 'pod-not-ready' || isInferredProbe || problem?.mayBeRecovering ? 'likely' : 'certain';
 }
