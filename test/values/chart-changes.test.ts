@@ -1,11 +1,10 @@
 /** Values across a new major version of a chart. */
 import {describe, expect, it} from 'vitest';
-import type {RenderSession} from '../../source/values/experiment.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 import type {Mapping} from '../../source/shared/json.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
-import {createExperiment} from '../../source/values/experiment.ts';
+import {createExperiment, type RenderSession} from '../../source/values/experiment.ts';
 import {formatField} from '../../source/values/fields.ts';
 import {findSuspects} from '../../source/values/ignored.ts';
 import {formatValuePath} from '../../source/values/paths.ts';

@@ -1,20 +1,20 @@
 /** Reverts the edits of single resources, without a new revision and without touching the rest of the release. */
 import {isConfig} from '../../consequences/config-data.ts';
-import {encodeStringData} from '../../drift/predict/documents.ts';
-import {toLivePath} from '../../drift/predict/next-operation.ts';
+import {buildDesiredObject} from '../../drift/desired.ts';
+import {listEdits, revertEdits} from '../../drift/revert.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {ObjectChange} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {isRolloutKind} from '../../kubernetes/workloads.ts';
-import {formatFieldPath, lookupField, resolveFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
+import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
-import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
 import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import {describeRewrites, offerEditRevert} from '../../triage/options/revert-edits.ts';
 import type {Facts} from '../../triage/types.ts';
-import {replaceValue} from '../../values/paths.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
 import {describeRollout} from '../pods/steps.ts';
 import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../writes/plan.ts';
@@ -25,47 +25,13 @@ function listEditedResources(facts: Facts): readonly ObjectDrift[] {
 	const {drift, history} = facts;
 	const foreign = new Set(getForeignOwnedResources(facts).map(({address}) => address));
 	return drift.known && history.helmView.last === history.helmView.deployed
-		? drift.value.report.objects.filter(({state, address}) => state === 'differs' && !foreign.has(address))
+		? drift.value.report.objects.filter(
+				resource =>
+					['differs', 'equal'].includes(resource.state) &&
+					!foreign.has(resource.address) &&
+					listEdits(resource).length > 0,
+			)
 		: [];
-}
-
-function listFields({changes, document, live}: ObjectDrift): readonly PlannedField[] {
-	const stored = encodeStringData(document!.value);
-	return changes.map(change => {
-		const path = toLivePath(change.path, document!.value);
-		return {
-			path,
-			live: lookupField(live, path)?.value ?? null,
-			wanted: lookupField(stored, path)?.value ?? null,
-			outcome: 'restored',
-			reason: 'set back to the manifest',
-			owner: change.blame,
-			taken: false,
-		};
-	});
-}
-
-/** Sets a field, restoring from the manifest the nearest parent that the edit removed. */
-function revertField(current: JsonValue, stored: JsonValue, path: FieldPath): JsonValue {
-	const wanted = lookupField(stored, path)?.value;
-	const location = resolveFieldPath(current, path);
-	if (location !== null) {
-		return replaceValue(current, location, wanted);
-	}
-
-	const parentPath = path.slice(0, -1);
-	const parent = resolveFieldPath(current, parentPath);
-	const siblings = lookupField(current, parentPath)?.value ?? null;
-	if (parent === null || wanted === undefined) {
-		return wanted === undefined ? current : revertField(current, stored, parentPath);
-	}
-
-	const key = path.at(-1);
-	// Order matters in some lists: an environment variable can refer only to earlier ones.
-	const index = Number(resolveFieldPath(stored, path)?.at(-1));
-	return typeof key === 'string' && !isList(siblings)
-		? replaceValue(current, [...parent, key], wanted)
-		: replaceValue(current, parent, asList(siblings).toSpliced(index, 0, wanted));
 }
 
 /** Descends while both sides have the same shape, so that a change shows no more than the edit. */
@@ -89,17 +55,26 @@ function listChanges(
 			: [{path: formatFieldPath(path), pointer: toJsonPointer(path), from, to}];
 }
 
-function planRevert(resource: ObjectDrift): {readonly steps: readonly PlanStep[]; readonly object: PlannedObject} {
-	const {address, apiVersion, kind, live, document} = resource;
-	const fields = listFields(resource);
-	const stored = encodeStringData(document!.value);
-	let reverted = live;
-	// Removals go last and from the end, so that the other positions in a list stay valid.
-	const removals = fields.filter(({wanted}) => wanted === null);
-	for (const {path} of [...fields.filter(({wanted}) => wanted !== null), ...removals.toReversed()]) {
-		reverted = revertField(reverted, stored, path);
-	}
-
+function planRevert(
+	resource: ObjectDrift,
+	{release}: Facts,
+): {readonly steps: readonly PlanStep[]; readonly object: PlannedObject} {
+	const {address, apiVersion, kind, namespace, live, document} = resource;
+	const desired = buildDesiredObject(document!.value, {
+		release: release.name,
+		namespace: getTargetNamespace(release) ?? '',
+		namespaced: namespace !== null,
+	});
+	const reverted = revertEdits(resource, desired);
+	const fields = listEdits(resource).map(({path, blame}): PlannedField => ({
+		path,
+		live: lookupField(live, path)?.value ?? null,
+		wanted: lookupField(reverted, path)?.value ?? null,
+		outcome: 'restored',
+		reason: 'set back to the manifest',
+		owner: blame,
+		taken: false,
+	}));
 	const target = pinResource(resource, live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
 	const patch = buildResourcePatch(target, listChanges(live, reverted));
 	const precondition = 'the resource has the same UID and the same values in these fields';
@@ -139,19 +114,21 @@ const matches = ({address, kind, name}: ObjectDrift, argument: string): boolean 
 
 export const driftFix: Fix = {
 	offers: facts =>
-		listEditedResources(facts).map(resource => {
-			const {title, risk, effect, request} = offerEditRevert(facts, resource);
-			const evidence = resource.changes.map(({path}) => `${formatFieldPath(path)} differs from the manifest`);
-			return createRepairSuggestion(facts, {
-				fix: 'drift',
-				title,
-				risk,
-				effect,
-				evidence,
-				needs: null,
-				more: request!.arguments.slice(1),
-			});
-		}),
+		listEditedResources(facts)
+			.filter(({state}) => state === 'differs')
+			.map(resource => {
+				const {title, risk, effect, request} = offerEditRevert(facts, resource);
+				const evidence = resource.changes.map(({path}) => `${formatFieldPath(path)} differs from the manifest`);
+				return createRepairSuggestion(facts, {
+					fix: 'drift',
+					title,
+					risk,
+					effect,
+					evidence,
+					needs: null,
+					more: request!.arguments.slice(1),
+				});
+			}),
 	plan({facts, choice: {objects: names}}) {
 		const edited = listEditedResources(facts);
 		const selected = edited.filter(resource => names.some(name => matches(resource, name)));
@@ -168,7 +145,7 @@ export const driftFix: Fix = {
 			);
 		}
 
-		const reverts = selected.map(resource => planRevert(resource));
+		const reverts = selected.map(resource => planRevert(resource, facts));
 		const objects = reverts.map(({object}) => object);
 		const rollouts = objects
 			.filter(object => isRolloutKind(object) && object.fields.some(({path}) => path[0] === 'spec'))
@@ -180,7 +157,7 @@ export const driftFix: Fix = {
 			...(rollouts.length > 0 && {rollouts}),
 			blockers: [],
 			notes: [
-				describeRewrites(selected.flatMap(({changes}) => changes.map(({blame}) => blame?.manager))),
+				describeRewrites(objects.flatMap(({fields}) => fields.map(({owner}) => owner?.manager))),
 				...(selected.some(resource => isConfig(resource))
 					? ['Pods are not restarted. Restart those that read these values only at startup.']
 					: []),

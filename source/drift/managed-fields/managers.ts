@@ -272,3 +272,7 @@ export const findReleaseManager = (
 	const maxCount = Math.max(0, ...ownedCounts.values());
 	return maxCount === 0 ? null : [...ownedCounts].find(([, count]) => count === maxCount)![0];
 };
+
+/** Whether the field manager is a tool that a person runs, such as `kubectl-edit`. */
+export const isCommandLineManager = (manager: string | null | undefined): boolean =>
+	/^(?:kubectl|k9s|oc$|helm$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager ?? '');

@@ -1,4 +1,5 @@
 import {isConfig} from '../../consequences/config-data.ts';
+import {isCommandLineManager} from '../../drift/managed-fields/managers.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Facts, Option} from '../types.ts';
@@ -6,8 +7,7 @@ import {buildRepairOption} from './options.ts';
 
 /** Any field manager but a known command-line tool may be a controller, which usually writes its value again. */
 export const isController = (manager: string | null | undefined): boolean =>
-	typeof manager === 'string' &&
-	!/^(?:kubectl|k9s|oc$|helm$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager);
+	typeof manager === 'string' && !isCommandLineManager(manager);
 
 /** Says whether a revert or a takeover will last. */
 export function describeRewrites(managers: ReadonlyArray<string | null | undefined>): string {
