@@ -45,6 +45,27 @@ const triageStages = [
 	/^triage\/(?:target\/|(?:evaluate|pipeline|watch-lock)\.ts)/v,
 ];
 
+/** A folder of `actions/` may import only earlier ones. The first six are shared by the actions that follow. */
+const actionFolders = [
+	'plan',
+	'preflight',
+	'writes',
+	'apply',
+	'recovery',
+	'execute',
+	'flux',
+	'pods',
+	'adopt',
+	'rollback',
+	'unlock',
+	'repair',
+	'uninstall',
+	'upgrade',
+	'undo',
+	'group',
+	'view',
+];
+
 /** Code that may touch the operating system. Everything else gets its I/O and clock from the session. */
 const systemAccess =
 	/^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|watch\/process\.|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
@@ -88,6 +109,15 @@ describe('imports', () => {
 
 	it('never imports a later triage stage', () => {
 		expect(imports.filter(({from, to}) => from.startsWith('triage/') && getStage(to) > getStage(from))).toEqual([]);
+	});
+
+	it('never imports a later folder of actions', () => {
+		const isInFolder = (file: string) => /^actions\/.+\//v.test(file);
+		const getRank = (file: string) => actionFolders.indexOf(file.split('/')[1]!);
+		expect(files.filter(file => isInFolder(file) && getRank(file) === -1)).toEqual([]);
+		expect(
+			imports.filter(({from, to}) => isInFolder(from) && isInFolder(to) && getRank(to) > getRank(from)),
+		).toEqual([]);
 	});
 
 	it('wires in the offline backends only at start-up', () => {

@@ -3,8 +3,8 @@ import type {Flag, FlagValues} from '../shared/flags.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import type {Result} from '../shared/result.ts';
 import type {HelmOutcome} from './execute/helm-outcome.ts';
-import type {Plan, PlanBlocker} from './plan/types.ts';
-import type {WriteOutcome} from './writes/outcome.ts';
+import type {WriteOutcome} from './execute/write-outcome.ts';
+import type {Plan, PlanBlocker, PlanTarget} from './plan/types.ts';
 
 /** What the user asked for, as plain data. `kind` is the action's name; the other keys are its options. */
 export type ActionRequest = {readonly kind: string; readonly [option: string]: unknown};
@@ -17,13 +17,6 @@ type ActionArguments = {
 	/** From `NAME@REVISION` or `--revision`. */
 	readonly revision: number | null;
 	readonly flags: FlagValues;
-};
-
-export type PlanTarget = {
-	readonly namespace: string | null;
-	readonly name: string;
-	/** Codes of the blockers that the user has acknowledged. */
-	readonly acknowledge: readonly string[];
 };
 
 /** What an action's key opens. `suggestion`, `row` and `prompt` use the request that triage suggests, if there is one. */

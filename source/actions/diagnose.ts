@@ -86,7 +86,7 @@ async function checkOptions(
 		return {diagnosis, preflight: planned};
 	}
 
-	const {planOption} = await import('./preflight/options.ts');
+	const {planOption} = await import('./plan-option.ts');
 	const keys = [...planned.keys(), ...pending.map(([key]) => key)];
 	const plans = await Promise.all(
 		pending.map(async ([key, [option]]) => {

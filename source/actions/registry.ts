@@ -1,12 +1,12 @@
 import type {Session} from '../session/types.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import {ok} from '../shared/result.ts';
-import type {Action, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
+import type {Action, ActionRequest, GroupSupport, HelmText, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
 import {flux} from './flux/action.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
 import {planAndRecordReadErrors} from './plan/read-errors.ts';
-import type {Plan} from './plan/types.ts';
+import type {Plan, PlanTarget} from './plan/types.ts';
 import {deletePod, restart} from './pods/action.ts';
 import {repair} from './repair/action.ts';
 import {rollback} from './rollback/action.ts';

@@ -1,6 +1,6 @@
 /** Plan screen keys that toggle `--force-conflicts`, `--suspend` and `--recreate`. */
 import type {Toggle} from './action.ts';
-import {isFluxBlocker} from './flux/preflight.ts';
+import {isFluxBlocker} from './preflight/flux.ts';
 import type {PlanBlocker} from './plan/types.ts';
 
 /** Builds the text of a toggle for a flag. `hint` and `effect` describe switching it on. */

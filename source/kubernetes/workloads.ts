@@ -1,5 +1,5 @@
-import {getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
-import {getLabels, getName} from './fields.ts';
+import {getObjectField, getStringField, isMapping, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {getAllContainers, getLabels, getName, getPodTemplate, textAt} from './fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from './object-fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from './resource-name.ts';
 
@@ -74,3 +74,9 @@ export const countRolledOutPods = (workload: ApiObject): number => {
 		findRolloutObstacle(workload) === null ? Math.max(current - updated - getPartition(workload), 0) : 0;
 	return isObserved(workload) ? Math.min(Math.max(ready - outdated, 0), getDesiredPods(workload)) : 0;
 };
+
+/** Includes init containers. */
+export const listWorkloadImages = (object: JsonValue): readonly string[] =>
+	getAllContainers(getPodTemplate(isMapping(object) ? object : null)).flatMap(
+		container => textAt(container, 'image') ?? [],
+	);

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionOutcome, ActionRequest} from '../../source/actions/action.ts';
-import {executeAction} from '../../source/actions/execute/recheck.ts';
+import {executeAction} from '../../source/actions/recheck.ts';
 import {condensePlanChanges} from '../../source/actions/plan/overview.ts';
 import type {Plan} from '../../source/actions/plan/types.ts';
 import {planAction} from '../../source/actions/registry.ts';

@@ -5,7 +5,7 @@
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {executeUnlock, planUnlock} from '../../source/actions/unlock/action.ts';
-import type {WriteOutcome} from '../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../source/actions/execute/write-outcome.ts';
 import type {UnlockStrategy} from '../../source/helm/command.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';

@@ -1,6 +1,6 @@
 /** Describes what scripts can rely on as named lists of strings, so that two versions can be compared. */
 import {readFileSync} from 'node:fs';
-import {acknowledgeableBlockerCodes, blockerCodes} from '../../source/actions/preflight/blocker.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../source/actions/plan/blocker.ts';
 import {decodeErrorCodes} from '../../source/release/record/decode-errors.ts';
 import {exitCodesByError} from '../../source/shared/result.ts';
 import {runCase, type Case} from './run-case.ts';

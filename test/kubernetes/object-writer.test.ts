@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {buildFieldChange} from '../../source/actions/writes/plan.ts';
+import {buildFieldChange} from '../../source/actions/plan/writes.ts';
 import {createKubernetesCluster} from '../../source/kubernetes/cluster.ts';
 import {createDiscoveryCache} from '../../source/kubernetes/discovery.ts';
 import {createKubernetesObjectWriter} from '../../source/kubernetes/object-writer.ts';

@@ -2,7 +2,7 @@ import {mkdir, mkdtemp, readdir, readFile, rm, writeFile} from 'node:fs/promises
 import os from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {buildFieldChange} from '../../source/actions/writes/plan.ts';
+import {buildFieldChange} from '../../source/actions/plan/writes.ts';
 import {defaultConfig} from '../../source/config/types.ts';
 import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';

@@ -11,7 +11,7 @@ import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import type {ManagerReference, ObjectChange, ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {buildFieldChange, buildResourcePatch, pinResource} from '../writes/plan.ts';
+import {buildFieldChange, buildResourcePatch, pinResource} from '../plan/writes.ts';
 import type {AdoptOptions, AdoptTarget} from './types.ts';
 
 /** Field managers of command-line tools, including Helm. No controller reconciles the fields they own. */

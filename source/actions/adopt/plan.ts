@@ -17,9 +17,9 @@ import {
 	createCheckStep,
 } from '../plan/build.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
-import {acknowledgeableBlockerCodes, type Blocker} from '../preflight/blocker.ts';
+import {acknowledgeableBlockerCodes, type Blocker} from '../plan/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
-import {buildWritePlan, createWriteStep} from '../writes/plan.ts';
+import {buildWritePlan, createWriteStep} from '../plan/writes.ts';
 import {buildAdoptPatch, listRemainingManagers, shouldAddKeepPolicy} from './changes.ts';
 import {
 	describeOwnershipTransfer,

@@ -6,7 +6,7 @@ import {parseRecordName} from '../../release/record/storage-object.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
+import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import type {AdoptFacts, AdoptTarget, OtherRelease} from './types.ts';
 
 /** Falls back to a short form if a name cannot be used safely in a command. */

@@ -3,7 +3,7 @@ import type {Lock} from '../../release/history/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ExternalOwner, ObjectOwner} from '../../triage/ownership/owner.ts';
 import type {Plan} from '../plan/types.ts';
-import type {WritePlanContext} from '../writes/plan.ts';
+import type {WritePlanContext} from '../plan/writes.ts';
 
 /** `adopt` adds Helm ownership metadata and `let-go` removes it. `keep` also sets `helm.sh/resource-policy: keep`. */
 export type AdoptOptions = {readonly direction: 'adopt' | 'let-go'; readonly keep: boolean};

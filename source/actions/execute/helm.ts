@@ -8,7 +8,7 @@ import {describeLostValues} from '../plan/backup.ts';
 import {formatHelmCommand} from '../plan/commands.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
-import {createPodStepRunner, hasControllers, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
+import {createPodStepRunner, hasControllers, readPodProgress, type PodStepRunner} from './pods.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
 import {
 	findConcurrentlyCompletedOperations,

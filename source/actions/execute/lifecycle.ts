@@ -19,7 +19,7 @@ import {diffPinnedRecords} from '../plan/staleness.ts';
 import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
 import {captureSymptoms} from '../recovery/evaluate.ts';
 import {rememberDiagnosis} from '../recovery/remember.ts';
-import {readWriteTargets} from '../writes/apply.ts';
+import {readWriteTargets} from './write.ts';
 import {backUpRelease, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 import {failStalePlan, revalidatePlan, type ConfirmedPlan} from './verify.ts';

@@ -5,9 +5,9 @@ import type {Session} from '../../session/types.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import {readWriteTargets, verifyWriteTargets, writeResource} from '../writes/apply.ts';
-import {stripVolatileFields} from '../writes/plan.ts';
-import {waitForPrerequisite} from '../writes/wait.ts';
+import {readWriteTargets, verifyWriteTargets, writeResource} from './write.ts';
+import {stripVolatileFields} from '../plan/writes.ts';
+import {waitForPrerequisite} from './wait.ts';
 import {writeWithJournal} from './audit.ts';
 import {failStalePlan, verifyPlanIsCurrent} from './verify.ts';
 

@@ -4,10 +4,15 @@ import {parseRecordName} from '../../release/record/storage-object.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {PlanTarget} from '../action.ts';
 import {failUnverifiedPlan, planAndRecordReadErrors} from '../plan/read-errors.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
-import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan, type PlanBlocker} from '../plan/types.ts';
+import {
+	getAcknowledgedCodes,
+	getUnacknowledgedBlockers,
+	type Plan,
+	type PlanBlocker,
+	type PlanTarget,
+} from '../plan/types.ts';
 import type {ObservedRecord} from './concurrent-writes.ts';
 
 const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {

@@ -13,7 +13,7 @@ import {drainSteps} from '../../shared/progress.ts';
 import {isLockedByFlux} from '../../triage/detect/gitops/attempt.ts';
 import {checkRedeployment, findLastAttempt} from '../../triage/detect/gitops/spec-changes.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {dryRunResources, readResourcesByAddress} from '../preflight/collect.ts';
 import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
 import {

@@ -10,10 +10,10 @@ import {buildTriageCommand} from '../../triage/options/options.ts';
 import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {RollbackPlan} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
+import {toPlanBlocker, type Blocker} from '../plan/blocker.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
-import {checkRunningAttempt, isFluxBlocker} from './preflight.ts';
-import {createFluxStep} from './steps.ts';
+import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
+import {createFluxStep} from '../plan/flux-steps.ts';
 
 export const suspendFlag = defineBooleanFlag('suspend', "suspend the release's Flux HelmRelease first");
 

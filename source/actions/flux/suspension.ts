@@ -6,12 +6,12 @@ import {checkRedeployment} from '../../triage/detect/gitops/spec-changes.ts';
 import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
 import {findWritePermissionBlockers} from '../preflight/permissions.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {readConfigsToBackUp} from './backup.ts';
-import {checkRunningAttempt, isFluxBlocker} from './preflight.ts';
-import {whileSuspended} from './steps.ts';
+import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
+import {whileSuspended} from '../plan/flux-steps.ts';
 
 type SuspensionInput = {readonly facts: Facts; readonly suspend: boolean; readonly acknowledge: readonly string[]};
 

@@ -4,8 +4,8 @@ import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {Session} from '../../session/types.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
-import {readWriteTargets} from '../writes/apply.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
+import {readWriteTargets} from '../execute/write.ts';
+import type {WriteOutcome} from '../execute/write-outcome.ts';
 
 const defaultWaitSeconds = 330;
 

@@ -5,7 +5,7 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import {checkPlanCanRun} from '../execute/lifecycle.ts';
-import {executeAndRecheck} from '../execute/recheck.ts';
+import {executeAndRecheck} from '../recheck.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {getGroupSupport} from '../registry.ts';
 import {

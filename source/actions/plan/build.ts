@@ -15,7 +15,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {compareText, joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
-import {validateHelmArguments, type HelmContext} from '../preflight/facts.ts';
+import {validateHelmArguments, type HelmContext} from './context.ts';
 import {listConfigBackups} from './backup.ts';
 import {completeCommands} from './commands.ts';
 import {listLostData} from './consequences.ts';

@@ -1,5 +1,5 @@
 import type {Consequence} from '../../consequences/types.ts';
-import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
+import type {Blocker, BlockerCode} from './blocker.ts';
 
 const blockerCodesByKind: Partial<Record<Consequence['kind'], BlockerCode>> = {
 	namespace: 'loses-namespace',

@@ -8,15 +8,15 @@ import {
 	toOverviewRows,
 	type OverviewRow,
 } from '../../diff/condense.ts';
+import {listWorkloadImages} from '../../kubernetes/workloads.ts';
 import type {Redactor} from '../../redact/types.ts';
 import {formatFieldChanges} from '../../shared/diff/fields.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
-import {isPodDeletion} from '../pods/steps.ts';
-import {listWorkloadImages} from '../rollback/facts.ts';
 import {describeException, formatPlanDiffs, formatPlannedFields, type PlanDiffs} from './format.ts';
 import {sortJobsFirst} from './hooks.ts';
+import {isPodDeletion} from './pod-steps.ts';
 import type {Plan, PlannedField, PlannedObject, PlannedValue} from './types.ts';
 
 const maxOverviewItems = 4;

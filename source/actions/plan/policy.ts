@@ -11,7 +11,7 @@ import type {HelmBinary} from '../../helm/types.ts';
 import {capitalize, joinWithAnd} from '../../shared/format.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {toolDisplayNames} from '../../triage/ownership/owner.ts';
-import type {HelmContext} from '../preflight/facts.ts';
+import type {HelmContext} from './context.ts';
 import type {Plan} from './types.ts';
 
 /** Appends the source of the setting unless it is the built-in default. */

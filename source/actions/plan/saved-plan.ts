@@ -7,7 +7,7 @@ import type {PlannedPatch} from '../../release/storage/types.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
 import type {Triage} from '../../triage/types.ts';
-import {changesOnlyManagers, formatRecordAddress} from '../writes/plan.ts';
+import {changesOnlyManagers, formatRecordAddress} from './writes.ts';
 import type {Plan} from './types.ts';
 
 /**

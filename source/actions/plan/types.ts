@@ -217,3 +217,10 @@ export const getAcknowledgedCodes = ({reasons}: PlanWithBlockers): readonly stri
 
 export const getPlanVerdict = (reasons: readonly PlanBlocker[]): Plan['verdict'] =>
 	getUnacknowledgedBlockers({reasons}).length > 0 ? 'stop' : 'go';
+
+export type PlanTarget = {
+	readonly namespace: string | null;
+	readonly name: string;
+	/** Codes of the blockers that the user has acknowledged. */
+	readonly acknowledge: readonly string[];
+};

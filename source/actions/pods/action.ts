@@ -9,16 +9,16 @@ import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {Action, PlanTarget} from '../action.ts';
+import type {Action} from '../action.ts';
+import {createWriteExecutor} from '../execute/writes.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
 import {isDiagnosed, openPlanningSession} from '../plan/facts.ts';
-import type {Plan} from '../plan/types.ts';
-import {findStoredRevision} from '../rollback/facts.ts';
+import type {Plan, PlanTarget} from '../plan/types.ts';
+import {buildWritePlan, type WritePlanContext} from '../plan/writes.ts';
+import {findStoredRevision} from '../preflight/apply-facts.ts';
+import {listWorkloadPods} from '../recovery/workload-pods.ts';
 import {planWrites} from '../writes/collect.ts';
-import {createWriteExecutor} from '../writes/execute.ts';
-import {buildWritePlan, type WritePlanContext} from '../writes/plan.ts';
 import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
-import {listWorkloadPods} from './workload-pods.ts';
 
 type PodRequest<Kind = 'delete-pod' | 'restart'> = {readonly kind: Kind; readonly targets: readonly string[]};
 

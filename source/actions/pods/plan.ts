@@ -1,6 +1,5 @@
 import {limitItems} from '../../diff/condense.ts';
 import {getName, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
-import {getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {
 	findRolloutObstacle,
@@ -12,26 +11,18 @@ import {
 import {formatCount} from '../../shared/format.ts';
 import type {Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {PlannedRollout, PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from './steps.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {
+	createPodDeletionStep,
+	createRestartStep,
+	describeRollout,
+	listRolloutWarnings,
+	mergePodChanges,
+	suggestManualRollout,
+	type PodChanges,
+} from '../plan/pod-steps.ts';
 
 export type LiveWorkload = {readonly live: Mapping; readonly pods: readonly Mapping[]};
-
-/** The part of a plan that replaces pods. */
-export type PodChanges = {
-	readonly steps: readonly PlanStep[];
-	readonly blockers: readonly Blocker[];
-	readonly warnings: readonly string[];
-	readonly rollouts: readonly PlannedRollout[];
-};
-
-export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): PodChanges => ({
-	steps: changes.flatMap(({steps = []}) => steps),
-	blockers: changes.flatMap(({blockers = []}) => blockers),
-	warnings: changes.flatMap(({warnings = []}) => warnings),
-	rollouts: changes.flatMap(({rollouts = []}) => rollouts),
-});
 
 const kindAliases: Readonly<Record<string, string>> = {
 	Deployment: 'deploy',
@@ -131,12 +122,6 @@ export const planPodDeletions = (workloads: readonly LiveWorkload[], names: read
 	});
 	return ok(mergePodChanges(changes));
 };
-
-/** The next step for a workload that has a rollout obstacle. */
-export const suggestManualRollout = (workload: Mapping): string =>
-	getSpec(workload)['paused'] === true
-		? 'Resume it with kubectl rollout resume.'
-		: 'Replace them one at a time with the delete-pod action.';
 
 const findRestartObstacle = ({live, pods}: LiveWorkload): string | null => {
 	const unready = waitsForUnreadyPods(live) ? pods.find(pod => !isPodReady(pod)) : undefined;

@@ -13,9 +13,9 @@ import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {getApplyMethod, type ApplyFacts} from '../rollback/facts.ts';
+import {getApplyMethod, type ApplyFacts} from './apply-facts.ts';
 import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
-import type {HelmContext} from './facts.ts';
+import type {HelmContext} from '../plan/context.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
 
 /** A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue. */

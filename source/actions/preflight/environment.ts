@@ -2,15 +2,16 @@ import {formatPolicySource} from '../../config/describe-policy.ts';
 import {notRequested} from '../../shared/result.ts';
 import {wasAbandonedByLocalHelm} from '../../triage/facts/locks/local-helm.ts';
 import {pauseInstructions, toolDisplayNames} from '../../triage/ownership/owner.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import type {HelmContext} from '../plan/context.ts';
 import {
 	findNewestRecord,
 	findStoredRevision,
-	getOperation,
 	getApplyMethod,
+	getOperation,
+	type ApplyCheck,
 	type ApplyFacts,
-} from '../rollback/facts.ts';
-import type {Blocker, ApplyCheck} from './blocker.ts';
-import type {HelmContext} from './facts.ts';
+} from './apply-facts.ts';
 
 const lockVerdictMessages = {
 	held: 'a Helm client may still be running',

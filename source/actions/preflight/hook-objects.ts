@@ -3,11 +3,11 @@ import type {Hook} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/facts/hook-runs.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {resolveResources} from '../plan/context.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
-import {getApplyMethod, isSequencedRollback, listTargetHooks, type ApplyFacts} from '../rollback/facts.ts';
-import type {Blocker, ApplyCheck} from './blocker.ts';
+import {getApplyMethod, isSequencedRollback, listTargetHooks, type ApplyCheck, type ApplyFacts} from './apply-facts.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
-import {resolveResources} from './facts.ts';
 
 /** A hook resource without the `before-hook-creation` policy, which Helm does not delete before running the hook. */
 export type RetainedHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};

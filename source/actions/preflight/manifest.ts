@@ -1,8 +1,8 @@
 import {blocksHelmBuild} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {capitalize} from '../../shared/format.ts';
-import type {ApplyFacts} from '../rollback/facts.ts';
-import type {Blocker} from './blocker.ts';
+import type {ApplyFacts} from './apply-facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
 
 /**
  * Documents that Helm loads together. `where` names their source in messages, and `effect` describes what happens if

@@ -4,8 +4,8 @@ import {getStorageResource} from '../../release/record/storage-object.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
-import type {Blocker} from './blocker.ts';
-import type {DeniedPermission, HelmFacts} from './facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import type {DeniedPermission, HelmFacts} from '../plan/context.ts';
 
 /** Kinds that API discovery lacks cannot be checked and yield no query. */
 const buildResourceQueries = (

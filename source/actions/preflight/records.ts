@@ -2,10 +2,10 @@ import {summarizeError} from '../../explain/error-text.ts';
 import {filterLocationMismatches, isMisplacedRecord} from '../../release/history/identity.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {validateHelmArguments} from '../plan/context.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {findNewestRecord, findStoredRevision, type ApplyFacts} from '../rollback/facts.ts';
-import type {Blocker, ApplyCheck} from './blocker.ts';
-import {validateHelmArguments} from './facts.ts';
+import {findNewestRecord, findStoredRevision, type ApplyCheck, type ApplyFacts} from './apply-facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
 export const checkRollbackArguments = (

@@ -3,8 +3,8 @@ import type {Hook} from '../../helm/types.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker} from './blocker.ts';
-import {getOwnerName, isDenied, type DeniedPermission, type HelmFacts} from './facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {getOwnerName, isDenied, type DeniedPermission, type HelmFacts} from '../plan/context.ts';
 
 export const selectDeleted = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
 	objects.filter(({change}) => change === 'delete');

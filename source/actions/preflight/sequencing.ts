@@ -1,10 +1,10 @@
 import type {PolicyOperation} from '../../config/policy.ts';
-import {sequencingKeys} from '../../sequence/annotations.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
+import {sequencingKeys} from '../../sequence/annotations.ts';
 import type {Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import {findStoredRelease, getOperation, type ApplyFacts} from '../rollback/facts.ts';
-import type {Blocker, ApplyCheck} from './blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {findStoredRelease, getOperation, type ApplyCheck, type ApplyFacts} from './apply-facts.ts';
 
 type SequencingFacts = Pick<ApplyFacts, 'helm' | 'policy' | 'history'> & Partial<Pick<ApplyFacts, 'to' | 'target'>>;
 

@@ -7,18 +7,18 @@ import {defineBooleanFlag, defineChoiceFlag, defineValueFlag, type Flag, type Fl
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
-import type {Action, PlanTarget} from '../action.ts';
-import {toggleSuspend} from '../toggles.ts';
+import type {Action} from '../action.ts';
 import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
 import type {Replan} from '../execute/verify.ts';
-import {resumesFlux} from '../flux/steps.ts';
+import type {WriteOutcome} from '../execute/write-outcome.ts';
+import {createPatchWriteSource, type WriteSource} from '../execute/write.ts';
+import {executeWrites} from '../execute/writes.ts';
 import {addSuspension} from '../flux/suspension.ts';
 import {thenWaitForFlux} from '../flux/wait.ts';
 import {collectFactsForPlan, openPlanningSession, type DiagnosedSession} from '../plan/facts.ts';
-import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
-import {createPatchWriteSource, type WriteSource} from '../writes/apply.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
+import {resumesFlux} from '../plan/flux-steps.ts';
+import {getUnacknowledgedBlockers, type Plan, type PlanTarget} from '../plan/types.ts';
+import {toggleSuspend} from '../toggles.ts';
 import {planRepair, readJobLogs} from './collect.ts';
 import {buildRevisionRecord} from './removed-apis.ts';
 

@@ -16,8 +16,8 @@ import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.
 import {describeRewrites, offerEditRevert} from '../../triage/options/revert-edits.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
-import {describeRollout} from '../pods/steps.ts';
-import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../writes/plan.ts';
+import {describeRollout} from '../plan/pod-steps.ts';
+import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 
 /** After a failed upgrade, a difference from the latest manifest is not an edit. */

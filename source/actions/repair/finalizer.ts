@@ -1,9 +1,9 @@
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {describeFinalizerPurpose, finalizerOffers} from '../../triage/detect/records/repairs/finalizer.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {listThirdPartyFinalizers} from '../preflight/finalizer-controller.ts';
-import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../writes/plan.ts';
+import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
 import {
 	createBlockedRepair,
 	createBlocker,

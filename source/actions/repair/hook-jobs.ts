@@ -13,8 +13,8 @@ import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {buildResourceDeletion, createWriteStep, pinResource} from '../writes/plan.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {buildResourceDeletion, createWriteStep, pinResource} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix, type RepairFacts, type RepairTarget} from './types.ts';
 
 /** Returns null if the Job has not finished. */

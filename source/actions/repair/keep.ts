@@ -21,8 +21,8 @@ import {
 	isDecodedRevision,
 } from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {buildRecordPatch, createWriteStep} from '../writes/plan.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {buildRecordPatch, createWriteStep} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
 
 const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] =>

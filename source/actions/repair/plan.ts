@@ -11,7 +11,7 @@ import {
 } from '../plan/build.ts';
 import type {Plan} from '../plan/types.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
-import {buildWritePlan, checkRecordSizes} from '../writes/plan.ts';
+import {buildWritePlan, checkRecordSizes} from '../plan/writes.ts';
 import {driftFix} from './drift.ts';
 import {finalizer} from './finalizer.ts';
 import {hookJobsFix} from './hook-jobs.ts';

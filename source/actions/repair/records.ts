@@ -24,7 +24,7 @@ import {
 } from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {findRevisionsToSupersede} from '../unlock/plan.ts';
 import {
 	buildRecordDeletion,
@@ -33,7 +33,7 @@ import {
 	createWriteStep,
 	diffRecordField,
 	labelPathPrefix,
-} from '../writes/plan.ts';
+} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 
 const getStoredDescription = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;

@@ -10,8 +10,8 @@ import {
 } from '../../triage/detect/records/repairs/offer.ts';
 import {findUnusableRecords, type UnusableRecord} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {buildRecordDeletion, createWriteStep} from '../writes/plan.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {buildRecordDeletion, createWriteStep} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
 
 const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean =>

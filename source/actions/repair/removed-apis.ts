@@ -20,7 +20,7 @@ import {findUnreachedTarget} from '../../triage/revisions.ts';
 import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {
 	buildRecordPatch,
 	buildStatusPatch,
@@ -31,7 +31,7 @@ import {
 	getPatchRecordName,
 	labelPathPrefix,
 	splitRecordChanges,
-} from '../writes/plan.ts';
+} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix, type PlannedRepair, type RepairFacts} from './types.ts';
 
 /**

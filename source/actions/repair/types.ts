@@ -4,9 +4,9 @@ import type {JsonValue} from '../../shared/json.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
+import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts';
-import type {WritePlanContext} from '../writes/plan.ts';
+import type {WritePlanContext} from '../plan/writes.ts';
 
 /** The inputs to a repair plan. */
 export type RepairFacts = WritePlanContext & {

@@ -1,39 +1,25 @@
 import {getPolicyFlags} from '../../config/policy.ts';
-import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
-import {listKnownKinds} from '../../manifest/address.ts';
-import {compareManifests, resolveManifestObjects, type ManifestChanges} from '../../manifest/objects.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget, predictPrunedRecords} from '../../release/history/revisions.ts';
-import {isHelmRecordManager} from '../../release/history/writers.ts';
-import {formatFieldPath} from '../../shared/field-path.ts';
-import {formatCount} from '../../shared/format.ts';
+import {predictApplyConsequences} from '../apply/consequences.ts';
 import {
-	buildBasePlan,
-	buildClientDeadNotes,
-	buildClusterIdentityNotes,
-	buildHelmSteps,
-	buildResumeNotes,
-	formatTruncatedList,
-} from '../plan/build.ts';
+	buildApplyNotes,
+	describeRollbackEffect,
+	describeSkippedDryRuns,
+	listPlannedHookLabels,
+	type SideEffectCounts,
+} from '../apply/notes.ts';
+import {compareRollbackManifests, planRollbackResources} from '../apply/objects.ts';
+import {planRollbackPods} from '../apply/pods.ts';
+import {planRecreationSteps} from '../apply/recreate.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
+import {buildBasePlan, buildClientDeadNotes, buildHelmSteps, formatTruncatedList} from '../plan/build.ts';
 import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
-import {formatHookLabel, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
-import {buildPolicyNotes} from '../plan/policy.ts';
+import {listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
-import {predictApplyConsequences} from './consequences.ts';
-import {
-	findImageUsage,
-	findStoredRevision,
-	getOperation,
-	getApplyMethod,
-	listTargetHooks,
-	type ApplyFacts,
-} from './facts.ts';
-import {planRollbackResources} from './objects.ts';
-import {planRollbackPods} from './pods.ts';
+import {findImageUsage, findStoredRevision, getApplyMethod, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {findRollbackBlockers} from './preflight.ts';
-import {planRecreationSteps} from './recreate.ts';
-import {describeWaitStrategy} from './wait.ts';
 
 /** Rollback revisions are skipped, because they copy the hook results of their target. */
 const listHooksSinceTarget = ({history, to}: ApplyFacts): readonly string[] =>
@@ -74,94 +60,6 @@ const describeApplyMethod = (facts: ApplyFacts): string => {
 				`this rollback and the next upgrade use the apply method of revision ${to}.`;
 };
 
-/** Reports fields that will still differ from the target after a successful rollback. */
-const describeUnrestoredFields = (objects: readonly PlannedObject[], to: number): readonly string[] => {
-	const unrestored = objects.flatMap(({address, fields}) =>
-		fields.filter(({outcome}) => outcome === 'survives').map(({path}) => `${formatFieldPath(path)} of ${address}`),
-	);
-	return unrestored.length === 0
-		? []
-		: [
-				`${unrestored.length === 1 ? 'One field' : `${unrestored.length} fields`} will still differ ` +
-					`from revision ${to} after Helm succeeds: ${formatTruncatedList(unrestored)}.`,
-			];
-};
-
-/** Changes by other field managers may have been deliberate, and the rollback leaves no trace of them. */
-const describeOverwrittenFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const fields = objects.flatMap(({address, fields: all}) =>
-		all
-			.filter(
-				({outcome, taken: forcedFields, owner}) =>
-					outcome === 'restored' &&
-					!forcedFields &&
-					owner !== null &&
-					owner.manager !== helmManager &&
-					!isHelmRecordManager(owner.manager ?? '') &&
-					owner.isGuess !== true,
-			)
-			.map(
-				({path, owner}) =>
-					`${formatFieldPath(path)} of ${address} (${owner!.label ?? owner!.manager ?? 'unknown manager'})`,
-			),
-	);
-	return fields.length === 0
-		? []
-		: [
-				`${fields.length === 1 ? 'One field' : `${fields.length} fields`} set outside Helm will be ` +
-					`overwritten: ${formatTruncatedList(fields)}.`,
-			];
-};
-
-const describeForcedFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const forcedFields = objects.flatMap(({address, fields}) =>
-		fields
-			.filter(field => field.taken)
-			.map(
-				({path, owner}) =>
-					`${formatFieldPath(path)} of ${address} from ${owner?.label ?? owner?.manager ?? 'another field manager'}`,
-			),
-	);
-	return forcedFields.length === 0
-		? []
-		: [
-				`--force-conflicts takes ownership of ${formatCount(forcedFields.length, 'field')}: ${forcedFields.join('; ')}.`,
-			];
-};
-
-const describeUnusedImages = (images: readonly PlannedImage[]): readonly string[] => {
-	const unusedImages = images.filter(({seen}) => seen === 'nowhere').map(({image}) => image);
-	return unusedImages.length === 0
-		? []
-		: [
-				`No pod or ReplicaSet in this namespace uses ${formatTruncatedList(unusedImages)}. ` +
-					`Check that ${unusedImages.length === 1 ? 'it' : 'they'} can still be pulled.`,
-			];
-};
-
-const describePrunedRevisions = ({history, policy, to}: ApplyFacts): readonly string[] => {
-	const pruned = predictPrunedRecords(history, policy.historyMax.value);
-	return pruned.length === 0
-		? []
-		: [
-				`--history-max=${policy.historyMax.value} deletes ` +
-					`${pruned.length === 1 ? 'revision' : 'revisions'} ` +
-					formatTruncatedList(pruned.map(({revision}) => String(revision ?? '?'))) +
-					`${pruned.some(({revision}) => revision === to) ? ', including the rollback target,' : ''} ` +
-					'before anything is applied.',
-			];
-};
-
-const describeSkippedDryRuns = ({dryRunResult: dryRunResults}: ApplyFacts): readonly string[] => {
-	const why = dryRunResults
-		.entries()
-		.flatMap(([address, answer]) => (answer.kind === 'not-tried' ? [`${address} (${answer.why})`] : []))
-		.toArray();
-	return why.length === 0
-		? []
-		: [`Checked against built-in rules only, without a server-side dry run: ${formatTruncatedList(why)}.`];
-};
-
 const describeOfflineLimits = (live: ApplyFacts['live']): string =>
 	live.values().some(({known}) => known)
 		? 'Not checked without a cluster connection: removed APIs.'
@@ -173,24 +71,6 @@ type RollbackPreview = {
 	readonly objects: readonly PlannedObject[];
 	readonly images: readonly PlannedImage[];
 };
-
-/** The notes that rollbacks and upgrades share. */
-export const buildApplyNotes = (
-	facts: ApplyFacts,
-	objects: readonly PlannedObject[],
-	images: readonly PlannedImage[],
-): readonly string[] => [
-	...describeUnrestoredFields(objects, facts.to),
-	...describeOverwrittenFields(objects),
-	...describeForcedFields(objects),
-	...describeUnusedImages(images),
-	...describePrunedRevisions(facts),
-	...buildPolicyNotes(getOperation(facts), facts),
-	...describeWaitStrategy(facts, objects),
-	...describeSkippedDryRuns(facts),
-	...buildResumeNotes(facts.owners),
-	...buildClusterIdentityNotes(facts),
-];
 
 /** Returns informational notes, which never block the plan. */
 const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
@@ -251,28 +131,6 @@ const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: Rollb
 	];
 };
 
-/** The number of hooks to run and release records to prune. */
-type SideEffectCounts = {readonly hooks: number; readonly prunes: number};
-
-export const describeRollbackEffect = (
-	objects: readonly PlannedObject[],
-	{hooks, prunes}: SideEffectCounts,
-): string => {
-	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
-	const countChanges = (change: PlannedObject['change']): number =>
-		objects.filter(object => object.change === change && object.refusal === null).length;
-	const parts = [
-		...(rejectedCount > 0 ? [`fails on ${formatCount(rejectedCount, 'resource')}`] : []),
-		...(countChanges('patch') > 0 ? [`patches ${formatCount(countChanges('patch'), 'resource')}`] : []),
-		...(countChanges('create') > 0 ? [`creates ${countChanges('create')}`] : []),
-		// Helm skips deletions if any resource is rejected (verified on Helm 3.22.0 and 4.3.1).
-		...(countChanges('delete') > 0 && rejectedCount === 0 ? [`deletes ${countChanges('delete')}`] : []),
-		...(hooks > 0 ? [`runs ${formatCount(hooks, 'hook')}`] : []),
-		...(prunes > 0 ? [`deletes ${formatCount(prunes, 'old record')}`] : []),
-	];
-	return parts.length === 0 ? 'changes no resources' : parts.join(', ');
-};
-
 /** The Helm command is part of the plan digest, so it must depend only on the facts. */
 const buildRollbackSteps = (
 	facts: ApplyFacts,
@@ -294,24 +152,6 @@ const buildRollbackSteps = (
 		podSteps,
 	);
 };
-
-/** Compares the manifests of the latest and target revisions. */
-export const compareRollbackManifests = ({
-	current,
-	target,
-	cluster,
-	release,
-	served,
-}: Pick<ApplyFacts, 'current' | 'target' | 'cluster' | 'release' | 'served'>): ManifestChanges => {
-	const kinds = listKnownKinds([...current, ...target], served.known ? served.value.kinds : null);
-	return compareManifests(
-		resolveManifestObjects(current, release.targetNamespace ?? cluster.namespace, kinds),
-		resolveManifestObjects(target, release.targetNamespace ?? cluster.namespace, kinds),
-	);
-};
-
-export const listPlannedHookLabels = (facts: ApplyFacts): readonly string[] =>
-	facts.policy.noHooks.value ? [] : listTargetHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
 
 /** Combines the facts with the per-resource predictions from `planRollbackResources`. */
 export function assembleRollbackPlan(

@@ -1,28 +1,19 @@
-import {toStoredResource} from '../../consequences/changes.ts';
-import {predictConsequences} from '../../consequences/predict.ts';
-import {getName} from '../../kubernetes/fields.ts';
-import {dataLossKinds, type ManifestChanges} from '../../manifest/objects.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
-import {formatFieldPath} from '../../shared/field-path.ts';
-import {formatCount} from '../../shared/format.ts';
-import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
-import {checkRollbackNamespace} from '../flux/preflight.ts';
-import {toConsequenceBlockers} from '../plan/consequences.ts';
+import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../apply/preflight.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker, type ApplyCheck} from '../preflight/blocker.ts';
-import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
+import {findStoredRevision, isSequencedRollback, type ApplyCheck, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {
 	checkActiveLock,
 	checkApiVersionDeletionBug,
 	checkApplyMethodPreserved,
-	checkForceConflictsSupported,
 	checkHelmSupported,
 	checkManagedByOtherTool,
 	checkUninstallInProgress,
-	checkWaitForJobs,
 } from '../preflight/environment.ts';
-import {getOwnerName, isDenied} from '../preflight/facts.ts';
+import {checkRollbackNamespace} from '../preflight/flux.ts';
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
 import {
@@ -34,13 +25,8 @@ import {
 	checkRollbackTarget,
 	checkTargetCompleted,
 } from '../preflight/records.ts';
-import {checkFailedHooks, checkRecordPermission, checkUnownedDeletions} from '../preflight/resources.ts';
+import {checkFailedHooks} from '../preflight/resources.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
-import {predictApplyConsequences} from './consequences.ts';
-import {checkCrdPruning} from './crd-pruning.ts';
-import {findStoredRevision, getOperation, isSequencedRollback, type ApplyFacts} from './facts.ts';
-import {checkRecreations, planRecreationSteps} from './recreate.ts';
-import {checkWaitStrategy} from './wait.ts';
 
 const describeFailureEffect = (facts: ApplyFacts): string =>
 	isSequencedRollback(facts)
@@ -68,224 +54,6 @@ const checkRollbackKinds: ApplyCheck = facts =>
 /** An invalid document in either manifest or in a hook also leaves the release locked. */
 const checkRollbackManifests: ApplyCheck = facts => checkManifestSyntax(listRollbackManifests(facts));
 
-const liveKeepPolicyHint =
-	'To keep it, set helm.sh/resource-policy: keep on the live resource (helm-triage adopt NAME OBJECT --keep, ' +
-	'where NAME is the owning release) and plan again.';
-
-/** Deleting a namespace or a CRD reaches beyond the release, so only a keep policy lifts that blocker. */
-const checkConsequences: ApplyCheck = (facts, changes, objects) =>
-	toConsequenceBlockers(predictApplyConsequences(facts, changes, objects), ({code, message, object}) => ({
-		code: 'deletes-data',
-		message: `${message} ${liveKeepPolicyHint}`,
-		object,
-		isFatal: code !== 'loses-claim',
-	}));
-
-const checkAbsentData: ApplyCheck = (facts, {dropped}) => {
-	const absent = dropped.filter(({address}) => {
-		const live = facts.live.get(address);
-		return live?.known === true && live.value === null;
-	});
-	return predictConsequences(absent.map(object => ({before: toStoredResource(object), after: null})))
-		.filter(({isDirect, kind}) => isDirect && kind !== 'values')
-		.map(({object}) => ({
-			code: 'deletes-data-absent',
-			message: `This resource does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,
-			object,
-		}));
-};
-
-/**
- * A rollback overwrites and takes over existing resources without checking ownership (verified on Helm 3.22.0 and
- * 4.3.1). Resources in the latest revision are checked too, because another release may have adopted them.
- */
-export const checkOwnershipTakeover: ApplyCheck = (facts, {created}, objects) => {
-	const createdAddresses = new Set(created.map(({address}) => address));
-	return objects
-		.filter(object => object.change === 'patch' && object.live !== null && object.owner !== getOwnerName(facts))
-		.flatMap(({address, owner}): Blocker[] => {
-			if (owner !== null) {
-				return [
-					{
-						code: 'takes-over',
-						message: `This resource now belongs to release ${owner}. Helm will take it over without warning.`,
-						object: address,
-					},
-				];
-			}
-
-			return createdAddresses.has(address)
-				? [
-						{
-							code: 'takes-over',
-							message:
-								'This resource already exists and belongs to no release. ' +
-								'Helm will overwrite it and take it over without warning.',
-							object: address,
-						},
-					]
-				: [];
-		});
-};
-
-/**
- * When an update is rejected, Helm continues with the other resources and then fails (verified on Helm 3.22.0 and
- * 4.3.1).
- */
-const describePartialRollback = (
-	{history, rendered}: ApplyFacts,
-	objects: readonly PlannedObject[],
-	{change: rejectedChange}: PlannedObject,
-): string => {
-	const others = objects.filter(
-		({change, refusal}) => refusal === null && (change === 'patch' || change === 'create'),
-	).length;
-	const dropped = objects.filter(({change}) => change === 'delete').length;
-	const {last} = history.helmView;
-	const noDeployed = last !== null && last === history.helmView.deployed;
-	const impact =
-		rejectedChange === 'create'
-			? 'Helm stops at a resource that it cannot create and skips the rest'
-			: others === 0
-				? 'No other resources would be applied'
-				: `The other ${formatCount(others, 'resource')} would still be applied`;
-	return (
-		impact +
-		`${dropped === 0 ? '' : `, and ${formatCount(dropped, 'obsolete resource')} would not be deleted`}. ` +
-		(rendered
-			? 'The new revision would be marked failed.'
-			: `The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} ` +
-				`superseded${noDeployed ? ', leaving no deployed revision' : ''}.`)
-	);
-};
-
-const getForceConflictsHint = (facts: ApplyFacts): string =>
-	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
-
-const getRecreateArgument = ({refusal, change, kind, live}: PlannedObject): string | null =>
-	change === 'patch' && immutableErrorPattern.test(refusal?.message ?? '') && !dataLossKinds.has(kind)
-		? `${kind.toLowerCase()}/${getName(live)}`
-		: null;
-
-/** One rejected resource fails the rollback and leaves it partially applied. */
-const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
-	objects.flatMap((object): Blocker[] => {
-		if (object.refusal === null) {
-			return [];
-		}
-
-		const {code, message} = object.refusal;
-		const recreate = code === 'conflict' ? null : getRecreateArgument(object);
-		const sentences = [
-			`${message.replace(/(?<![!.?])$/u, '.')} ${describePartialRollback(facts, objects, object)}`,
-			code === 'conflict' ? getForceConflictsHint(facts) : '',
-			recreate === null ? '' : ` To delete it and have Helm create it again, add --recreate=${recreate}.`,
-		];
-		return [{code, message: sentences.join(''), object: object.address, ...(recreate !== null && {recreate})}];
-	});
-
-/** Helm reads each resource with the user's credentials before writing it. */
-const checkRollbackResourcesReadable: ApplyCheck = ({live, backend}) =>
-	backend === 'folder'
-		? []
-		: live
-				.entries()
-				.flatMap(([address, found]): Blocker[] =>
-					found.known
-						? []
-						: [
-								{
-									code: 'object-unread',
-									...(found.why === 'forbidden' && {subcode: 'permission'}),
-									message:
-										found.why === 'forbidden'
-											? `You lack permission to ${found.verb ?? 'read this resource'}, so ` +
-												'the change cannot be previewed. ' +
-												'Helm uses your credentials and will fail on it.'
-											: 'The resource could not be read, so the change cannot be previewed.',
-									object: address,
-								},
-							],
-				)
-				.toArray();
-
-/**
- * Helm overwrites a replica count set by an autoscaler, which terminates pods until the autoscaler reacts. A manifest
- * without `replicas` resets it to 1 (verified on Helm 3 and 4).
- */
-export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, objects) =>
-	objects.flatMap(({address, kind, fields, live}): Blocker[] => {
-		const field = fields.find(
-			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
-		);
-		if (field === undefined || typeof field.live !== 'number') {
-			return [];
-		}
-
-		const name = isApiObject(live) ? getStringField(getObjectField(live, 'metadata'), 'name') : null;
-		const scaler = name === null ? null : clusterContext.scaledByAutoscaler(kind, name);
-		const isScaled = field.owner?.manager === 'kube-controller-manager' && field.owner.subresource === 'scale';
-		const desiredReplicas = typeof field.wanted === 'number' ? field.wanted : 1;
-		return (scaler !== null || isScaled) && field.live > desiredReplicas
-			? [
-					{
-						code: 'autoscaled',
-						message:
-							`${scaler ?? 'An autoscaler'} has scaled this workload to ${field.live} replicas. ` +
-							`Helm will immediately reduce it to ${desiredReplicas} despite the current load.`,
-						object: address,
-					},
-				]
-			: [];
-	});
-
-/**
- * Helm creates its record first and updates it last. A user who can create but not update records applies everything
- * and leaves the release locked (verified on Helm 3.22.0 and 4.3.1).
- */
-const checkRecordPermissions = (facts: ApplyFacts): readonly Blocker[] => [
-	...checkRecordPermission(facts, 'create', 'Helm cannot write its release record and would change nothing.'),
-	...checkRecordPermission(
-		facts,
-		'update',
-		`Helm would apply all resources and leave the release locked in pending-${getOperation(facts)}.`,
-	),
-];
-
-const checkResourcePermission = (facts: ApplyFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
-	if (change === 'create' && refusal === null && isDenied(facts, 'create', address)) {
-		return {
-			code: 'may-not-write',
-			message:
-				'You lack permission to create this resource. Helm would stop there and skip the remaining resources.',
-			object: address,
-		};
-	}
-
-	if (change !== 'delete' || !isDenied(facts, 'delete', address)) {
-		return null;
-	}
-
-	return facts.helm?.major === 3
-		? {
-				code: 'may-not-delete',
-				message:
-					'You lack permission to delete this resource. Helm 3 would report success and silently leave it behind, untracked.',
-				object: address,
-			}
-		: {
-				code: 'may-not-write',
-				message: 'You lack permission to delete this resource. Helm would fail after applying everything else.',
-				object: address,
-			};
-};
-
-/** Reports permissions that are known to be missing. Helm itself would find out only partway through the rollback. */
-const checkRollbackPermissions: ApplyCheck = (facts, _changes, objects) => [
-	...checkRecordPermissions(facts),
-	...objects.map(object => checkResourcePermission(facts, object)).filter(blocker => blocker !== null),
-];
-
 const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
 	const last = findStoredRevision(history, history.helmView.last);
 	return last?.status === 'pending-rollback' && getRollbackTarget(last) === to && !policy.noHooks.value
@@ -296,31 +64,6 @@ const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
 			)
 		: [];
 };
-
-const checkDeniedRecreations: ApplyCheck = (facts, _changes, objects) =>
-	planRecreationSteps(facts, objects)
-		.filter(({patch}) => facts.deniedPodWrites?.includes(patch!.object))
-		.map(({patch}) => ({
-			code: 'may-not-write',
-			message: 'You lack permission to delete this resource.',
-			object: patch!.object,
-		}));
-
-/** These apply to upgrades too. */
-export const resourceChecks: readonly ApplyCheck[] = [
-	checkRecreations,
-	checkDeniedRecreations,
-	checkConsequences,
-	checkAbsentData,
-	checkCrdPruning,
-	(facts, _changes, objects) => checkUnownedDeletions(facts, objects, liveKeepPolicyHint),
-	checkForceConflictsSupported,
-	checkWaitForJobs,
-	checkWaitStrategy,
-	checkRejectedResources,
-	checkRollbackPermissions,
-	checkRollbackResourcesReadable,
-];
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
 const rollbackChecks: readonly ApplyCheck[] = [

@@ -12,11 +12,11 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
 import type {Replan} from '../execute/verify.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
-import type {WriteSource} from '../writes/apply.ts';
+import type {WriteSource} from '../execute/write.ts';
 import {planWrites} from '../writes/collect.ts';
-import {executeWrites} from '../writes/execute.ts';
-import type {WriteOutcome} from '../writes/outcome.ts';
-import {getPatchRecordName} from '../writes/plan.ts';
+import {executeWrites} from '../execute/writes.ts';
+import type {WriteOutcome} from '../execute/write-outcome.ts';
+import {getPatchRecordName} from '../plan/writes.ts';
 import {buildUndoPlan, type UndoFacts, type UndoPlan} from './plan.ts';
 
 /** `objects` limits the undo to these Secrets and ConfigMaps. */

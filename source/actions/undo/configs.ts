@@ -13,7 +13,7 @@ import {
 	createOwnershipStep,
 	createWriteStep,
 	pinResource,
-} from '../writes/plan.ts';
+} from '../plan/writes.ts';
 import {createUnreadReversal, type WriteReversal} from './writes.ts';
 
 export type ConfigReversal = WriteReversal & {readonly object?: PlannedObject};

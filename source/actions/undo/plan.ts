@@ -4,8 +4,8 @@ import {asMapping, type JsonValue} from '../../shared/json.ts';
 import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {createBackupStep, createCheckStep} from '../plan/build.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {buildWritePlan, getPatchRecordName, type WritePlanContext} from '../writes/plan.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {buildWritePlan, getPatchRecordName, type WritePlanContext} from '../plan/writes.ts';
 import {planConfigUndo, type ConfigReversal} from './configs.ts';
 import {planRecordUndo, planResourceUndo, type WriteReversal} from './writes.ts';
 

@@ -13,8 +13,8 @@ import {isReversible, type Backup} from '../../session/backups.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {createWriteStep, getPatchRecordName, pinResource, splitRecordChanges} from '../writes/plan.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {createWriteStep, getPatchRecordName, pinResource, splitRecordChanges} from '../plan/writes.ts';
 
 /**
  * How to revert one write. The write is still in effect (`as-left`), not in effect (`as-before`), overwritten by

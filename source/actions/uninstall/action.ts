@@ -14,7 +14,7 @@ import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
-import {createWriteExecutor} from '../writes/execute.ts';
+import {createWriteExecutor} from '../execute/writes.ts';
 import {planCancelUninstall, planUninstall} from './collect.ts';
 import {shouldWaitForDeletion, uninstallEvaluator} from './outcome.ts';
 import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallOutcome, type UninstallPlan} from './types.ts';

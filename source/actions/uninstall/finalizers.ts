@@ -3,7 +3,7 @@ import {isRolloutKind} from '../../kubernetes/workloads.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {listThirdPartyFinalizers, type ThirdPartyFinalizer} from '../preflight/finalizer-controller.ts';
 import {selectDeleted} from '../preflight/resources.ts';
 import {getFinalizerKey, type UninstallFacts} from './types.ts';

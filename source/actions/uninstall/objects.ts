@@ -12,7 +12,7 @@ import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
 import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {resolveResources} from '../preflight/facts.ts';
+import {resolveResources} from '../plan/context.ts';
 import type {RetainedHook} from '../preflight/hook-objects.ts';
 import {
 	getReleaseToUninstall,

@@ -13,7 +13,7 @@ import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
 import {selectDeleted} from '../preflight/resources.ts';
 import {describeHandledFinalizers} from './finalizers.ts';
 import {

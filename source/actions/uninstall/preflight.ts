@@ -1,9 +1,9 @@
 import {getUninstallPolicy} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {checkTargetNamespace} from '../flux/preflight.ts';
+import {checkTargetNamespace} from '../preflight/flux.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {
 	checkActiveLock,
 	checkApplyMethodPreserved,
@@ -21,7 +21,7 @@ import {
 } from '../preflight/records.ts';
 import {checkFailedHooks} from '../preflight/resources.ts';
 import {checkOrderPreserved} from '../preflight/sequencing.ts';
-import {findNewestRecord} from '../rollback/facts.ts';
+import {findNewestRecord} from '../preflight/apply-facts.ts';
 import {checkUnhandledFinalizers} from './finalizers.ts';
 import {getUninstallHookMethod, isUninstallHook, listRetainedUninstallHooks, listUninstallHooks} from './objects.ts';
 import {

@@ -1,8 +1,8 @@
 import {joinWithAnd} from '../../shared/format.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {isDenied} from '../preflight/facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {isDenied} from '../plan/context.ts';
 import {checkRecordPermission, checkUnownedDeletions, selectDeleted} from '../preflight/resources.ts';
 import {listUninstallHooks, predictUninstallConsequences} from './objects.ts';
 import {skipsUnownedResources, type UninstallFacts} from './types.ts';

@@ -2,14 +2,14 @@ import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import {checkTargetNamespace} from '../flux/preflight.ts';
+import {checkTargetNamespace} from '../preflight/flux.ts';
 import {createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {checkManagedByOtherTool, checkUninstallInProgress} from '../preflight/environment.ts';
 import {checkMisplacedRecords} from '../preflight/records.ts';
 import {buildUnlockPatch} from '../unlock/plan.ts';
-import {buildStatusPatch, buildWritePlan, createWriteStep} from '../writes/plan.ts';
+import {buildStatusPatch, buildWritePlan, createWriteStep} from '../plan/writes.ts';
 import {listUninstallResources, planUninstallResources} from './objects.ts';
 import {getReleaseToUninstall, getRevisionToUninstall, type CancelUninstallPlan, type UninstallFacts} from './types.ts';
 

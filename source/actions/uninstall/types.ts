@@ -9,7 +9,7 @@ import type {NamespaceState} from '../../triage/collect/cluster-conditions.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import type {Plan} from '../plan/types.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';
-import type {HelmFacts} from '../preflight/facts.ts';
+import type {HelmFacts} from '../plan/context.ts';
 import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 
 /** The inputs to an uninstall plan. Data that could not be read is treated as unknown, never as absent. */

@@ -1,15 +1,16 @@
 import type {UnlockStrategy} from '../../helm/command.ts';
 import type {Session} from '../../session/types.ts';
 import {defineChoiceFlag} from '../../shared/flags.ts';
-import {type AsyncTask} from '../../shared/progress.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {checkCompletion, findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Action, PlanTarget} from '../action.ts';
+import type {Action} from '../action.ts';
+import {createWriteExecutor} from '../execute/writes.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
+import type {PlanTarget} from '../plan/types.ts';
 import type {RollbackRequest} from '../rollback/action.ts';
 import {planWrites} from '../writes/collect.ts';
-import {createWriteExecutor} from '../writes/execute.ts';
 import {buildUnlockPlan, findRecordToUnlock, type UnlockPlan} from './plan.ts';
 
 /**

@@ -13,7 +13,7 @@ import {
 	watchStep,
 } from '../plan/build.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
 import {
 	buildRecordDeletion,
@@ -22,7 +22,7 @@ import {
 	checkRecordSizes,
 	createWriteStep,
 	type WritePlanContext,
-} from '../writes/plan.ts';
+} from '../plan/writes.ts';
 
 /** The inputs to an unlock plan. */
 export type UnlockFacts = WritePlanContext & {

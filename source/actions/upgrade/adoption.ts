@@ -9,9 +9,9 @@ import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok, toKnown} from '../../shared/result.ts';
 import {planAdopt} from '../adopt/action.ts';
 import {formatTruncatedList} from '../plan/build.ts';
-import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
-import {resolveResources} from '../preflight/facts.ts';
-import type {ApplyFacts} from '../rollback/facts.ts';
+import type {Blocker, BlockerCode} from '../plan/blocker.ts';
+import {resolveResources} from '../plan/context.ts';
+import type {ApplyFacts} from '../preflight/apply-facts.ts';
 import {checkNamedResources, isNamed} from '../writes/recreate.ts';
 import {noPreparation, type Preparation} from './types.ts';
 

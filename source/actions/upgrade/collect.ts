@@ -1,20 +1,20 @@
-import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import type {History} from '../../release/history/types.ts';
-import type {PlanTarget} from '../action.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
-import type {Session} from '../../session/types.ts';
-import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
-import type {UpgradePlan, UpgradeRequest} from './types.ts';
-import {assembleUpgradePlan} from './plan.ts';
-import {collectBaseFacts, collectApplyFacts, runPreflight} from '../rollback/collect.ts';
-import {createEmptyHistory} from '../../triage/pipeline.ts';
-import {createCachedSession} from '../../session/cache.ts';
-import {finishPlanning} from '../preflight/collect.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
+import type {History} from '../../release/history/types.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import type {Session} from '../../session/types.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {createEmptyHistory} from '../../triage/pipeline.ts';
+import {collectApplyFacts, collectBaseFacts, runPreflight} from '../apply/collect.ts';
+import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
+import type {PlanTarget} from '../plan/types.ts';
+import {finishPlanning} from '../preflight/collect.ts';
 import {findWritePermissionBlockers} from '../preflight/permissions.ts';
 import {planAdoption} from './adoption.ts';
 import {withPendingKinds} from './crds.ts';
+import {assembleUpgradePlan} from './plan.ts';
 import {previewUpgrade} from './render.ts';
+import type {UpgradePlan, UpgradeRequest} from './types.ts';
 
 type ReleaseState = Parameters<typeof collectBaseFacts>[1];
 

@@ -17,11 +17,11 @@ import {replaceValue} from '../../values/paths.ts';
 import type {Subchart} from '../../values/subcharts.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
-import {getOwnerName} from '../preflight/facts.ts';
-import {findPruningBlockers} from '../rollback/crd-pruning.ts';
-import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../writes/plan.ts';
+import {getOwnerName} from '../plan/context.ts';
+import {findPruningBlockers} from '../apply/crd-pruning.ts';
+import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
 import {noPreparation, type Preparation, type RenderContext} from './types.ts';
 
 const isTemplate = (name: string): boolean => /^(?:charts\/[^/]+\/)*templates\//u.test(name);

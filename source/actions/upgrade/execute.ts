@@ -23,7 +23,7 @@ import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from
 import {readResourcesByAddress} from '../preflight/collect.ts';
 import {executeRollback} from '../rollback/action.ts';
 import {planRollback} from '../rollback/collect.ts';
-import {findStoredRelease} from '../rollback/facts.ts';
+import {findStoredRelease} from '../preflight/apply-facts.ts';
 import {executeUninstall} from '../uninstall/action.ts';
 import {planUninstall} from '../uninstall/collect.ts';
 import type {UninstallPlan} from '../uninstall/types.ts';

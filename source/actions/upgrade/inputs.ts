@@ -9,7 +9,7 @@ import {restoreMaskedValues} from './values.ts';
 import {readStoredValues} from '../../values/paths.ts';
 import {decodeValuesFile, parseValuesFile, type ValuesFile} from '../../values/file.ts';
 import {failStalePlan} from '../execute/verify.ts';
-import {findStoredRelease, type BaseApplyFacts} from '../rollback/facts.ts';
+import {findStoredRelease, type BaseApplyFacts} from '../preflight/apply-facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {listMissingSubcharts} from './subcharts.ts';
 import {readStoredChart} from '../../values/subcharts.ts';

@@ -1,32 +1,38 @@
-import type {ManifestChanges} from '../../manifest/objects.ts';
-import type {ObjectDiff} from '../../diff/types.ts';
-import type {PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
-import type {Redactor} from '../../redact/types.ts';
-import type {Release} from '../../helm/types.ts';
-import {findImageUsage, findStoredRelease, getOperation, getApplyMethod, type ApplyFacts} from '../rollback/facts.ts';
-import {planRecreationSteps} from '../rollback/recreate.ts';
-import type {Preparation, UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
-import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../rollback/plan.ts';
-import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
-import {buildHelmUpgradeCommand} from '../../helm/command.ts';
-import {createObjectDiffRedactor} from '../../diff/format.ts';
-import {findUpgradeBlockers, getDiffLabel} from './preflight.ts';
-import {formatCount} from '../../shared/format.ts';
-import {formatFieldPath} from '../../shared/field-path.ts';
-import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
 import {getPolicyValues} from '../../config/policy.ts';
-import {isJsonEqual} from '../../shared/json.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
-import {listValueChanges} from './values.ts';
-import {readStoredValues, replaceValue} from '../../values/paths.ts';
-import {planRollbackPods} from '../rollback/pods.ts';
+import {createObjectDiffRedactor} from '../../diff/format.ts';
+import type {ObjectDiff} from '../../diff/types.ts';
+import {buildHelmUpgradeCommand} from '../../helm/command.ts';
+import type {Release} from '../../helm/types.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
+import type {Redactor} from '../../redact/types.ts';
 import {predictPrunedRecords} from '../../release/history/revisions.ts';
-import {readChartCrds} from '../../release/record/chart-files.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
+import {readChartCrds} from '../../release/record/chart-files.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {formatCount} from '../../shared/format.ts';
+import {isJsonEqual} from '../../shared/json.ts';
 import {withoutLockFiles} from '../../values/chart.ts';
-import {predictApplyConsequences} from '../rollback/consequences.ts';
+import {readStoredValues, replaceValue} from '../../values/paths.ts';
+import {predictApplyConsequences} from '../apply/consequences.ts';
+import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../apply/notes.ts';
+import {planRollbackPods} from '../apply/pods.ts';
+import {planRecreationSteps} from '../apply/recreate.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
+import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
 import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
+import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
+import type {PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
+import {
+	findImageUsage,
+	findStoredRelease,
+	getApplyMethod,
+	getOperation,
+	type ApplyFacts,
+} from '../preflight/apply-facts.ts';
+import {findUpgradeBlockers, getDiffLabel} from './preflight.ts';
+import type {Preparation, UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
+import {listValueChanges} from './values.ts';
 
 type UpgradeContext = {
 	readonly request: UpgradeRequest;

@@ -1,25 +1,35 @@
-import {checkTargetNamespace} from '../flux/preflight.ts';
+import {limitItems} from '../../diff/condense.ts';
+import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
+import {readHelmOwnership} from '../../drift/desired.ts';
+import {isOverlappingPath} from '../../drift/server-diff.ts';
+import {quoteCommand} from '../../helm/command.ts';
+import {listDeclaredKinds} from '../../manifest/address.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {isPending} from '../../release/history/status.ts';
+import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
+import {isMapping} from '../../shared/json.ts';
+import {stripControlCharacters} from '../../shared/safe-text.ts';
+import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../apply/preflight.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {isChecksum} from '../plan/overview.ts';
-import {checkSequencingPreserved} from '../preflight/sequencing.ts';
+import type {PlannedObject} from '../plan/types.ts';
 import {
+	getApplyMethod,
 	getBaseRevision,
 	getOperation,
-	getApplyMethod,
-	type BaseApplyFacts,
+	type ApplyCheck,
 	type ApplyFacts,
-} from '../rollback/facts.ts';
-import type {Blocker, ApplyCheck} from '../preflight/blocker.ts';
-import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
-import type {ManifestChanges} from '../../manifest/objects.ts';
-import type {PlannedObject} from '../plan/types.ts';
-import type {UpgradePreview} from './types.ts';
+	type BaseApplyFacts,
+} from '../preflight/apply-facts.ts';
 import {
 	checkApiVersionDeletionBug,
 	checkApplyMethodPreserved,
 	checkHelmSupported,
 	checkManagedByOtherTool,
 } from '../preflight/environment.ts';
-import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../rollback/preflight.ts';
+import {checkTargetNamespace} from '../preflight/flux.ts';
+import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax} from '../preflight/manifest.ts';
 import {
 	checkLatestRecordDecodable,
@@ -27,17 +37,8 @@ import {
 	checkRollbackArguments,
 	checkRollbackRecordInfo,
 } from '../preflight/records.ts';
-import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
-import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
-import {getLastRevision} from '../../release/history/revisions.ts';
-import {isMapping} from '../../shared/json.ts';
-import {isOverlappingPath} from '../../drift/server-diff.ts';
-import {isPending} from '../../release/history/status.ts';
-import {limitItems} from '../../diff/condense.ts';
-import {listDeclaredKinds} from '../../manifest/address.ts';
-import {quoteCommand} from '../../helm/command.ts';
-import {readHelmOwnership} from '../../drift/desired.ts';
-import {stripControlCharacters} from '../../shared/safe-text.ts';
+import {checkSequencingPreserved} from '../preflight/sequencing.ts';
+import type {UpgradePreview} from './types.ts';
 
 const formatList = (items: readonly string[]): string => limitItems(items, 8).join(', ');
 

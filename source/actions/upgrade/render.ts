@@ -6,8 +6,8 @@ import {
 } from '../../diff/documents.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {parseAssignments} from '../../values/changes.ts';
-import {findStoredRelease, findStoredRevision, getOperation, type BaseApplyFacts} from '../rollback/facts.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import {findStoredRelease, findStoredRevision, getOperation, type BaseApplyFacts} from '../preflight/apply-facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ObjectDiff} from '../../diff/types.ts';

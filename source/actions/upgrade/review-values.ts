@@ -9,7 +9,7 @@ import {describeIgnoredValue, findSuspects} from '../../values/ignored.ts';
 import {explainTypeError, findValueMistakes} from '../../values/mistakes.ts';
 import {formatValuePath, listChangedPaths, overlaps, type ValuePath} from '../../values/paths.ts';
 import {createValuesSubject} from '../../values/revisions.ts';
-import {findStoredRelease} from '../rollback/facts.ts';
+import {findStoredRelease} from '../preflight/apply-facts.ts';
 import type {RenderContext, UpgradePreview} from './types.ts';
 
 /** Puts the key of a value with the wrong type before Go's error. */

@@ -9,7 +9,7 @@ import {inspectChart} from '../../values/inspect-chart.ts';
 import {formatValuePath, listChangedPaths, listLeaves, readStoredValues, type ValuePath} from '../../values/paths.ts';
 import {addressesSubchart, readStoredChart, type Subchart} from '../../values/subcharts.ts';
 import {getUsage} from '../../values/usage.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {getDiffLabel} from './preflight.ts';
 import type {UpgradePreview, UpgradeRequest} from './types.ts';
 

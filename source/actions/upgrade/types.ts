@@ -1,4 +1,4 @@
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import type {HelmInputs, Release} from '../../helm/types.ts';
 import type {Mapping} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
@@ -6,7 +6,7 @@ import type {ApplyOptions, Plan, PlannedObject, PlannedValue, PlanStep} from '..
 import type {Policy} from '../../config/policy.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import type {CachedSession} from '../../session/types.ts';
-import type {BaseApplyFacts} from '../rollback/facts.ts';
+import type {BaseApplyFacts} from '../preflight/apply-facts.ts';
 
 export type RenderContext = {
 	readonly session: CachedSession;

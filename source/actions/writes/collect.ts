@@ -5,11 +5,11 @@ import {identifyCluster} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import type {Result} from '../../shared/result.ts';
 import {getPlanVerdict, type Plan} from '../plan/types.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
 import {finishPlanning} from '../preflight/collect.ts';
 import {findWritePermissionBlockers} from '../preflight/permissions.ts';
 import {listWriteChanges} from './consequences.ts';
-import type {WritePlanContext} from './plan.ts';
+import type {WritePlanContext} from '../plan/writes.ts';
 
 /**
  * Identifies the cluster, builds a plan of direct writes, and checks their consequences and permissions.

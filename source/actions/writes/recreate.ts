@@ -11,10 +11,10 @@ import type {JsonValue, Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
 import {getOwningRelease} from '../plan/build.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
-import {getOwnerName} from '../preflight/facts.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {getOwnerName} from '../plan/context.ts';
 import {listWriteChanges} from './consequences.ts';
-import {buildResourceDeletion, createWriteStep, pinResource} from './plan.ts';
+import {buildResourceDeletion, createWriteStep, pinResource} from '../plan/writes.ts';
 
 export const recreateFlag = defineValueFlag(
 	'recreate KIND/NAME',

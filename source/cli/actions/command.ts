@@ -1,5 +1,5 @@
 import type {Action, ActionRequest} from '../../actions/action.ts';
-import {executeAction} from '../../actions/execute/recheck.ts';
+import {executeAction} from '../../actions/recheck.ts';
 import {planAction} from '../../actions/registry.ts';
 import {unlockStrategies} from '../../actions/unlock/action.ts';
 import {fail, type ExitCode} from '../../shared/result.ts';

@@ -1,6 +1,6 @@
 import {matchesDigest, minDigestLength} from '../../actions/plan/build.ts';
 import {failUnverifiedPlan} from '../../actions/plan/read-errors.ts';
-import {acknowledgeableBlockerCodes, blockerCodes} from '../../actions/preflight/blocker.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../actions/plan/blocker.ts';
 import {canAcknowledge, formatAcknowledgement, type PlanSummary} from '../../actions/view/summary.ts';
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';

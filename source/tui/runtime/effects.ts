@@ -1,5 +1,5 @@
 import {diagnoseRelease} from '../../actions/diagnose.ts';
-import {executeAction} from '../../actions/execute/recheck.ts';
+import {executeAction} from '../../actions/recheck.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';

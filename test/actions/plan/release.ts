@@ -1,7 +1,7 @@
 /** Builds real release records, histories and rollback facts from short revision specs. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
-import {findStoredRevision, type ApplyFacts} from '../../../source/actions/rollback/facts.ts';
+import {findStoredRevision, type ApplyFacts} from '../../../source/actions/preflight/apply-facts.ts';
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {defaultProtection} from '../../../source/config/protected.ts';
 import {emptyDriftClusterContext} from '../../../source/drift/normalize/types.ts';

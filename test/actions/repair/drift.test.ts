@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {parseOptionRequest} from '../../../source/actions/arguments.ts';
-import {executeAction} from '../../../source/actions/execute/recheck.ts';
+import {executeAction} from '../../../source/actions/recheck.ts';
 import {planAction} from '../../../source/actions/registry.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {buildManifestDocument, ownershipAnnotations} from '../plan/release.ts';

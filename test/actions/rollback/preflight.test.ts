@@ -2,7 +2,7 @@
 import {describe, expect, it} from 'vitest';
 import {listOwnersToConfirm} from '../../../source/actions/plan/build.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
-import {acknowledgeableBlockerCodes, blockerCodes} from '../../../source/actions/preflight/blocker.ts';
+import {acknowledgeableBlockerCodes, blockerCodes} from '../../../source/actions/plan/blocker.ts';
 import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {notRequested, toKnown} from '../../../source/shared/result.ts';
 import {

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {executeUndo, planUndo} from '../../../source/actions/undo/action.ts';
 import type {UndoPlan} from '../../../source/actions/undo/plan.ts';
 import {executeUnlock, planUnlock} from '../../../source/actions/unlock/action.ts';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';

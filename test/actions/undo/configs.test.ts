@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import type {ActionRequest} from '../../../source/actions/action.ts';
-import {executeAction} from '../../../source/actions/execute/recheck.ts';
+import {executeAction} from '../../../source/actions/recheck.ts';
 import {planAction} from '../../../source/actions/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {getChildMapping} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail} from '../../../source/shared/result.ts';
-import {buildFieldChange} from '../../../source/actions/writes/plan.ts';
+import {buildFieldChange} from '../../../source/actions/plan/writes.ts';
 import {buildManifestDocument, ownershipAnnotations} from '../plan/release.ts';
 import {createActionFixture} from '../rollback/setup.ts';
 import {unwrapResult} from '../writes/setup.ts';

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {executeUnlock, planUnlock} from '../../../source/actions/unlock/action.ts';
 import type {UnlockPlan} from '../../../source/actions/unlock/plan.ts';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {Session} from '../../../source/session/types.ts';

@@ -2,7 +2,7 @@
 import {executeAdopt, planAdopt} from '../../../source/actions/adopt/action.ts';
 import {readAdoptSources} from '../../../source/actions/adopt/sources.ts';
 import type {AdoptPlan} from '../../../source/actions/adopt/types.ts';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {Session} from '../../../source/session/types.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';

@@ -1,6 +1,6 @@
 /** Runs an action while another client writes at a chosen I/O call. */
 import {expect} from 'vitest';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import type {ActionFixture} from '../rollback/setup.ts';
 import {interceptCalls, type IoCall} from './intercept.ts';

@@ -1,7 +1,7 @@
 /** In-memory releases and prepared plans for the crash, fault and race tests. */
 import {executeUndo, planUndo} from '../../../source/actions/undo/action.ts';
 import {executeUnlock, planUnlock} from '../../../source/actions/unlock/action.ts';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {Session} from '../../../source/session/types.ts';

@@ -5,7 +5,7 @@ import type {UndoPlan} from '../../../source/actions/undo/plan.ts';
 import {executeCancelUninstall, executeUninstall} from '../../../source/actions/uninstall/action.ts';
 import {planCancelUninstall, planUninstall, type UninstallInput} from '../../../source/actions/uninstall/collect.ts';
 import type {CancelUninstallPlan, UninstallOutcome, UninstallPlan} from '../../../source/actions/uninstall/types.ts';
-import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
+import type {WriteOutcome} from '../../../source/actions/execute/write-outcome.ts';
 import type {Session} from '../../../source/session/types.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import {configMaps, ownershipAnnotations, type RevisionSpec} from '../plan/release.ts';

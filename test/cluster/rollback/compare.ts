@@ -1,6 +1,6 @@
 import process from 'node:process';
 import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
-import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/actions/plan/blocker.ts';
 import {planRollback} from '../../../source/actions/rollback/collect.ts';
 import type {PolicyFlags} from '../../../source/config/policy.ts';
 import type {Session} from '../../../source/session/types.ts';

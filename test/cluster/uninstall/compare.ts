@@ -1,4 +1,4 @@
-import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
+import {acknowledgeableBlockerCodes} from '../../../source/actions/plan/blocker.ts';
 import {planUninstall} from '../../../source/actions/uninstall/collect.ts';
 import type {UninstallPlan} from '../../../source/actions/uninstall/types.ts';
 import type {PolicyFlags} from '../../../source/config/policy.ts';

@@ -1,6 +1,6 @@
 /** Contract tests that every `ResourceWriter` implementation must pass. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {buildFieldChange} from '../../../source/actions/writes/plan.ts';
+import {buildFieldChange} from '../../../source/actions/plan/writes.ts';
 import type {ObjectChange} from '../../../source/kubernetes/object-patch.ts';
 import type {Cluster, ResourceWriter} from '../../../source/kubernetes/types.ts';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';

@@ -13,7 +13,7 @@ import {
 	type ListedBlocker,
 	type PlanSummary,
 } from '../../../actions/view/summary.ts';
-import {canUndo, listCompletedSteps} from '../../../actions/writes/outcome.ts';
+import {canUndo, listCompletedSteps} from '../../../actions/execute/write-outcome.ts';
 import type {Policy} from '../../../config/policy.ts';
 import type {ResourceTree} from '../../../drift/collect-tree.ts';
 import type {ReleaseName} from '../../state/effect.ts';

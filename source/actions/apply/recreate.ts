@@ -2,7 +2,7 @@
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import {
 	checkNamedResources,
 	checkRecreation,
@@ -10,7 +10,7 @@ import {
 	planRecreation,
 	type Recreation,
 } from '../writes/recreate.ts';
-import type {ApplyFacts} from './facts.ts';
+import type {ApplyFacts} from '../preflight/apply-facts.ts';
 
 /** A resource that is already gone, as after an interrupted run, is simply created. */
 export const listRecreations = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly Recreation[] =>

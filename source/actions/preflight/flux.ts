@@ -4,7 +4,7 @@ import type {History} from '../../release/history/types.ts';
 import {isWithinFluxTimeout} from '../../triage/detect/gitops/attempt.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
-import type {Blocker} from '../preflight/blocker.ts';
+import type {Blocker} from '../plan/blocker.ts';
 
 export const isFluxBlocker = ({code, object}: PlanBlocker): boolean => code === 'owned-elsewhere' && object === 'flux';
 

@@ -1,17 +1,17 @@
 import {describe, expect, it} from 'vitest';
-import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
-import {executeAction} from '../../../source/actions/execute/recheck.ts';
-import {planAction} from '../../../source/actions/registry.ts';
-import type {Scenario} from '../../../source/offline/scenario.ts';
-import {recommendRevision} from '../../../source/release/history/rollback-target.ts';
-import {createReleaseReport} from '../../../source/report/collect.ts';
-import {markFailingRevisions} from '../../../source/session/failing-revisions.ts';
-import {loadHistory} from '../../../source/session/load-history.ts';
-import {asMapping} from '../../../source/shared/json.ts';
-import {drainSteps} from '../../../source/shared/progress.ts';
-import {openSlowCrash, slowCrashRelease} from '../../support/slow-crash.ts';
-import {recordTaskRun} from '../rollback/setup.ts';
-import {unwrapResult} from '../writes/setup.ts';
+import {diagnoseRelease} from '../../source/actions/diagnose.ts';
+import {executeAction} from '../../source/actions/recheck.ts';
+import {planAction} from '../../source/actions/registry.ts';
+import type {Scenario} from '../../source/offline/scenario.ts';
+import {recommendRevision} from '../../source/release/history/rollback-target.ts';
+import {createReleaseReport} from '../../source/report/collect.ts';
+import {markFailingRevisions} from '../../source/session/failing-revisions.ts';
+import {loadHistory} from '../../source/session/load-history.ts';
+import {asMapping} from '../../source/shared/json.ts';
+import {drainSteps} from '../../source/shared/progress.ts';
+import {openSlowCrash, slowCrashRelease} from '../support/slow-crash.ts';
+import {recordTaskRun} from './rollback/setup.ts';
+import {unwrapResult} from './writes/setup.ts';
 
 type Incident = Awaited<ReturnType<typeof openSlowCrash>>;
 

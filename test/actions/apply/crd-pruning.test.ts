@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {findPrunedFields} from '../../../source/actions/rollback/crd-pruning.ts';
+import {findPrunedFields} from '../../../source/actions/apply/crd-pruning.ts';
 import type {Mapping} from '../../../source/shared/json.ts';
 
 const open = {'x-kubernetes-preserve-unknown-fields': true};

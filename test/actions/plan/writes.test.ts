@@ -5,7 +5,7 @@ import {
 	buildResourcePatch,
 	pinResource,
 	stripVolatileFields,
-} from '../../../source/actions/writes/plan.ts';
+} from '../../../source/actions/plan/writes.ts';
 import {buildJsonPatch, getPatchState} from '../../../source/kubernetes/object-patch.ts';
 import {getResourceBackupPath} from '../../../source/session/backups.ts';
 import {applyJsonPatch} from '../../../source/shared/json-patch.ts';

@@ -14,8 +14,9 @@ import {
 	type ApiObject,
 	type JsonValue,
 } from '../../shared/json.ts';
+import type {Blocker} from '../plan/blocker.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {Blocker, ApplyCheck} from '../preflight/blocker.ts';
+import type {ApplyCheck} from '../preflight/apply-facts.ts';
 
 const preserveUnknownFields = 'x-kubernetes-preserve-unknown-fields';
 const embeddedResource = 'x-kubernetes-embedded-resource';

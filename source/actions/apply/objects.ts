@@ -17,15 +17,22 @@ import {predictValidationError, toLivePath} from '../../drift/predict/next-opera
 import {validateImmutableChange, validateImmutableFields} from '../../drift/predict/rejections.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
 import type {FieldDifference} from '../../drift/types.ts';
-import {hasLiveKeepPolicy, type ManifestChanges, type ManifestObject} from '../../manifest/objects.ts';
+import {listKnownKinds} from '../../manifest/address.ts';
+import {
+	compareManifests,
+	hasLiveKeepPolicy,
+	resolveManifestObjects,
+	type ManifestChanges,
+	type ManifestObject,
+} from '../../manifest/objects.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
+import {findStoredRevision, getApplyMethod, getBaseRevision, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
 import {isNamed} from '../writes/recreate.ts';
-import {findStoredRevision, getBaseRevision, getApplyMethod, type ApplyFacts} from './facts.ts';
 
 /** A live resource and the write that Helm will make to it. */
 type FieldPredictionInput = {
@@ -375,3 +382,18 @@ export function planRollbackResources(facts: ApplyFacts, changes: ManifestChange
 
 	return objects.toSorted((a, b) => rankByImpact(a) - rankByImpact(b));
 }
+
+/** Compares the manifests of the latest and target revisions. */
+export const compareRollbackManifests = ({
+	current,
+	target,
+	cluster,
+	release,
+	served,
+}: Pick<ApplyFacts, 'current' | 'target' | 'cluster' | 'release' | 'served'>): ManifestChanges => {
+	const kinds = listKnownKinds([...current, ...target], served.known ? served.value.kinds : null);
+	return compareManifests(
+		resolveManifestObjects(current, release.targetNamespace ?? cluster.namespace, kinds),
+		resolveManifestObjects(target, release.targetNamespace ?? cluster.namespace, kinds),
+	);
+};

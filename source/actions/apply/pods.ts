@@ -21,10 +21,17 @@ import {
 import {isPathPrefix, lookupField} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {
+	createPodDeletionStep,
+	createRestartStep,
+	describeRollout,
+	listRolloutWarnings,
+	mergePodChanges,
+	suggestManualRollout,
+	type PodChanges,
+} from '../plan/pod-steps.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
-import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
-import type {ApplyFacts} from './facts.ts';
+import type {ApplyFacts} from '../preflight/apply-facts.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
 	fields.some(

@@ -1,48 +1,25 @@
 /** Plans an option of triage with the action that its command would run. */
-import type {Session} from '../../session/types.ts';
-import {drainSteps} from '../../shared/progress.ts';
-import type {AppError} from '../../shared/result.ts';
-import type {OptionPlan, PreflightBlocker} from '../../triage/recommend/preflight.ts';
-import type {Option} from '../../triage/types.ts';
-import {parseOptionRequest} from '../arguments.ts';
-import type {DiagnosedSession} from '../plan/facts.ts';
-import {getUnacknowledgedBlockers, type Plan, type PlanBlocker, type RollbackPlan} from '../plan/types.ts';
-import {getAction} from '../registry.ts';
-import type {BlockerCode} from './blocker.ts';
+import type {Session} from '../session/types.ts';
+import {drainSteps} from '../shared/progress.ts';
+import type {AppError} from '../shared/result.ts';
+import type {OptionPlan, PreflightBlocker} from '../triage/recommend/preflight.ts';
+import type {Option} from '../triage/types.ts';
+import {parseOptionRequest} from './arguments.ts';
+import {getBlockerKind} from './plan/blocker.ts';
+import type {DiagnosedSession} from './plan/facts.ts';
+import {getUnacknowledgedBlockers, type Plan, type PlanBlocker, type RollbackPlan} from './plan/types.ts';
+import {getAction} from './registry.ts';
 
-/** These describe what this machine cannot check, not whether the option is right. */
-const inconclusiveCodes: ReadonlySet<string> = new Set<BlockerCode>([
-	'object-unread',
-	'record-unread',
-	'discovery-failed',
-	'kind-unanswered',
-	'helm-missing',
-	'helm-unsupported',
-]);
-
-const harmPattern = /^(?:deletes-|loses-|prunes-fields|reduces-availability|takes-over|only-copy|still-needed)/u;
-
-function classifyBlocker(
-	{code, object, subcode}: PlanBlocker,
-	{id}: Option,
-): PreflightBlocker['kind'] | 'inconclusive' {
-	if (code.startsWith('may-not-') || subcode === 'permission') {
-		return 'permission';
-	}
-
+function classifyBlocker(blocker: PlanBlocker, {id}: Option): PreflightBlocker['kind'] | 'inconclusive' {
+	const {code, object, subcode} = blocker;
 	// A fix applies the latest revision again on purpose. An edit of a ConfigMap is shown in the plan and backed up.
 	const isRoutine =
 		(id === 'fix' && ['same-manifest', 'target-not-completed'].includes(code)) ||
 		(code === 'loses-values' && object?.startsWith('ConfigMap/') === true) ||
 		// Adoption is offered without a release only after its install has failed.
 		(id === 'adopt' && code === 'release-missing') ||
-		subcode === 'recreation' ||
-		code === 'helm3-drops-apply-method';
-	if (isRoutine) {
-		return 'routine';
-	}
-
-	return inconclusiveCodes.has(code) ? 'inconclusive' : harmPattern.test(code) ? 'harm' : 'failure';
+		subcode === 'recreation';
+	return isRoutine ? 'routine' : getBlockerKind(blocker);
 }
 
 function describePlan(

@@ -8,10 +8,10 @@ import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import type {BaseOutcome} from '../execute/helm-outcome.ts';
-import {resumesFlux} from '../flux/steps.ts';
+import type {BaseOutcome} from './helm-outcome.ts';
+import {resumesFlux} from '../plan/flux-steps.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from './plan.ts';
+import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from '../plan/writes.ts';
 
 /** The state of a plan that writes directly to the Kubernetes API. */
 export type WriteOutcome = BaseOutcome & {

@@ -17,10 +17,10 @@ import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
-import {buildBasePlan, type PlanContext} from '../plan/build.ts';
-import {toConsequenceBlockers, toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
-import type {Plan, PlanAction, PlannedObject, PlanStep} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
+import {buildBasePlan, type PlanContext} from './build.ts';
+import {toConsequenceBlockers, toConsequenceNotes, toConsequenceWarnings} from './consequences.ts';
+import type {Plan, PlanAction, PlannedObject, PlanStep} from './types.ts';
+import {toPlanBlocker, type Blocker} from './blocker.ts';
 
 /** Returns null if the field already has the value. Passing null as `to` removes the field. */
 export const buildFieldChange = (live: JsonValue, keys: readonly string[], to: JsonValue): ObjectChange | null => {

@@ -2,15 +2,22 @@ import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import type {PlanTarget} from '../action.ts';
-import {formatErrorDetails, writeJournal} from '../execute/audit.ts';
-import {createInitialOutcome, finishRun, startRun, verifyRun, type ExtraBackupFiles} from '../execute/lifecycle.ts';
-import type {ConfirmedPlan, Replan} from '../execute/verify.ts';
-import {createLateWriteError, watchForLateWrites} from '../execute/watch.ts';
-import {resumesFlux} from '../flux/steps.ts';
 import {pinRecords} from '../plan/build.ts';
+import {resumesFlux} from '../plan/flux-steps.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
-import type {Plan} from '../plan/types.ts';
+import type {Plan, PlanTarget} from '../plan/types.ts';
+import {formatErrorDetails, writeJournal} from './audit.ts';
+import {createInitialOutcome, finishRun, startRun, verifyRun, type ExtraBackupFiles} from './lifecycle.ts';
+import type {ConfirmedPlan, Replan} from './verify.ts';
+import {createLateWriteError, watchForLateWrites} from './watch.ts';
+import {
+	canUndo,
+	describeCompletedWrites,
+	describeInterruptedWrites,
+	findUnappliedWrites,
+	listCompletedSteps,
+	type WriteOutcome,
+} from './write-outcome.ts';
 import {
 	createPatchWriteSource,
 	findChangesDuringWrites,
@@ -19,15 +26,7 @@ import {
 	verifyWriteTargets,
 	type WriteRunResult,
 	type WriteSource,
-} from './apply.ts';
-import {
-	canUndo,
-	describeCompletedWrites,
-	describeInterruptedWrites,
-	findUnappliedWrites,
-	listCompletedSteps,
-	type WriteOutcome,
-} from './outcome.ts';
+} from './write.ts';
 
 /** A confirmed plan, a function that rebuilds it, and the source of the record content to write. */
 type WritesInput = ConfirmedPlan & {

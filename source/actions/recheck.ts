@@ -1,18 +1,18 @@
 /** Watches a release after an action until it has recovered, has clearly not, or the time is up. */
-import {quoteCommand} from '../../helm/command.ts';
-import {recordObservation} from '../../session/failing-revisions.ts';
-import type {Session} from '../../session/types.ts';
-import {drainSteps, mapPartials, type AsyncTask} from '../../shared/progress.ts';
-import {fail, ok} from '../../shared/result.ts';
-import {formatDuration} from '../../shared/time.ts';
-import {collectReleaseFacts} from '../../triage/pipeline.ts';
-import {triage} from '../../triage/evaluate.ts';
-import type {ActionOutcome, ActionRequest} from '../action.ts';
-import {diagnoseRelease} from '../diagnose.ts';
-import {resumesFlux} from '../flux/steps.ts';
-import {completeCommands} from '../plan/commands.ts';
-import type {Plan} from '../plan/types.ts';
-import {hasControllers, readPodProgress} from '../pods/execute.ts';
+import {quoteCommand} from '../helm/command.ts';
+import {recordObservation} from '../session/failing-revisions.ts';
+import type {Session} from '../session/types.ts';
+import {drainSteps, mapPartials, type AsyncTask} from '../shared/progress.ts';
+import {fail, ok} from '../shared/result.ts';
+import {formatDuration} from '../shared/time.ts';
+import {collectReleaseFacts} from '../triage/pipeline.ts';
+import {triage} from '../triage/evaluate.ts';
+import type {ActionOutcome, ActionRequest} from './action.ts';
+import {diagnoseRelease} from './diagnose.ts';
+import {resumesFlux} from './plan/flux-steps.ts';
+import {completeCommands} from './plan/commands.ts';
+import type {Plan} from './plan/types.ts';
+import {hasControllers, readPodProgress} from './execute/pods.ts';
 import {
 	assessRecovery,
 	describeWorkloads,
@@ -21,11 +21,11 @@ import {
 	type Assessment,
 	type Expectation,
 	type Sample,
-} from '../recovery/evaluate.ts';
-import type {Recheck} from '../recovery/types.ts';
-import {getAction} from '../registry.ts';
-import {writeJournal} from './audit.ts';
-import type {BaseOutcome} from './helm-outcome.ts';
+} from './recovery/evaluate.ts';
+import type {Recheck} from './recovery/types.ts';
+import {getAction} from './registry.ts';
+import {writeJournal} from './execute/audit.ts';
+import type {BaseOutcome} from './execute/helm-outcome.ts';
 
 const defaultLimitSeconds = 120;
 const settleSeconds = 10;

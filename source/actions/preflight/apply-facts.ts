@@ -2,26 +2,22 @@ import type {DriftClusterContext} from '../../drift/normalize/types.ts';
 import {predictApplyMethods, type HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
 import type {Release} from '../../helm/types.ts';
-import {getAllContainers, getPodTemplate, textAt} from '../../kubernetes/fields.ts';
+import {listWorkloadImages} from '../../kubernetes/workloads.ts';
+import type {ManifestChanges} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {isMapping, type JsonValue} from '../../shared/json.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import type {ApplyOptions, PlannedImage} from '../plan/types.ts';
-import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import type {HelmContext, HelmFacts} from '../plan/context.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
-import type {HelmContext, HelmFacts} from '../preflight/facts.ts';
+import type {ApplyOptions, PlannedImage, PlannedObject} from '../plan/types.ts';
+import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
 
 /** Images used by a namespace's pods and ReplicaSets. */
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>};
-
-/** Includes init containers. */
-export const listWorkloadImages = (object: JsonValue): readonly string[] =>
-	getAllContainers(getPodTemplate(isMapping(object) ? object : null)).flatMap(
-		container => textAt(container, 'image') ?? [],
-	);
 
 /**
  * Reports whether each image of the target revision is still used in the namespace. Registries are not queried, so this
@@ -137,3 +133,9 @@ export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHo
 
 /** The facts that are known before any manifest is read. */
 export type BaseApplyFacts = HelmContext & Pick<ApplyFacts, 'to' | 'rendered' | 'recommendation' | 'request'>;
+
+export type ApplyCheck = (
+	facts: ApplyFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+) => readonly Blocker[];

@@ -4,10 +4,10 @@ import type {Consequence, ResourceChange} from '../../consequences/types.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {isMapping} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {resolveResources} from '../preflight/facts.ts';
+import {resolveResources} from '../plan/context.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
 import {listRecreationChanges} from '../writes/recreate.ts';
-import type {ApplyFacts} from './facts.ts';
+import type {ApplyFacts} from '../preflight/apply-facts.ts';
 import {changesPodTemplate, planRollbackPods, predictResource} from './pods.ts';
 import {listRecreations} from './recreate.ts';
 

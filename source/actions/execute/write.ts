@@ -9,14 +9,14 @@ import {resolveJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {writeWithJournal} from '../execute/audit.ts';
-import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../execute/verify.ts';
+import {writeWithJournal} from './audit.ts';
+import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from './verify.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
 import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
-import {isPodDeletion} from '../pods/steps.ts';
-import type {WriteOutcome} from './outcome.ts';
-import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
+import {isPodDeletion} from '../plan/pod-steps.ts';
+import type {WriteOutcome} from './write-outcome.ts';
+import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from '../plan/writes.ts';
 import {waitForPrerequisite} from './wait.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */

@@ -4,9 +4,9 @@ import {getAnnotations, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
-import {hashJson} from '../plan/build.ts';
-import type {Plan, PlanStep} from '../plan/types.ts';
-import {buildFieldChange, buildResourcePatch, createWriteStep} from '../writes/plan.ts';
+import {hashJson} from './build.ts';
+import type {Plan, PlanStep} from './types.ts';
+import {buildFieldChange, buildResourcePatch, createWriteStep} from './writes.ts';
 
 export const fluxOperations = ['suspend', 'resume', 'reset'] as const;
 

@@ -11,8 +11,7 @@ import {formatWorkload, isRolloutKind} from '../../kubernetes/workloads.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type ApiObject} from '../../shared/json.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import type {ApplyCheck} from '../preflight/blocker.ts';
-import type {ApplyFacts} from './facts.ts';
+import type {ApplyCheck, ApplyFacts} from '../preflight/apply-facts.ts';
 import {isPodStuck} from './pods.ts';
 
 /** A StatefulSet has failed while one of its pods crashes or cannot be scheduled, and a Deployment after its deadline. */

@@ -7,13 +7,13 @@ import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {writeWithJournal} from '../execute/audit.ts';
+import {writeWithJournal} from './audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {PodProgress} from '../recovery/types.ts';
-import {isPodStuck, listPodInputs} from '../rollback/pods.ts';
-import {writeResource} from '../writes/apply.ts';
-import {isPodDeletion} from './steps.ts';
-import {listWorkloadPods} from './workload-pods.ts';
+import {isPodStuck, listPodInputs} from '../apply/pods.ts';
+import {writeResource} from './write.ts';
+import {isPodDeletion} from '../plan/pod-steps.ts';
+import {listWorkloadPods} from '../recovery/workload-pods.ts';
 
 const readLive = async (
 	{cluster}: Session,

@@ -1,18 +1,14 @@
 import {getName} from '../../kubernetes/fields.ts';
+import {getSpec} from '../../kubernetes/object-fields.ts';
 import type {ObjectPatch, PinnedResource} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getPartition, getStrategyType} from '../../kubernetes/workloads.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
-import {restartAnnotation} from '../plan/build.ts';
-import type {PlannedRollout, PlanStep} from '../plan/types.ts';
-import {
-	buildFieldChange,
-	buildResourceDeletion,
-	buildResourcePatch,
-	createWriteStep,
-	pinResource,
-} from '../writes/plan.ts';
+import type {Blocker} from './blocker.ts';
+import {restartAnnotation} from './build.ts';
+import type {PlannedRollout, PlanStep} from './types.ts';
+import {buildFieldChange, buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from './writes.ts';
 
 export const isPodDeletion = (patch: PlannedPatch | null): patch is ObjectPatch & {readonly operation: 'delete'} =>
 	patch?.subject === 'object' && patch.operation === 'delete' && patch.target.kind === 'Pod';
@@ -61,3 +57,24 @@ export const listRolloutWarnings = (workload: ApiObject): readonly string[] => [
 			]
 		: []),
 ];
+
+/** The part of a plan that replaces pods. */
+export type PodChanges = {
+	readonly steps: readonly PlanStep[];
+	readonly blockers: readonly Blocker[];
+	readonly warnings: readonly string[];
+	readonly rollouts: readonly PlannedRollout[];
+};
+
+export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): PodChanges => ({
+	steps: changes.flatMap(({steps = []}) => steps),
+	blockers: changes.flatMap(({blockers = []}) => blockers),
+	warnings: changes.flatMap(({warnings = []}) => warnings),
+	rollouts: changes.flatMap(({rollouts = []}) => rollouts),
+});
+
+/** The next step for a workload that has a rollout obstacle. */
+export const suggestManualRollout = (workload: Mapping): string =>
+	getSpec(workload)['paused'] === true
+		? 'Resume it with kubectl rollout resume.'
+		: 'Replace them one at a time with the delete-pod action.';
