@@ -1,10 +1,10 @@
 /**
  * `npm run cluster` starts the test cluster, prints its environment variables and runs until Ctrl-C. `--build` only
- * builds missing binaries, and exits with code 4 if Go is not installed. `--build k9s` and `--build helm-controller`
- * also build those. `--node` starts the node with real containers instead.
+ * installs missing binaries, and exits with code 4 if that needs Go or micromamba and it is absent. `--build k9s` and
+ * `--build helm-controller` also build those. `--node` starts the node with real containers instead.
  */
 import process from 'node:process';
-import {MissingGoError} from '../test/cluster/harness/build-tool.ts';
+import {MissingInstallerError} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {helmController, k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
 import {clientTools, ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
@@ -47,7 +47,7 @@ try {
 		await runUntilInterrupted(programs);
 	}
 } catch (error) {
-	if (!(error instanceof MissingGoError)) {
+	if (!(error instanceof MissingInstallerError)) {
 		throw error;
 	}
 

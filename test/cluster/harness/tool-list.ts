@@ -1,9 +1,10 @@
 /**
- * The binaries that the cluster tests run, pinned as Go modules.
+ * The binaries that the cluster tests run, pinned as Go modules or conda-forge packages.
  *
  * Each project has a separate module, because a shared one would change Helm's dependency versions. Both Helm binaries
  * are named `helm`, because Helm 4 uses its file name as the field manager.
  */
+import process from 'node:process';
 
 export type Tool = {
 	readonly id: string;
@@ -11,6 +12,8 @@ export type Tool = {
 	readonly module: string;
 	readonly package: string;
 	readonly version: string;
+	/** Whether it is installed from conda-forge instead of being built. */
+	readonly isPackaged?: boolean;
 	/** The name of the built binary. */
 	readonly file: string;
 	/** Linker flags that stamp the version: without them Helm 4 reports no release version. */
@@ -23,13 +26,26 @@ export type Tool = {
 	readonly alike: 'major' | 'minor' | 'patch';
 };
 
-const kubernetes = {
-	module: 'kube',
-	version: 'v1.37.2',
-	stamp: '-X k8s.io/component-base/version.gitVersion=v1.37.2 -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=37',
-	ask: ['--version'],
-	alike: 'minor',
+/** Compiling the newest version takes about six minutes on two cores. conda-forge has an older one. */
+const kubernetesReleases = {
+	packaged: {version: 'v1.34.3', isPackaged: true, stamp: ''},
+	newest: {
+		version: 'v1.37.2',
+		isPackaged: false,
+		stamp: '-X k8s.io/component-base/version.gitVersion=v1.37.2 -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=37',
+	},
 } as const;
+
+const selectKubernetesRelease = () => {
+	const name = process.env['HELM_TRIAGE_TEST_KUBERNETES'] ?? 'packaged';
+	if (name !== 'packaged' && name !== 'newest') {
+		throw new Error(`HELM_TRIAGE_TEST_KUBERNETES must be "packaged" or "newest", but is "${name}".`);
+	}
+
+	return kubernetesReleases[name];
+};
+
+const kubernetes = {...selectKubernetesRelease(), module: 'kube', ask: ['--version'], alike: 'minor'} as const;
 
 export const tools = [
 	{
@@ -52,6 +68,7 @@ export const tools = [
 		ask: ['version', '--short'],
 		alike: 'patch',
 	},
+	// The etcd 3.4 of conda-forge delays kwok's watches.
 	{
 		id: 'etcd',
 		module: 'etcd',

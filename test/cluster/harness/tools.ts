@@ -1,4 +1,4 @@
-/** Finds the binaries for the cluster tests, and builds missing ones into a cache outside the repository. */
+/** Finds the binaries for the cluster tests, and installs or builds missing ones into a cache outside the repository. */
 import {createHash} from 'node:crypto';
 import {access, constants, readFile} from 'node:fs/promises';
 import os from 'node:os';
@@ -6,6 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
 import {buildTool, modulesFolder, requireGo} from './build-tool.ts';
+import {installKubernetes, requireMicromamba} from './install-kubernetes.ts';
 import {tools, type Programs, type Tool, type ToolId} from './tool-list.ts';
 
 const cacheRoot = (): string =>
@@ -18,6 +19,10 @@ const isExecutable = async (file: string): Promise<boolean> =>
 
 /** The cache key includes go.mod and go.sum, so a binary is rebuilt only when its pins change. */
 const cachedPath = async (tool: Tool): Promise<string> => {
+	if (tool.isPackaged === true) {
+		return path.join(cacheRoot(), `kubernetes-${tool.version}-${process.platform}-${process.arch}`, tool.file);
+	}
+
 	const hash = createHash('sha256');
 	for (const name of ['go.mod', 'go.sum']) {
 		hash.update(await readFile(path.join(modulesFolder, tool.module, name)));
@@ -76,39 +81,44 @@ export const ensureTool = async (tool: Tool): Promise<void> => {
 export const clientTools: readonly ToolId[] = ['helm3', 'helm4', 'kubectl'];
 
 /**
- * Returns the path of every binary and builds any `wanted` ones that are missing. Other paths may not exist. Throws if
- * Go is unavailable or a build fails.
+ * Returns the path of every binary and installs or builds any `wanted` ones that are missing. Other paths may not
+ * exist. Throws if Go or micromamba is needed and unavailable, or fails.
  */
 export const ensureTools = async (
 	log: (line: string) => void,
 	wanted: readonly ToolId[] = tools.map(({id}) => id),
 ): Promise<Programs> => {
 	const paths: Partial<Record<ToolId, string>> = {};
-	const missing: Array<{readonly tool: (typeof tools)[number]; readonly target: string}> = [];
+	const missing: Array<{readonly tool: Tool; readonly target: string}> = [];
 	for (const tool of tools) {
 		const cached = await cachedPath(tool);
 		const found = wanted.includes(tool.id) ? await findBinary(tool, cached) : cached;
+		paths[tool.id] = found ?? cached;
 		if (found === undefined) {
 			missing.push({tool, target: cached});
-		} else {
-			paths[tool.id] = found;
-			if (found !== cached) {
-				log(`${tool.id}: ${found}`);
-			}
+		} else if (found !== cached) {
+			log(`${tool.id}: ${found}`);
 		}
 	}
 
-	if (missing.length > 0) {
-		await requireGo(missing.map(({tool}) => tool.id));
+	const toBuild = missing.filter(({tool}) => tool.isPackaged !== true);
+	if (toBuild.length > 0) {
+		await requireGo(toBuild.map(({tool}) => tool.id));
 	}
 
-	for (const [index, {tool, target}] of missing.entries()) {
-		const step = `${index + 1}/${missing.length}`;
+	const toInstall = missing.filter(({tool}) => tool.isPackaged === true);
+	if (toInstall[0] !== undefined) {
+		await requireMicromamba(toInstall.map(({tool}) => tool.id));
+		log(`installing Kubernetes ${toInstall[0].tool.version} from conda-forge …`);
+		await installKubernetes(toInstall[0].tool.version, path.dirname(toInstall[0].target));
+	}
+
+	for (const [index, {tool, target}] of toBuild.entries()) {
+		const step = `${index + 1}/${toBuild.length}`;
 		log(`${step} building ${tool.id} ${tool.version} …`);
 		const start = performance.now();
 		await buildTool(tool, target);
 		log(`${step} built ${tool.id} in ${Math.round((performance.now() - start) / 1000)} s`);
-		paths[tool.id] = target;
 	}
 
 	return paths as Programs;
