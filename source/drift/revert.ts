@@ -30,7 +30,7 @@ export function listEdits({changes, extras, folded, document}: ObjectDrift): rea
 }
 
 /** The additions that a revert leaves in place. */
-export const listKeptAdditions = ({extras}: ObjectDrift): readonly ExtraField[] =>
+const listKeptAdditions = ({extras}: ObjectDrift): readonly ExtraField[] =>
 	extras.filter(extra => !isRevertible(extra));
 
 /** `desired` is the stored document with the metadata that Helm adds. */
