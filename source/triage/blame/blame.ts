@@ -1,5 +1,5 @@
 import type {Cause} from '../causes/types.ts';
-import {searchChanges, type Blame} from '../facts/changes/search.ts';
+import {searchChanges, type Blame} from './search.ts';
 import type {Facts} from '../types.ts';
 
 /** Blames the changes that fit a root cause. No value is offered for restoring if the cause outlasts a rollback. */

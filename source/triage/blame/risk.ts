@@ -1,12 +1,12 @@
 /** Ranks the changes of the last upgrade when there is no error to compare them with. */
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatResource} from '../causes/cause.ts';
-import {listBreakingChanges, listAllChanges} from '../facts/changes/breaking-changes.ts';
-import {describeRevisionChanges} from '../facts/changes/describe.ts';
-import type {FieldChange} from '../facts/changes/field-changes.ts';
-import type {RankedChange} from '../facts/changes/rank.ts';
-import {listRecentRevisions} from '../facts/changes/search.ts';
-import {findSlip, isTuning} from '../facts/changes/slips.ts';
+import {listBreakingChanges, listAllChanges} from './breaking-changes.ts';
+import {describeRevisionChanges} from './describe.ts';
+import type {FieldChange} from './field-changes.ts';
+import type {RankedChange} from './rank.ts';
+import {listRecentRevisions} from './search.ts';
+import {findSlip, isTuning} from './slips.ts';
 import type {Facts, Change} from '../types.ts';
 
 const maxListedChanges = 10;

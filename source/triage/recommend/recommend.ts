@@ -1,5 +1,5 @@
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
-import type {Blame} from '../facts/changes/search.ts';
+import type {Blame} from '../blame/search.ts';
 import {getMatchScore} from '../detect/live-state.ts';
 import type {Cause} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';

@@ -10,8 +10,8 @@ import {getRemovedApisForRevision, type Recommendation} from '../../release/hist
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
-import type {Blame, ManualEdit} from '../facts/changes/search.ts';
-import {findStoredDocument} from '../facts/changes/field-changes.ts';
+import type {Blame, ManualEdit} from '../blame/search.ts';
+import {findStoredDocument} from '../blame/field-changes.ts';
 import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../causes/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';

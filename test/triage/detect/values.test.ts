@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {findValuesForField} from '../../../source/triage/facts/changes/describe.ts';
+import {findValuesForField} from '../../../source/triage/blame/describe.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {offerValueEdit} from '../../../source/triage/options/upgrade-options.ts';
 import {listChangedFields} from '../../../source/values/fields.ts';

@@ -5,7 +5,7 @@ import {getSpec, getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {formatResource, suspect, buildChartFix, createCause, observe} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
-import {listLikelyChanges} from '../../facts/changes/search.ts';
+import {listLikelyChanges} from '../../blame/search.ts';
 import {nameResolutionErrorPattern, connectionErrorPattern} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {findSimilarService} from '../../resources/dependencies.ts';

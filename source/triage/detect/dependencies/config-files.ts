@@ -2,7 +2,7 @@
 import {readConfigData, listConfigUses, type ConfigUse} from '../../../graph/config.ts';
 import {getPodTemplate, timeAt} from '../../../kubernetes/fields.ts';
 import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
-import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../facts/changes/search.ts';
+import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../blame/search.ts';
 import {
 	findStored,
 	findWorkload,

@@ -3,7 +3,7 @@ import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {blameServer, listLikelyChanges} from '../../facts/changes/search.ts';
+import {blameServer, listLikelyChanges} from '../../blame/search.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,

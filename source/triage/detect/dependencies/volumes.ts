@@ -3,19 +3,14 @@ import {listClaimMounts, listClaimNames} from '../../../graph/claims.ts';
 import {getLabels, getName, isPodReady, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime} from '../../../shared/time.ts';
-import {
-	getCreationTime,
-	listLikelyChanges,
-	listRecentRevisions,
-	maxFailureDelayMs,
-} from '../../facts/changes/search.ts';
+import {getCreationTime, listLikelyChanges, listRecentRevisions, maxFailureDelayMs} from '../../blame/search.ts';
 import {
 	authenticationErrorPattern,
 	dataVersionErrorPattern,
 	fileModeErrorPattern,
 	lockErrorPattern,
 } from '../../facts/failure-kinds.ts';
-import {listPaths, mentionsPath} from '../../facts/changes/rank.ts';
+import {listPaths, mentionsPath} from '../../blame/rank.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {findWorkload, listLive} from '../../resources/lookup.ts';

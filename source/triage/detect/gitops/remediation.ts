@@ -4,7 +4,7 @@ import type {FluxFacts} from '../../../gitops/types.ts';
 import {textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {searchChanges} from '../../facts/changes/search.ts';
+import {searchChanges} from '../../blame/search.ts';
 import {compareImpact} from '../../causes/cause.ts';
 import type {Facts, Option} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';

@@ -5,7 +5,7 @@ import type {Revision} from '../../../release/history/types.ts';
 import {lookupField} from '../../../shared/field-path.ts';
 import {isRollback} from '../../revisions.ts';
 import {isSameResource, listLiveResources} from '../../facts/workloads.ts';
-import {blameRejection, type Blame} from '../../facts/changes/search.ts';
+import {blameRejection, type Blame} from '../../blame/search.ts';
 import {offerKeepEdit} from '../../options/keep-edits.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../options/revert-edits.ts';

@@ -15,7 +15,7 @@ import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {listLikelyChanges} from '../../facts/changes/search.ts';
+import {listLikelyChanges} from '../../blame/search.ts';
 import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {

@@ -1,5 +1,5 @@
-import {getCommandLine} from '../../../graph/addresses.ts';
-import {isBatchKind} from '../../../health/owned-pods.ts';
+import {getCommandLine} from '../../graph/addresses.ts';
+import {isBatchKind} from '../../health/owned-pods.ts';
 import {
 	getAllContainers,
 	getContainerStatuses,
@@ -7,16 +7,16 @@ import {
 	getPodTemplate,
 	textAt,
 	isPodReady,
-} from '../../../kubernetes/fields.ts';
-import type {ApiObject} from '../../../shared/json.ts';
-import {formatResource} from '../../causes/cause.ts';
-import type {Cause} from '../../causes/types.ts';
-import {getStoredGraph} from '../../resources/graphs.ts';
-import {missingSchemaPattern} from '../failure-kinds.ts';
-import {findStartedHooks} from '../hook-runs.ts';
-import {getWorkloads, isSameResource} from '../workloads.ts';
-import type {DecodedRevision} from '../../revisions.ts';
-import type {Facts, Workload} from '../../types.ts';
+} from '../../kubernetes/fields.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {formatResource} from '../causes/cause.ts';
+import type {Cause} from '../causes/types.ts';
+import {getStoredGraph} from '../resources/graphs.ts';
+import {missingSchemaPattern} from '../facts/failure-kinds.ts';
+import {findStartedHooks} from '../facts/hook-runs.ts';
+import {getWorkloads, isSameResource} from '../facts/workloads.ts';
+import type {DecodedRevision} from '../revisions.ts';
+import type {Facts, Workload} from '../types.ts';
 
 export const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :-]upgrade|upgrade[ -]?db|alter table/iu;
 

@@ -1,16 +1,16 @@
 /** Decides which fields can make an application fail. */
-import {listAddresses} from '../../../graph/addresses.ts';
-import {listConfigUses} from '../../../graph/config.ts';
-import {buildGraph} from '../../../graph/graph.ts';
-import type {ResourceGraph} from '../../../graph/types.ts';
-import type {Release} from '../../../helm/types.ts';
-import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import {formatFieldPath} from '../../../shared/field-path.ts';
-import {isApiObject, type ApiObject} from '../../../shared/json.ts';
-import type {Suspect} from '../../causes/types.ts';
-import {getPodTemplate, listAt} from '../../../kubernetes/fields.ts';
-import {getStoredGraph} from '../../resources/graphs.ts';
-import type {ResourceReference} from '../../types.ts';
+import {listAddresses} from '../../graph/addresses.ts';
+import {listConfigUses} from '../../graph/config.ts';
+import {buildGraph} from '../../graph/graph.ts';
+import type {ResourceGraph} from '../../graph/types.ts';
+import type {Release} from '../../helm/types.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {isApiObject, type ApiObject} from '../../shared/json.ts';
+import type {Suspect} from '../causes/types.ts';
+import {getPodTemplate, listAt} from '../../kubernetes/fields.ts';
+import {getStoredGraph} from '../resources/graphs.ts';
+import type {ResourceReference} from '../types.ts';
 import {findStoredDocument, type ScopedSuspect} from './field-changes.ts';
 
 const containerInputs =

@@ -1,18 +1,18 @@
 /** Finds the changes of an upgrade that broke an edge, by undoing each in the graph of the new revision. */
-import {listDependencies} from '../../../graph/queries.ts';
-import {listRegressions} from '../../../graph/regressions.ts';
-import type {Release} from '../../../helm/types.ts';
-import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import type {JsonLookupPath} from '../../../redact/types.ts';
-import {resolveFieldPath, formatFieldPath} from '../../../shared/field-path.ts';
-import {isApiObject, type ApiObject, type JsonValue} from '../../../shared/json.ts';
-import {formatResource} from '../../causes/cause.ts';
-import type {Cause} from '../../causes/types.ts';
-import {isUnavailableError} from '../../resources/dependencies.ts';
-import {getStoredGraph, buildRevisionGraph} from '../../resources/graphs.ts';
-import {getReleaseResources} from '../../revisions.ts';
-import type {Facts} from '../../types.ts';
-import {isSameResource} from '../workloads.ts';
+import {listDependencies} from '../../graph/queries.ts';
+import {listRegressions} from '../../graph/regressions.ts';
+import type {Release} from '../../helm/types.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {JsonLookupPath} from '../../redact/types.ts';
+import {resolveFieldPath, formatFieldPath} from '../../shared/field-path.ts';
+import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {formatResource} from '../causes/cause.ts';
+import type {Cause} from '../causes/types.ts';
+import {isUnavailableError} from '../resources/dependencies.ts';
+import {getStoredGraph, buildRevisionGraph} from '../resources/graphs.ts';
+import {getReleaseResources} from '../revisions.ts';
+import type {Facts} from '../types.ts';
+import {isSameResource} from '../facts/workloads.ts';
 import {listFieldChanges, type FieldChange} from './field-changes.ts';
 
 /** Each trial builds a graph. */

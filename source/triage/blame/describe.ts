@@ -1,17 +1,17 @@
 /** Describes blamed changes, and traces each back to the Helm value that it was rendered from. */
-import {createValuesDiffRedactor} from '../../../diff/format.ts';
-import type {DiffChange} from '../../../diff/types.ts';
-import {compareValues} from '../../../diff/values.ts';
-import type {Release} from '../../../helm/types.ts';
-import {readChartFiles} from '../../../release/record/chart-files.ts';
-import {computeReleaseValues} from '../../../release/record/computed-values.ts';
-import {formatFieldPath, lookupField, type FieldPath} from '../../../shared/field-path.ts';
-import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
-import {formatAge, parseTimestamp} from '../../../shared/time.ts';
-import {formatValuePath} from '../../../values/paths.ts';
-import {formatResource} from '../../causes/cause.ts';
-import type {DecodedRevision} from '../../revisions.ts';
-import type {Change, Facts, ResourceReference} from '../../types.ts';
+import {createValuesDiffRedactor} from '../../diff/format.ts';
+import type {DiffChange} from '../../diff/types.ts';
+import {compareValues} from '../../diff/values.ts';
+import type {Release} from '../../helm/types.ts';
+import {readChartFiles} from '../../release/record/chart-files.ts';
+import {computeReleaseValues} from '../../release/record/computed-values.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {formatAge, parseTimestamp} from '../../shared/time.ts';
+import {formatValuePath} from '../../values/paths.ts';
+import {formatResource} from '../causes/cause.ts';
+import type {DecodedRevision} from '../revisions.ts';
+import type {Change, Facts, ResourceReference} from '../types.ts';
 import {findStoredDocument, flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
 

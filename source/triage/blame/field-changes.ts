@@ -1,21 +1,21 @@
 /** Lists what changed between two revisions in the fields that can cause a failure, down to single lines. */
 import {Buffer} from 'node:buffer';
 import {diffArrays} from 'diff';
-import {getDocumentGroupKind} from '../../../diff/documents.ts';
-import {createObjectDiffRedactor, type RedactedChange} from '../../../diff/format.ts';
-import type {DiffChange} from '../../../diff/types.ts';
-import {compareValues} from '../../../diff/values.ts';
-import type {Regression} from '../../../graph/regressions.ts';
-import type {Release} from '../../../helm/types.ts';
-import {splitManifest} from '../../../manifest/split.ts';
-import type {ManifestDocument} from '../../../manifest/types.ts';
-import {formatFieldPath, lookupField, type FieldPath} from '../../../shared/field-path.ts';
-import {isList, isMapping, type JsonValue} from '../../../shared/json.ts';
-import {isSameResource} from '../workloads.ts';
-import type {Suspect} from '../../causes/types.ts';
-import {getReleaseResources} from '../../revisions.ts';
-import type {Facts, ResourceReference} from '../../types.ts';
-import {isStoredIn} from '../../resources/graphs.ts';
+import {getDocumentGroupKind} from '../../diff/documents.ts';
+import {createObjectDiffRedactor, type RedactedChange} from '../../diff/format.ts';
+import type {DiffChange} from '../../diff/types.ts';
+import {compareValues} from '../../diff/values.ts';
+import type {Regression} from '../../graph/regressions.ts';
+import type {Release} from '../../helm/types.ts';
+import {splitManifest} from '../../manifest/split.ts';
+import type {ManifestDocument} from '../../manifest/types.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isSameResource} from '../facts/workloads.ts';
+import type {Suspect} from '../causes/types.ts';
+import {getReleaseResources} from '../revisions.ts';
+import type {Facts, ResourceReference} from '../types.ts';
+import {isStoredIn} from '../resources/graphs.ts';
 
 /** Larger differences take quadratic time to compute. */
 const maxChangedLines = 1000;

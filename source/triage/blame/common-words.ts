@@ -1,4 +1,4 @@
-import {parseWordSet} from '../../../redact/secret-names.ts';
+import {parseWordSet} from '../../redact/secret-names.ts';
 
 /** Words that are common in both errors and configuration, so that sharing one means nothing. */
 export const commonWords = parseWordSet(`

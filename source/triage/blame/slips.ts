@@ -1,11 +1,11 @@
 /** Judges a change by its own text, which is all there is when no error points at it. */
-import type {Release} from '../../../helm/types.ts';
-import type {ManifestObject} from '../../../manifest/objects.ts';
-import {formatFieldPath} from '../../../shared/field-path.ts';
-import {isList, isMapping, type JsonValue} from '../../../shared/json.ts';
-import {getEditDistance} from '../../../shared/suggest.ts';
-import {formatResource} from '../../causes/cause.ts';
-import {compareReleaseManifests, getReleaseResources} from '../../revisions.ts';
+import type {Release} from '../../helm/types.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
+import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {getEditDistance} from '../../shared/suggest.ts';
+import {formatResource} from '../causes/cause.ts';
+import {compareReleaseManifests, getReleaseResources} from '../revisions.ts';
 import {commonWords} from './common-words.ts';
 import {isArgument, readArguments, type FieldChange} from './field-changes.ts';
 

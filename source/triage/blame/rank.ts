@@ -1,11 +1,11 @@
 /** Scores changes against an error: by the tokens that they share, then by the kind of failure. */
-import type {Confidence} from '../../../explain/types.ts';
-import type {Regression} from '../../../graph/regressions.ts';
-import {parseQuantity} from '../../../kubernetes/quantity.ts';
-import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
-import {isApiObject} from '../../../shared/json.ts';
-import {getAllContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
-import {failureKinds, type FailureKind} from '../failure-kinds.ts';
+import type {Confidence} from '../../explain/types.ts';
+import type {Regression} from '../../graph/regressions.ts';
+import {parseQuantity} from '../../kubernetes/quantity.ts';
+import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
+import {isApiObject} from '../../shared/json.ts';
+import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
+import {failureKinds, type FailureKind} from '../facts/failure-kinds.ts';
 import {commonWords} from './common-words.ts';
 import {formatValue, isArgument, readArguments, type FieldChange} from './field-changes.ts';
 import {findSlip, isTuning} from './slips.ts';
