@@ -37,9 +37,9 @@ const layers = [
 /** Each stage of a diagnosis may import only earlier ones. The first entry includes what all stages share. */
 const triageStages = [
 	/^triage\/(?:(?:causes|collect|facts|options|ownership|resources)\/|(?:revisions|types)\.ts)/v,
-	/^triage\/blame\//v,
 	/^triage\/detect\//v,
 	/^triage\/link\//v,
+	/^triage\/blame\//v,
 	/^triage\/recommend\//v,
 	/^triage\/render\//v,
 	/^triage\/(?:target\/|(?:evaluate|pipeline|watch-lock)\.ts)/v,

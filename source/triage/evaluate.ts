@@ -1,4 +1,4 @@
-import {blameChanges} from './blame/blame.ts';
+import {createChangeSearch} from './blame/search.ts';
 import {detectCauses} from './detect/registry.ts';
 import type {Cause, Detector} from './causes/types.ts';
 import {linkCauses} from './link/link.ts';
@@ -13,10 +13,11 @@ import type {Facts, Triage} from './types.ts';
  * `triage` command and reports always agree. Pass `detect` to run one detector instead of all.
  */
 export function triage(facts: Facts, check?: Preflight, detect: Detector = detectCauses): Triage {
-	const isManualEdit = (cause: Cause): boolean => blameChanges(facts, cause).edits.length > 0;
-	const diagnoses = linkCauses(facts, detect(facts), isManualEdit).map(problem => {
+	const search = createChangeSearch(facts);
+	const isManualEdit = (cause: Cause): boolean => search.blameCause(cause).edits.length > 0;
+	const diagnoses = linkCauses(facts, detect(facts, search), isManualEdit).map(problem => {
 		const {root} = problem;
-		const blame = root.isReleaseState ? null : blameChanges(facts, root);
+		const blame = root.isReleaseState ? null : search.blameCause(root);
 		return {
 			...problem,
 			changes: root.changes ?? blame?.changes ?? [],

@@ -24,6 +24,20 @@ export const toDecodedRevision = (revision: Revision | null | undefined): Decode
 	return revision === null || revision === undefined || release === null ? null : {revision, release};
 };
 
+/** A change that worked for a full daily traffic cycle is unlikely to be the cause. */
+export const maxFailureDelayMs = 24 * 60 * 60 * 1000;
+const maxSearchedRevisions = 10;
+
+export const getCreationTime = ({revision}: DecodedRevision): number =>
+	parseTimestamp(revision.record.object.createdAt) ?? 0;
+
+/** Lists the most recent revisions that existed at a time, newest first. */
+export const listRecentRevisions = (history: History, time: number | null = null): readonly DecodedRevision[] =>
+	getRevisionsVisibleToHelm(history)
+		.flatMap(revision => toDecodedRevision(revision) ?? [])
+		.filter(revision => getCreationTime(revision) <= (time ?? Infinity))
+		.slice(0, maxSearchedRevisions);
+
 /** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
 export const maxRollbackDelayMs = 5000;
 

@@ -10,18 +10,16 @@ import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
 import {formatValuePath} from '../../values/paths.ts';
 import {formatResource} from '../causes/cause.ts';
+import type {Blame} from '../causes/types.ts';
+import {findStoredDocument} from '../resources/lookup.ts';
 import type {DecodedRevision} from '../revisions.ts';
-import type {Change, Facts, ResourceReference} from '../types.ts';
-import {findStoredDocument, flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
+import type {Facts, ResourceReference} from '../types.ts';
+import {flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
 
 const maxInlineValueLength = 100;
 
-export type DescribedChanges = {
-	readonly changes: readonly Change[];
-	/** The Helm values behind the changes. Empty unless they account for all of them. */
-	readonly values: ReadonlyArray<readonly string[]>;
-};
+type DescribedChanges = Pick<Blame, 'changes' | 'values'>;
 
 function formatEdit({before, after, line}: FieldChange['edit']): string {
 	const verb =

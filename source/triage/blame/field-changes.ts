@@ -7,14 +7,12 @@ import type {DiffChange} from '../../diff/types.ts';
 import {compareValues} from '../../diff/values.ts';
 import type {Regression} from '../../graph/regressions.ts';
 import type {Release} from '../../helm/types.ts';
-import {splitManifest} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {isSameResource} from '../facts/workloads.ts';
 import type {Suspect} from '../causes/types.ts';
-import {getReleaseResources} from '../revisions.ts';
-import type {Facts, ResourceReference} from '../types.ts';
+import {findStoredDocument} from '../resources/lookup.ts';
+import type {Facts} from '../types.ts';
 import {isStoredIn} from '../resources/graphs.ts';
 
 /** Larger differences take quadratic time to compute. */
@@ -41,15 +39,6 @@ export type FieldChange = DiffChange & {
 
 export const formatValue = (value: JsonValue): string | null =>
 	value === null || typeof value === 'string' ? value : JSON.stringify(value);
-
-export function findStoredDocument(release: Release, resource: ResourceReference): ManifestDocument | null {
-	const hook = release.hooks.find(({kind, name}) => kind === resource.kind && name === resource.name);
-	return (
-		getReleaseResources(release).find(object => isSameResource(object, resource))?.document ??
-		splitManifest(hook?.manifest ?? '').find(({kind}) => kind === resource.kind) ??
-		null
-	);
-}
 
 export function touches({path: pattern, mentions}: Suspect, path: FieldPath, document: JsonValue): boolean {
 	// A changed key sits beside the name of the Secret that it refers to.

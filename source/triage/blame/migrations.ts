@@ -12,13 +12,11 @@ import type {ApiObject} from '../../shared/json.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Cause} from '../causes/types.ts';
 import {getStoredGraph} from '../resources/graphs.ts';
-import {missingSchemaPattern} from '../facts/failure-kinds.ts';
+import {missingSchemaPattern, migrationPattern} from '../facts/failure-kinds.ts';
 import {findStartedHooks} from '../facts/hook-runs.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Facts, Workload} from '../types.ts';
-
-export const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :-]upgrade|upgrade[ -]?db|alter table/iu;
 
 const warning = 'may have migrated data, which a rollback does not undo.';
 

@@ -1,14 +1,14 @@
 /** Scores changes against an error: by the tokens that they share, then by the kind of failure. */
 import type {Confidence} from '../../explain/types.ts';
-import type {Regression} from '../../graph/regressions.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {isApiObject} from '../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
-import {failureKinds, type FailureKind} from '../facts/failure-kinds.ts';
+import {failureKinds, listPaths, mentionsPath, type FailureKind} from '../facts/failure-kinds.ts';
 import {commonWords} from './common-words.ts';
 import {formatValue, isArgument, readArguments, type FieldChange} from './field-changes.ts';
 import {findSlip, isTuning} from './slips.ts';
+import {thresholds, weights} from './weights.ts';
 
 export type RankedChange = FieldChange & {
 	readonly score: number;
@@ -20,14 +20,6 @@ export type RankedChange = FieldChange & {
 
 type Clue = {readonly score: number; readonly reason: string};
 
-/** Below this score, a change is only a candidate. */
-export const minLikelyScore = 3;
-/** A score that needs a token from the error. The kind of failure cannot reach it alone. */
-export const minSpecificScore = 6;
-/** A change that looks like a mistake is the first candidate, but needs more to be likely. */
-const slipScore = 2.5;
-/** Changes that score this share of the best one are blamed with it. */
-const closeScoreRatio = 0.8;
 const maxLikelyChanges = 2;
 const maxTextLength = 4000;
 
@@ -124,16 +116,18 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 				!new RegExp(String.raw`["'\/\-]${token}|${token}["':]`, 'iu').test(error.text);
 			const isShared = new RegExp(String.raw`(?<![\w\-])${token}(?![\w\-])`, 'iu').test(other);
 			const score =
-				(isWord || token.length === 2 ? 4 : 6) -
-				(isShared ? 2.5 : 0) -
-				(error.leadingTokens.has(token) ? 0 : 1);
+				(isWord || token.length === 2 ? weights.value.plainWord : weights.value.token) +
+				(isShared ? weights.value.ifUsedElsewhere : 0) +
+				(error.leadingTokens.has(token) ? 0 : weights.value.ifNotInFirstLine);
 			return {score, reason: `the error mentions ${token}`};
 		});
 	// Even a common word, a digit or an empty string is a match if the error quotes the whole value.
 	const isQuoted = [edit.after, edit.before]
 		.flatMap(text => text?.replace(/^"?[\w.-]+"?\s*[ :=]\s*/u, '').replaceAll(/^["'[]|["'\]]?[,;]?$/gu, '') ?? [])
 		.some(value => error.text.includes(`"${value}"`) || error.text.includes(`'${value}'`));
-	return isQuoted && !isInternal ? [...clues, {score: 5.5, reason: 'the error quotes this value'}] : clues;
+	return isQuoted && !isInternal
+		? [...clues, {score: weights.value.quoted, reason: 'the error quotes this value'}]
+		: clues;
 }
 
 function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] {
@@ -141,11 +135,17 @@ function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] 
 	const words = splitWords(name);
 	const isSplitInError = error.words.some((word, index) => word + (error.words[index + 1] ?? ' ') === words[0]);
 	if (words.length > 1 ? ` ${error.words.join(' ')} `.includes(` ${words.join(' ')} `) : isSplitInError) {
-		return [{score: 5, reason: `the error mentions ${name}`}];
+		return [{score: weights.name.whole, reason: `the error mentions ${name}`}];
 	}
 
-	const weigh = (word: string): number =>
-		error.words.includes(word) ? 2.5 : error.contextWords.includes(word) ? 1.5 : 0;
+	const weigh = (word: string): number => {
+		if (error.words.includes(word)) {
+			return weights.name.word;
+		}
+
+		return error.contextWords.includes(word) ? weights.name.wordInContext : 0;
+	};
+
 	// Two letters mean something if both sides write them as a word, as in DB_HOST.
 	const isAbbreviation = (word: string): boolean => word.length === 2 && !commonWords.has(word);
 	const shared = words.filter(word => (isDistinctive(word) || isAbbreviation(word)) && weigh(word) > 0);
@@ -165,11 +165,6 @@ function listMountPaths({path, documents, edit}: FieldChange): readonly string[]
 		.filter(mount => names.has(textAt(mount, field?.startsWith('.volumes') ? 'name' : 'mountPath') ?? ''))
 		.flatMap(mount => textAt(mount, 'mountPath') ?? []);
 }
-
-export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w./-]+/gu) ?? [];
-
-export const mentionsPath = (text: string, directory: string): boolean =>
-	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/u, '')}/`));
 
 /** A read-only root file system affects every path that is not on a volume, however the application words its error. */
 function findUnwritablePath({path, after, documents}: FieldChange, {text}: ParsedError): string | undefined {
@@ -196,7 +191,7 @@ function findShiftClues(field: FieldChange, {text}: ParsedError): readonly Clue[
 			? readArguments(documents.before?.value ?? null, path.slice(0, -1))[Number(path.at(-1)) + 1]
 			: undefined;
 	return next !== undefined && next.length > 2 && text.split('\n')[0]!.includes(next)
-		? [{score: 4, reason: 'the error mentions the argument that took its place'}]
+		? [{score: weights.value.shiftedArgument, reason: 'the error mentions the argument that took its place'}]
 		: [];
 }
 
@@ -211,21 +206,20 @@ function findLocationClues(field: FieldChange, error: ParsedError): readonly Clu
 			: [(formatValue(field.after) ?? '').slice(0, Number(offset)).split('\n').length];
 	// A parser notices a missing delimiter only on the next line.
 	const distance = Math.min(...lineNumbers.map(number => Math.abs(number - (line ?? Infinity))));
+	const lineScore = isNamed ? weights.location.fileAndLine : weights.location.line;
 	const unwritable = findUnwritablePath(field, error);
 	return [
-		...(unwritable === undefined ? [] : [{score: 3, reason: `it makes ${unwritable} read-only`}]),
-		...(isNamed ? [{score: 2.5, reason: `the error mentions ${file}`}] : []),
-		...(distance <= 1
-			? [
-					{
-						score: (isNamed ? 7 : 4.5) - 2 * distance,
-						reason: `the error points ${distance === 0 ? 'at' : 'next to'} this line`,
-					},
-				]
+		...(unwritable === undefined
+			? []
+			: [{score: weights.location.path, reason: `it makes ${unwritable} read-only`}]),
+		...(isNamed ? [{score: weights.location.file, reason: `the error mentions ${file}`}] : []),
+		...(distance === 0 ? [{score: lineScore, reason: 'the error points at this line'}] : []),
+		...(distance === 1
+			? [{score: lineScore + weights.location.ifNextLine, reason: 'the error points next to this line'}]
 			: []),
 		...listMountPaths(field)
 			.filter(directory => mentionsPath(error.text, directory))
-			.map(directory => ({score: 3, reason: `the error is about a path in ${directory}`})),
+			.map(directory => ({score: weights.location.path, reason: `the error is about a path in ${directory}`})),
 	];
 }
 
@@ -250,12 +244,12 @@ function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): r
 	}
 
 	const text = toSettingText(field);
-	// A new image can cause almost anything, so it yields to a setting that the error mentions.
-	const bestScore = field.path.at(-1) === 'image' ? 2 : 3.5;
+	const bestScore = field.path.at(-1) === 'image' ? weights.kind.image : weights.kind.setting;
 	return kinds.flatMap(({label, settings, neighborSettings}) => {
 		const patterns = field.suspect.relation === 'neighbor' ? [neighborSettings] : settings;
 		const index = patterns.findIndex(pattern => pattern?.test(text));
-		return index === -1 ? [] : [{score: bestScore - index, reason: `this setting can cause ${label}`}];
+		const score = bestScore + index * weights.kind.perLessSpecificPattern;
+		return index === -1 ? [] : [{score, reason: `this setting can cause ${label}`}];
 	});
 }
 
@@ -280,15 +274,6 @@ function isRelaxed(field: FieldChange): boolean {
 	);
 }
 
-/** A broken edge comes before any match of words. A lost port or permission may have been unused. */
-const regressionScores: Readonly<Record<Regression['type'], number>> = {
-	edge: 8,
-	address: 4,
-	mount: 4,
-	permission: 2,
-	port: 2,
-};
-
 const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/u.test(line ?? '');
 
 /** How often such a change breaks an application, whatever the error. Zero is for routine changes. */
@@ -298,7 +283,13 @@ function getBaseScore(field: FieldChange): number {
 		return 0;
 	}
 
-	return path.endsWith('.image') ? 1.5 : field.edit.before === null || path.includes('.resources') ? 0.5 : 0.75;
+	if (path.endsWith('.image')) {
+		return weights.input.image;
+	}
+
+	return field.edit.before === null || path.includes('.resources')
+		? weights.input.addedOrResources
+		: weights.input.changed;
 }
 
 const isUnmentionedNewVariable = ({change, path, reason}: FieldChange & Clue): boolean =>
@@ -320,17 +311,21 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
 	const kind = findBest(findKindClues(field, error));
 	const isNeighbor = suspect.relation === 'neighbor';
 	const clues = [
-		...mentions.map(clue => (isNeighbor ? {...clue, score: clue.score / 2} : clue)),
+		...mentions.map(clue => (isNeighbor ? {...clue, score: clue.score * weights.neighborFactor} : clue)),
 		...kind,
-		...(regression ? [{score: regressionScores[regression.type], reason: regression.message}] : []),
-		...(isNewContainer && !isNeighbor ? [{score: minSpecificScore, reason: 'it adds the failing container'}] : []),
-		...(suspect.relation === undefined ? [{score: minLikelyScore, reason: 'it changes the failing setting'}] : []),
+		...(regression ? [{score: weights.regression[regression.type], reason: regression.message}] : []),
+		...(isNewContainer && !isNeighbor
+			? [{score: weights.detected.newContainer, reason: 'it adds the failing container'}]
+			: []),
+		...(suspect.relation === undefined
+			? [{score: weights.detected.field, reason: 'it changes the failing setting'}]
+			: []),
 	];
 	const slip = findSlip(field);
 	return {
 		score: clues.reduce(
 			(sum, {score}) => sum + score,
-			slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : slipScore,
+			slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : weights.slip,
 		),
 		reason: findBest(clues)[0]?.reason ?? slip ?? '',
 	};
@@ -353,17 +348,20 @@ export function rankChanges(
 			scored,
 			({suspect: {resource}, path}) => `${resource.kind}/${resource.name} ${formatFieldPath(path)}`,
 		).values(),
-		lines => ({...lines[0]!, tiedLines: lines.filter(({score}) => score > lines[0]!.score - 0.5).length}),
+		lines => ({
+			...lines[0]!,
+			tiedLines: lines.filter(({score}) => score > lines[0]!.score - thresholds.tieMargin).length,
+		}),
 	);
 	if (!isApplication) {
 		return ranked.map(field => ({...field, confidence: ranked.length === 1 ? 'certain' : 'likely'}));
 	}
 
-	const threshold = Math.max(minLikelyScore, (ranked[0]?.score ?? 0) * closeScoreRatio);
+	const threshold = Math.max(thresholds.likely, (ranked[0]?.score ?? 0) * thresholds.closeRatio);
 	const likely = ranked.filter(({score}) => score >= threshold);
 	if (likely.length > 0) {
 		// The kind of failure alone cannot choose between unrelated settings.
-		const isAmbiguous = likely[0]!.score < minSpecificScore && likely.length > maxLikelyChanges;
+		const isAmbiguous = likely[0]!.score < thresholds.specific && likely.length > maxLikelyChanges;
 		return likely.map(field => ({...field, confidence: isAmbiguous ? 'cannot-tell' : 'likely'}));
 	}
 

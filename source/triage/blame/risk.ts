@@ -1,51 +1,55 @@
 /** Ranks the changes of the last upgrade when there is no error to compare them with. */
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatResource} from '../causes/cause.ts';
+import {listRecentRevisions} from '../revisions.ts';
 import {listBreakingChanges, listAllChanges} from './breaking-changes.ts';
 import {describeRevisionChanges} from './describe.ts';
 import type {FieldChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
-import {listRecentRevisions} from './search.ts';
 import {findSlip, isTuning} from './slips.ts';
 import type {Facts, Change} from '../types.ts';
+import {weights} from './weights.ts';
 
 const maxListedChanges = 10;
-const configurationRisk = 5;
+const {risk} = weights;
 
 /** The first pattern that matches `KIND PATH` and the changed text applies. A score of zero is not worth listing. */
 const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: string]> = [
 	[/checksum|restartedAt|template\.metadata\.labels\S*(?:chart|version)/u, 0, ''],
-	[/log.?level|verbos/iu, 1, 'it changes logging'],
+	[/log.?level|verbos/iu, risk.routine, 'it changes logging'],
 	[
 		/^(?!Ingress|Service )\w+ \S*metadata\.|\.resources\.requests|Probe\.\w+(?:Seconds|Threshold)|\.description/u,
-		1,
+		risk.routine,
 		'it rarely changes behavior',
 	],
-	[/^\w+ \S*(?:\.volume|subPath)/u, 7, 'it changes the files that a container sees'],
+	[/^\w+ \S*(?:\.volume|subPath)/u, risk.files, 'it changes the files that a container sees'],
 	[
 		/^(?:Service|Ingress|\w+Route|Gateway|NetworkPolicy|\w+WebhookConfiguration) (?!metadata)/u,
-		7,
+		risk.traffic,
 		'it changes where traffic goes',
 	],
-	[/^\w*Role\w* |^\w+ \S*(?:serviceAccount|ecurityContext)/u, 6, 'it changes permissions'],
-	[/^\w+ \S*(?:\.command|\.args|\.schedule|\.suspend)/u, 6, 'it changes what runs'],
-	[/^(?:ConfigMap|Secret) |^\w+ \S*\.env/u, configurationRisk, 'it changes configuration'],
-	[/^\w+ spec\.replicas/u, 6, 'it changes how many pods run'],
-	[/^\w+ \S*\.image /u, 4, 'it changes the program'],
-	[/(?:)/u, 3, 'it changes the resource'],
+	[/^\w*Role\w* |^\w+ \S*(?:serviceAccount|ecurityContext)/u, risk.permissions, 'it changes permissions'],
+	[/^\w+ \S*(?:\.command|\.args|\.schedule|\.suspend)/u, risk.command, 'it changes what runs'],
+	[/^(?:ConfigMap|Secret) |^\w+ \S*\.env/u, risk.configuration, 'it changes configuration'],
+	[/^\w+ spec\.replicas/u, risk.replicas, 'it changes how many pods run'],
+	[/^\w+ \S*\.image /u, risk.image, 'it changes the program'],
+	[/(?:)/u, risk.other, 'it changes the resource'],
 ];
+
+/** What exists may be in use, whereas nothing depended on what was added. */
+function weighPresence({change, edit, path}: FieldChange): number {
+	if (change === 'added' || (edit.before === null && path.length > 0)) {
+		return risk.ifAdded;
+	}
+
+	return edit.after === null ? risk.ifRemoved : 0;
+}
 
 function assess(field: FieldChange): RankedChange {
 	const {regression, suspect, path, edit, change} = field;
 	const text = `${suspect.resource.kind} ${formatFieldPath(path)} ${edit.line === null ? '' : (edit.after ?? edit.before)}`;
-	const [, base, risk] = risks.find(([pattern]) => pattern.test(text))!;
-	// What exists may be in use, whereas nothing depended on what was added.
-	const weight =
-		base <= 1
-			? 0
-			: change === 'added' || (edit.before === null && path.length > 0)
-				? -1.5
-				: Number(edit.after === null);
+	const [, base, effect] = risks.find(([pattern]) => pattern.test(text))!;
+	const prior = base <= risk.routine ? base : base + weighPresence(field);
 	const rate = (score: number, reason: string): RankedChange => ({
 		...field,
 		score,
@@ -54,17 +58,22 @@ function assess(field: FieldChange): RankedChange {
 		confidence: 'cannot-tell',
 	});
 	if (regression !== undefined) {
-		return rate(regression.type === 'edge' ? 11 : 10, regression.message);
+		return rate(regression.type === 'edge' ? weights.regression.edge : risk.regression, regression.message);
 	}
 
 	if (path.length === 0) {
-		return change === 'added' ? rate(base + weight, 'it adds the resource') : rate(8.5, 'it deletes the resource');
+		return change === 'added'
+			? rate(prior, 'it adds the resource')
+			: rate(risk.deletedResource, 'it deletes the resource');
 	}
 
-	const slip = base <= 1 ? null : findSlip(field);
-	// A tuned setting is about as risky as a new image.
-	const isRoutine = base === configurationRisk && suspect.resource.kind !== 'Secret' && isTuning(field);
-	return slip === null ? rate(base + weight - (isRoutine ? 0.75 : 0), risk) : rate(9, slip);
+	const slip = base <= risk.routine ? null : findSlip(field);
+	if (slip !== null) {
+		return rate(weights.slip, slip);
+	}
+
+	const isTuned = base === risk.configuration && suspect.resource.kind !== 'Secret' && isTuning(field);
+	return rate(isTuned ? risk.tunedConfiguration : prior, effect);
 }
 
 /** Lists what the latest revision changed since the last successful one, riskiest first. */

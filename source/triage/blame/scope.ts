@@ -10,8 +10,9 @@ import {isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {Suspect} from '../causes/types.ts';
 import {getPodTemplate, listAt} from '../../kubernetes/fields.ts';
 import {getStoredGraph} from '../resources/graphs.ts';
+import {findStoredDocument} from '../resources/lookup.ts';
 import type {ResourceReference} from '../types.ts';
-import {findStoredDocument, type ScopedSuspect} from './field-changes.ts';
+import type {ScopedSuspect} from './field-changes.ts';
 
 const containerInputs =
 	'image$|command|args|env|volumeMounts|securityContext|resources|workingDir|lifecycle|[a-z]+Probe';

@@ -1,51 +1,29 @@
 /** Searches revisions and manual edits for the changes that fit a failure. */
 import {createDriftRedactors} from '../../drift/redact.ts';
-import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
-import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
-import type {History} from '../../release/history/types.ts';
-import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import type {FieldOwner} from '../../drift/types.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isSameResource, listLiveResources} from '../facts/workloads.ts';
 import {formatResource} from '../causes/cause.ts';
-import type {Cause, Suspect} from '../causes/types.ts';
-import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
+import type {Cause, Suspect, Blame, ManualEdit, ChangeSearch} from '../causes/types.ts';
+import {
+	isRollback,
+	getCreationTime,
+	listRecentRevisions,
+	maxFailureDelayMs,
+	type DecodedRevision,
+} from '../revisions.ts';
 import type {Change, Facts, ResourceReference} from '../types.ts';
 import {addBreakingChanges} from './breaking-changes.ts';
-import {describeRevisionChanges, formatField, formatTransition, formatWhen, type DescribedChanges} from './describe.ts';
+import {describeRevisionChanges, formatField, formatTransition, formatWhen} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../facts/failure-kinds.ts';
 import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
-import {minLikelyScore, minSpecificScore, rankChanges, type RankedChange} from './rank.ts';
+import {rankChanges, type RankedChange} from './rank.ts';
 import {listApplicationSuspects, listServerSuspects} from './scope.ts';
-
-/** A change that worked for a full daily traffic cycle is unlikely to be the cause. */
-export const maxFailureDelayMs = 24 * 60 * 60 * 1000;
-const maxSearchedRevisions = 10;
-
-/** A live field that differs from the manifest. An empty path means that the resource was deleted. */
-export type ManualEdit = {
-	readonly resource: ObjectDrift;
-	readonly path: FieldPath;
-	readonly stored: JsonValue;
-	readonly live: JsonValue;
-	readonly blame: FieldOwner | null;
-};
-
-export type Blame = DescribedChanges & {
-	readonly edits: readonly ManualEdit[];
-	/** Successful revisions from before the blamed change, newest first. */
-	readonly baselines: readonly DecodedRevision[];
-	/** A sentence about state that a rollback would leave in place. */
-	readonly survivesRollback: string | null;
-	/** A sentence about what to check before a rollback that is expected to work. */
-	readonly caution?: string;
-	/** The latest revision is a rollback that no longer fits the stored data. The first baseline does. */
-	readonly causedByRollback: boolean;
-	/** Nothing in the error points at the changes. */
-	readonly isByElimination?: boolean;
-};
+import {thresholds} from './weights.ts';
 
 const noBlame: Blame = {
 	changes: [],
@@ -55,16 +33,6 @@ const noBlame: Blame = {
 	survivesRollback: null,
 	causedByRollback: false,
 };
-
-export const getCreationTime = ({revision}: DecodedRevision): number =>
-	parseTimestamp(revision.record.object.createdAt) ?? 0;
-
-/** Lists the most recent revisions that existed at a time, newest first. */
-export const listRecentRevisions = (history: History, time: number | null = null): readonly DecodedRevision[] =>
-	getRevisionsVisibleToHelm(history)
-		.flatMap(revision => toDecodedRevision(revision) ?? [])
-		.filter(revision => getCreationTime(revision) <= (time ?? Infinity))
-		.slice(0, maxSearchedRevisions);
 
 const isBaseline = ({revision}: DecodedRevision): boolean =>
 	revision.completed === true && revision.seenFailing === undefined;
@@ -166,7 +134,7 @@ function findComparison(facts: Facts, cause: Cause, revisions: readonly DecodedR
 			candidates.filter(field => isLive(facts, field)),
 			{...error, text: `${error.text}\n${cause.reason ?? ''}`},
 		);
-		if ((ranked[0]?.score ?? 0) >= (nearest === null ? minLikelyScore : minSpecificScore)) {
+		if ((ranked[0]?.score ?? 0) >= (nearest === null ? thresholds.likely : thresholds.specific)) {
 			return {baseline, ranked};
 		}
 
@@ -216,12 +184,11 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 			caution: `${formatResource(unfinished)} did not finish its migration, but any steps that it completed stay applied.`,
 		}),
 		causedByRollback,
-		isByElimination: ranked[0]!.score < minLikelyScore,
+		isByElimination: ranked[0]!.score < thresholds.likely,
 	};
 }
 
-/** Finds what a failed revision tried to change in the fields that the API server rejected. */
-export function blameRejection(facts: Facts, suspect: Suspect): Blame {
+function blameRejection(facts: Facts, suspect: Suspect): Blame {
 	const revisions = listRecentRevisions(facts.history);
 	const index = revisions.findIndex(({revision}) => revision.completed === true);
 	const baseline = revisions[index];
@@ -257,25 +224,13 @@ function findLatestChanges(facts: Facts, cause: Cause): Blame {
 const searchCache = new WeakMap<Cause, Blame>();
 
 /** Finds the most recent revision or manual edit that touched a cause's suspect fields before the problem began. */
-export function searchChanges(facts: Facts, cause: Cause): Blame {
+function searchChanges(facts: Facts, cause: Cause): Blame {
 	const found = searchCache.get(cause) ?? findLatestChanges(facts, cause);
 	searchCache.set(cause, found);
 	return found;
 }
 
-/** Lists the changes that the error itself points at, as opposed to those that are blamed for lack of any other. */
-export function listLikelyChanges(facts: Facts, cause: Cause): readonly Change[] {
-	const {changes, isByElimination = false} = searchChanges(facts, cause);
-	return isByElimination ? [] : changes;
-}
-
-/** Finds what the latest revision in `facts.history` changed in a server that gives its clients `error`. */
-export function blameServer(
-	facts: Facts,
-	service: ResourceReference,
-	error: string,
-	since: number | null,
-): Blame | null {
+function blameServer(facts: Facts, service: ResourceReference, error: string, since: number | null): Blame | null {
 	const revisions = listRecentRevisions(facts.history);
 	const index = revisions.findIndex((revision, position) => position > 0 && isBaseline(revision));
 	const [latest, baseline] = [revisions[0], revisions[index]];
@@ -290,7 +245,9 @@ export function blameServer(
 	const suspects = listServerSuspects(service.name, [latest.release, baseline.release]);
 	const fields = listFieldChanges(facts.redactor, suspects, baseline.release, latest.release);
 	// Another release is blamed only on evidence from the error.
-	const ranked = rankChanges(fields, {text: error, isApplication: true}).filter(({score}) => score >= minLikelyScore);
+	const ranked = rankChanges(fields, {text: error, isApplication: true}).filter(
+		({score}) => score >= thresholds.likely,
+	);
 	const later = revisions.slice(0, index);
 	return ranked.length === 0
 		? null
@@ -301,3 +258,20 @@ export function blameServer(
 				survivesRollback: findMigration({...facts, health: notRequested}, baseline, later),
 			};
 }
+
+/** Blames the changes that fit a root cause. No value is offered for restoring if the cause outlasts a rollback. */
+function blameCause(facts: Facts, cause: Cause): Blame {
+	const found = searchChanges(facts, cause);
+	const {survivesRollback} = cause;
+	return survivesRollback === undefined || found.edits.length > 0 ? found : {...found, values: [], survivesRollback};
+}
+
+export const createChangeSearch = (facts: Facts): ChangeSearch => ({
+	blameCause: cause => blameCause(facts, cause),
+	listLikelyChanges(cause) {
+		const {changes, isByElimination = false} = searchChanges(facts, cause);
+		return isByElimination ? [] : changes;
+	},
+	blameRejection: suspect => blameRejection(facts, suspect),
+	blameServer: (history, service, error, since) => blameServer({...facts, history}, service, error, since),
+});

@@ -103,10 +103,10 @@ export const reportState = (facts: Facts, input: ReleaseCauseInput): readonly Ca
 /** Combines detectors of which only the first with a result is of interest. */
 export const detectFirst =
 	(...detectors: readonly Detector[]): Detector =>
-	facts =>
+	(facts, search) =>
 		detectors
 			.values()
-			.map(detect => detect(facts))
+			.map(detect => detect(facts, search))
 			.find(causes => causes.length > 0) ?? [];
 
 export const buildFix = (title: string, command: OptionCommand, effect: string, undo: string): Option => ({

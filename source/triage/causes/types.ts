@@ -1,8 +1,12 @@
+import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../../explain/types.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
+import type {FieldPath} from '../../shared/field-path.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import type {ValueEdit} from '../options/upgrade-options.ts';
+import type {DecodedRevision} from '../revisions.ts';
 import type {
 	Change,
 	Evidence,
@@ -86,8 +90,50 @@ export type Cause = {
 	readonly upstream?: ReleaseAddress;
 };
 
+/** A live field that differs from the manifest. An empty path means that the resource was deleted. */
+export type ManualEdit = {
+	readonly resource: ObjectDrift;
+	readonly path: FieldPath;
+	readonly stored: JsonValue;
+	readonly live: JsonValue;
+	readonly blame: FieldOwner | null;
+};
+
+export type Blame = {
+	readonly changes: readonly Change[];
+	/** The Helm values behind the changes. Empty unless they account for all of them. */
+	readonly values: ReadonlyArray<readonly string[]>;
+	readonly edits: readonly ManualEdit[];
+	/** Successful revisions from before the blamed change, newest first. */
+	readonly baselines: readonly DecodedRevision[];
+	/** A sentence about state that a rollback would leave in place. */
+	readonly survivesRollback: string | null;
+	/** A sentence about what to check before a rollback that is expected to work. */
+	readonly caution?: string;
+	/** The latest revision is a rollback that no longer fits the stored data. The first baseline does. */
+	readonly causedByRollback: boolean;
+	/** Nothing in the error points at the changes. */
+	readonly isByElimination?: boolean;
+};
+
+/** What a detector may ask the blame stage, when the choice between two causes depends on what changed. */
+export type ChangeSearch = {
+	readonly blameCause: (cause: Cause) => Blame;
+	/** Lists the changes that the error itself points at, as opposed to those that are blamed for lack of any other. */
+	readonly listLikelyChanges: (cause: Cause) => readonly Change[];
+	/** Finds what a failed revision tried to change in the fields that the API server rejected. */
+	readonly blameRejection: (suspect: Suspect) => Blame;
+	/** Finds what the latest revision in `history` changed in a server that gives its clients `error`. */
+	readonly blameServer: (
+		history: History,
+		service: ResourceReference,
+		error: string,
+		since: number | null,
+	) => Blame | null;
+};
+
 /** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
-export type Detector = (facts: Facts) => readonly Cause[];
+export type Detector = (facts: Facts, search: ChangeSearch) => readonly Cause[];
 
 /** What one subject, such as storage or GitOps, contributes to each stage of a diagnosis. */
 export type Subject = {
@@ -102,7 +148,7 @@ export type Subject = {
 	) => Promise<Partial<Facts>>;
 	readonly detectors: readonly Detector[];
 	/** Finds deeper causes of the detected ones. */
-	readonly trace?: (facts: Facts, causes: readonly Cause[]) => readonly Cause[];
+	readonly trace?: (facts: Facts, causes: readonly Cause[], search: ChangeSearch) => readonly Cause[];
 	/** Links two causes that `Cause.explains` does not. */
 	readonly dependsOn?: (facts: Facts, effect: Cause, cause: Cause) => boolean;
 	/** Phrases for the verdict on a healthy release, such as `no errors in 2 logs`. */

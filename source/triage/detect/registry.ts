@@ -15,7 +15,7 @@ import {pods} from './pods/subject.ts';
 import {records} from './records/subject.ts';
 import {rollouts} from './rollouts/subject.ts';
 import {storage} from './storage/subject.ts';
-import type {Cause, Subject} from '../causes/types.ts';
+import type {Cause, Subject, ChangeSearch} from '../causes/types.ts';
 import {values} from './values/subject.ts';
 
 /** Causes with the same impact are reported in this order. */
@@ -36,13 +36,13 @@ export const subjects: readonly Subject[] = [
 	pods,
 ];
 
-export function detectCauses(facts: Facts): readonly Cause[] {
+export function detectCauses(facts: Facts, search: ChangeSearch): readonly Cause[] {
 	const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
 	// Resources are expected to fail or disappear while their release or namespace is being removed.
 	const isBeingRemoved = isUninstall || getTerminatingNamespace(facts) !== null;
-	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts)));
+	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts, search)));
 	const resourceCauses = detected.filter(({isReleaseState}) => !isReleaseState);
-	return [...subjects.flatMap(({trace}) => trace?.(facts, resourceCauses) ?? []), ...detected].filter(
+	return [...subjects.flatMap(({trace}) => trace?.(facts, resourceCauses, search) ?? []), ...detected].filter(
 		({isReleaseState = false, rule}) =>
 			!isBeingRemoved || isReleaseState || (rule === 'hook-failed' && isUninstall) || rule === 'gitops-failed',
 	);

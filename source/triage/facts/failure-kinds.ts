@@ -31,6 +31,13 @@ export const dataVersionErrorPattern =
 export const missingSchemaPattern =
 	/(?:relation|table|column|database) \S+ does(?: not|n't) exist|no such (?:table|column)|unknown column|(?:pending|unapplied) migration|not migrated/iu;
 
+export const migrationPattern = /migrat|schema|flyway|liquibase|alembic|\bdb[ :-]upgrade|upgrade[ -]?db|alter table/iu;
+
+export const listPaths = (text: string): readonly string[] => text.match(/(?<![\w.])\/[\w./-]+/gu) ?? [];
+
+export const mentionsPath = (text: string, directory: string): boolean =>
+	listPaths(text).some(path => `${path}/`.startsWith(`${directory.replace(/\/$/u, '')}/`));
+
 const anyOf = (...patterns: readonly RegExp[]): RegExp =>
 	new RegExp(patterns.map(({source}) => source).join('|'), 'iu');
 

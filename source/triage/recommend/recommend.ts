@@ -1,7 +1,6 @@
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
-import type {Blame} from '../blame/search.ts';
 import {getMatchScore} from '../detect/live-state.ts';
-import type {Cause} from '../causes/types.ts';
+import type {Cause, Blame} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
 import type {Problem} from '../link/types.ts';
 import type {Advice, Facts, OptionId} from '../types.ts';

@@ -10,13 +10,12 @@ import {getRemovedApisForRevision, type Recommendation} from '../../release/hist
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
-import type {Blame, ManualEdit} from '../blame/search.ts';
-import {findStoredDocument} from '../blame/field-changes.ts';
 import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../causes/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
-import type {Cause} from '../causes/types.ts';
+import type {Cause, Blame, ManualEdit} from '../causes/types.ts';
 import {hasMisplacedRecords} from '../link/rank.ts';
+import {findStoredDocument} from '../resources/lookup.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {isSeriousLoss, predictDamage} from '../options/consequences.ts';

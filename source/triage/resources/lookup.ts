@@ -2,14 +2,18 @@ import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {NodeName} from '../../graph/types.ts';
 import type {EventRecord} from '../../health/types.ts';
+import type {Release} from '../../helm/types.ts';
 import {textAt, timeAt} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
+import {splitManifest} from '../../manifest/split.ts';
+import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
+import {getReleaseResources} from '../revisions.ts';
 import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
 import {getLiveGraph} from './graphs.ts';
 
@@ -120,3 +124,12 @@ export const isPastGracePeriod = ({now, history}: Facts, live: ApiObject): boole
 	history.revisions[0]?.status === 'failed' ||
 	now === null ||
 	now - (timeAt(live, 'metadata.creationTimestamp') ?? 0) > provisioningGracePeriodMs;
+
+export function findStoredDocument(release: Release, resource: ResourceReference): ManifestDocument | null {
+	const hook = release.hooks.find(({kind, name}) => kind === resource.kind && name === resource.name);
+	return (
+		getReleaseResources(release).find(object => isSameResource(object, resource))?.document ??
+		splitManifest(hook?.manifest ?? '').find(({kind}) => kind === resource.kind) ??
+		null
+	);
+}

@@ -4,8 +4,7 @@ import {getPodTemplate, textAt, objectAt, getName} from '../../../kubernetes/fie
 import {getSpec, getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {formatResource, suspect, buildChartFix, createCause, observe} from '../../causes/cause.ts';
-import type {Cause} from '../../causes/types.ts';
-import {listLikelyChanges} from '../../blame/search.ts';
+import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {nameResolutionErrorPattern, connectionErrorPattern} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {findSimilarService} from '../../resources/dependencies.ts';
@@ -17,7 +16,7 @@ import {explainFailure} from './explain-failure.ts';
 import {findLogEntry} from './log-search.ts';
 
 /** With these policies, a pod asks the name servers of its node or of its own `dnsConfig`. */
-export function traceToDnsPolicy(facts: Facts, cause: Cause): Cause | null {
+export function traceToDnsPolicy(facts: Facts, cause: Cause, search: ChangeSearch): Cause | null {
 	const workload = findWorkload(facts, cause.resource);
 	const spec = getSpec(getPodTemplate(workload?.live ?? null));
 	const policy = textAt(spec, 'dnsPolicy') ?? 'ClusterFirst';
@@ -32,7 +31,7 @@ export function traceToDnsPolicy(facts: Facts, cause: Cause): Cause | null {
 					.edgesFrom(workload.live, 'address')
 					.find(({state}) => state === 'resolved')
 			: undefined;
-	if (edge === undefined || listLikelyChanges(facts, cause).some(({path}) => !/dns|hostNetwork/u.test(path))) {
+	if (edge === undefined || search.listLikelyChanges(cause).some(({path}) => !/dns|hostNetwork/u.test(path))) {
 		return null;
 	}
 

@@ -2,7 +2,6 @@
 import {readConfigData, listConfigUses, type ConfigUse} from '../../../graph/config.ts';
 import {getPodTemplate, timeAt} from '../../../kubernetes/fields.ts';
 import {isJsonEqual, type JsonValue} from '../../../shared/json.ts';
-import {getCreationTime, listLikelyChanges, listRecentRevisions} from '../../blame/search.ts';
 import {
 	findStored,
 	findWorkload,
@@ -10,9 +9,10 @@ import {
 	listReleaseResources,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
+import {getCreationTime, listRecentRevisions} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, formatResource, observe} from '../../causes/cause.ts';
-import type {Cause} from '../../causes/types.ts';
+import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
 const emptyInputPattern =
@@ -56,12 +56,12 @@ function findEmptyFile(
 		.find(key => error.split('\n')[0]!.includes(`/${key}`) || emptyInputPattern.test(error));
 }
 
-function checkConfig(facts: Facts, cause: Cause, config: ReleaseResource): Cause | null {
+function checkConfig(facts: Facts, cause: Cause, config: ReleaseResource, search: ChangeSearch): Cause | null {
 	const pod = getPodTemplate(findWorkload(facts, cause.resource)?.live ?? null);
 	const uses = listConfigUses(pod, config).filter(({container}) => container === cause.error?.container);
 	const file = findEmptyFile(facts, config, uses, cause.error?.text ?? '');
 	const wasReset = uses.length > 0 && wasResetByHelm(facts, config);
-	if ((file === undefined && !wasReset) || listLikelyChanges(facts, cause).length > 0) {
+	if ((file === undefined && !wasReset) || search.listLikelyChanges(cause).length > 0) {
 		return null;
 	}
 
@@ -92,6 +92,7 @@ function checkConfig(facts: Facts, cause: Cause, config: ReleaseResource): Cause
 	});
 }
 
-export const traceToConfig = (facts: Facts, cause: Cause): Cause | null =>
-	listReleaseResources(facts, 'ConfigMap', 'Secret').flatMap(config => checkConfig(facts, cause, config) ?? [])[0] ??
-	null;
+export const traceToConfig = (facts: Facts, cause: Cause, search: ChangeSearch): Cause | null =>
+	listReleaseResources(facts, 'ConfigMap', 'Secret').flatMap(
+		config => checkConfig(facts, cause, config, search) ?? [],
+	)[0] ?? null;

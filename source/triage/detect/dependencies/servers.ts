@@ -3,7 +3,6 @@ import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {blameServer, listLikelyChanges} from '../../blame/search.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
@@ -17,7 +16,7 @@ import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, o
 import {getLogEntries} from '../pods/crash-output.ts';
 import {isSameResource} from '../../facts/workloads.ts';
 import {buildRestartFix} from '../rollouts/configuration.ts';
-import type {Cause} from '../../causes/types.ts';
+import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {cannotReach} from './clients.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
@@ -83,12 +82,9 @@ function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: str
 type UpstreamFault = {readonly changes: readonly Change[]; readonly target: number | null; readonly finding?: Finding};
 
 /** Takes the diagnosis of the other release. If that finds its server healthy, a change may still break this client. */
-function findUpstreamFault(
-	facts: Facts,
-	client: Cause,
-	{service, port, upstream}: Dependency,
-	isDown: boolean,
-): UpstreamFault {
+function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, search: ChangeSearch): UpstreamFault {
+	const {service, port, upstream} = dependency;
+	const isDown = findServiceProblem(client, dependency)?.code === 'dependency-down';
 	const {history, findings = []} = (upstream && facts.upstreams?.get(formatReleaseAddress(upstream))) ?? {};
 	const finding = findings.find(
 		({cause, impact}) =>
@@ -102,8 +98,7 @@ function findUpstreamFault(
 	}
 
 	const blame =
-		history &&
-		blameServer({...facts, history}, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
+		history && search.blameServer(history, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
 	// The server's pod may just be slow to start. Report the suspected change, but do not offer a rollback yet.
 	if (blame && isDown && findings.some(({cause}) => cause?.code === 'pod-starting')) {
 		return {changes: blame.changes, target: null};
@@ -128,15 +123,10 @@ const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
 				),
 			];
 
-function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency): Cause | null {
+function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency, search: ChangeSearch): Cause | null {
 	const {service} = dependency;
 	const unreachable = findServiceProblem(client, dependency);
-	const {changes, target, finding} = findUpstreamFault(
-		facts,
-		client,
-		dependency,
-		unreachable?.code === 'dependency-down',
-	);
+	const {changes, target, finding} = findUpstreamFault(facts, client, dependency, search);
 	const [change] = changes;
 	const problem =
 		unreachable ??
@@ -153,11 +143,13 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 
 	// A client that changed last is at fault, unless the server is down at an address that it used before.
 	const {code, state} = problem;
-	const isClientAtFault = listLikelyChanges(facts, client).some(({time, before, after}) =>
-		code === 'dependency-down'
-			? after?.includes(service.name) && !before?.includes(service.name)
-			: (parseTimestamp(time) ?? 0) > (parseTimestamp(change?.time ?? null) ?? 0),
-	);
+	const isClientAtFault = search
+		.listLikelyChanges(client)
+		.some(({time, before, after}) =>
+			code === 'dependency-down'
+				? after?.includes(service.name) && !before?.includes(service.name)
+				: (parseTimestamp(time) ?? 0) > (parseTimestamp(change?.time ?? null) ?? 0),
+		);
 	if (isClientAtFault) {
 		return null;
 	}
@@ -193,7 +185,12 @@ const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boole
 		});
 
 /** A client that connects only at startup stays broken after its server restarts. */
-function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Dependency): Cause | null {
+function detectLostConnection(
+	facts: Facts,
+	client: Cause,
+	{service, pods}: Dependency,
+	search: ChangeSearch,
+): Cause | null {
 	const {rule, resource, error, since} = client;
 	const pod = findWorkload(facts, resource)?.pods?.find(item => getName(item) === error?.pod);
 	const started = getContainerStartTime(pod ?? {}, error?.container ?? '') ?? Infinity;
@@ -212,7 +209,7 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 		authenticationErrorPattern.test(text) ||
 		restarted <= started ||
 		Math.abs((since ?? restarted) - restarted) > maxReconnectDelayMs ||
-		listLikelyChanges(facts, client).some(({time}) => !hasWorked || (parseTimestamp(time) ?? Infinity) > started)
+		search.listLikelyChanges(client).some(({time}) => !hasWorked || (parseTimestamp(time) ?? Infinity) > started)
 	) {
 		return null;
 	}
@@ -247,11 +244,11 @@ function detectLostConnection(facts: Facts, client: Cause, {service, pods}: Depe
 	});
 }
 
-export function traceToServer(facts: Facts, client: Cause): Cause | null {
+export function traceToServer(facts: Facts, client: Cause, search: ChangeSearch): Cause | null {
 	const dependencies = findDependencies(facts, client);
 	return (
 		[detectServerFailure, detectLostConnection].flatMap(detect =>
-			dependencies.flatMap(dependency => detect(facts, client, dependency) ?? []),
+			dependencies.flatMap(dependency => detect(facts, client, dependency, search) ?? []),
 		)[0] ?? null
 	);
 }

@@ -1,6 +1,6 @@
 import {prefetchServices} from '../../resources/read-servers.ts';
 import {isSameResource, getWorkloads} from '../../facts/workloads.ts';
-import type {Cause, Subject} from '../../causes/types.ts';
+import type {Cause, Subject, ChangeSearch} from '../../causes/types.ts';
 import type {Facts} from '../../types.ts';
 import {traceToDnsPolicy, detectMistypedAddress} from './addresses.ts';
 import {dependsOnServer} from './clients.ts';
@@ -16,26 +16,26 @@ const isExplained = ({resource}: Cause, causes: readonly Cause[]): boolean =>
 const isRelayed = (facts: Facts, client: Cause, causes: readonly Cause[]): boolean =>
 	causes.some(other => dependsOnServer(facts, client, other) && !dependsOnServer(facts, other, client));
 
-function traceFailure(facts: Facts, cause: Cause, causes: readonly Cause[]): Cause | null {
+function traceFailure(facts: Facts, cause: Cause, causes: readonly Cause[], search: ChangeSearch): Cause | null {
 	if (!cause.error?.isApplication) {
 		return traceToProducer(facts, cause);
 	}
 
 	return (
-		(isRelayed(facts, cause, causes) ? null : traceToServer(facts, cause)) ??
-		traceToVolume(facts, cause) ??
-		traceToConfig(facts, cause) ??
-		traceToDnsPolicy(facts, cause)
+		(isRelayed(facts, cause, causes) ? null : traceToServer(facts, cause, search)) ??
+		traceToVolume(facts, cause, search) ??
+		traceToConfig(facts, cause, search) ??
+		traceToDnsPolicy(facts, cause, search)
 	);
 }
 
 export const dependencies: Subject = {
 	collect: prefetchServices,
 	detectors: [],
-	trace: (facts, causes) => [
+	trace: (facts, causes, search) => [
 		...causes
 			.filter(cause => !isExplained(cause, causes))
-			.flatMap(cause => traceFailure(facts, cause, causes) ?? []),
+			.flatMap(cause => traceFailure(facts, cause, causes, search) ?? []),
 		...getWorkloads(facts)
 			.filter(
 				workload =>

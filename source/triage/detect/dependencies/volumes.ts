@@ -3,21 +3,22 @@ import {listClaimMounts, listClaimNames} from '../../../graph/claims.ts';
 import {getLabels, getName, isPodReady, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime} from '../../../shared/time.ts';
-import {getCreationTime, listLikelyChanges, listRecentRevisions, maxFailureDelayMs} from '../../blame/search.ts';
 import {
 	authenticationErrorPattern,
 	dataVersionErrorPattern,
 	fileModeErrorPattern,
 	lockErrorPattern,
+	listPaths,
+	mentionsPath,
 } from '../../facts/failure-kinds.ts';
-import {listPaths, mentionsPath} from '../../blame/rank.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {findWorkload, listLive} from '../../resources/lookup.ts';
+import {getCreationTime, listRecentRevisions, maxFailureDelayMs} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
 import {buildChartFix, buildInspection, formatResource, observe} from '../../causes/cause.ts';
 import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
-import type {Cause} from '../../causes/types.ts';
+import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 import {findLogEntry} from './log-search.ts';
 
@@ -84,9 +85,9 @@ const volumeStates: ReadonlyArray<readonly [error: RegExp, state: string, fix: s
 	],
 ];
 
-function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure): Cause | null {
+function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure, search: ChangeSearch): Cause | null {
 	const [pattern, state, fix] = volumeStates.find(([error]) => error.test(text)) ?? [];
-	const changes = fix === undefined ? [] : listLikelyChanges(facts, cause);
+	const changes = fix === undefined ? [] : search.listLikelyChanges(cause);
 	// Undoing a changed mount leads back to other files, and the previous version may be able to read these.
 	if (
 		fix === undefined ||
@@ -119,7 +120,8 @@ function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure): C
 }
 
 /** `helm uninstall` keeps the claims of a StatefulSet, and a database keeps the password of its first start. */
-function detectLeftoverClaim(facts: Facts, cause: Cause, pod: ApiObject, text: string): Cause | null {
+function detectLeftoverClaim(facts: Facts, cause: Cause, pod: ApiObject, search: ChangeSearch): Cause | null {
+	const text = cause.error?.text ?? '';
 	const isLogin = authenticationErrorPattern.test(text);
 	const install = listRecentRevisions(facts.history).find(({revision}) => revision.revision === 1);
 	if (install === undefined || !(isLogin || dataVersionErrorPattern.test(text))) {
@@ -133,7 +135,7 @@ function detectLeftoverClaim(facts: Facts, cause: Cause, pod: ApiObject, text: s
 		item => names.has(getName(item)) && getCreated(item) < getCreationTime(install),
 	);
 	const beganLater = (cause.since ?? 0) - getCreationTime(install) > maxFailureDelayMs;
-	if (claim === undefined || beganLater || listLikelyChanges(facts, cause).length > 0) {
+	if (claim === undefined || beganLater || search.listLikelyChanges(cause).length > 0) {
 		return null;
 	}
 
@@ -154,7 +156,7 @@ function detectLeftoverClaim(facts: Facts, cause: Cause, pod: ApiObject, text: s
 	});
 }
 
-export function traceToVolume(facts: Facts, cause: Cause): Cause | null {
+export function traceToVolume(facts: Facts, cause: Cause, search: ChangeSearch): Cause | null {
 	const {error} = cause;
 	const pod = findWorkload(facts, cause.resource)?.pods?.find(item => getName(item) === error?.pod);
 	if (pod === undefined || error === undefined) {
@@ -164,7 +166,7 @@ export function traceToVolume(facts: Facts, cause: Cause): Cause | null {
 	const claim = findClaimInError(pod, error);
 	const failure = claim === undefined ? null : {cause, text: error.text, pod, claim};
 	return (
-		(failure && (detectSharedClaim(facts, failure) ?? detectUnusableData(facts, failure))) ??
-		detectLeftoverClaim(facts, cause, pod, error.text)
+		(failure && (detectSharedClaim(facts, failure) ?? detectUnusableData(facts, failure, search))) ??
+		detectLeftoverClaim(facts, cause, pod, search)
 	);
 }

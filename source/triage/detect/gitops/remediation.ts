@@ -4,12 +4,11 @@ import type {FluxFacts} from '../../../gitops/types.ts';
 import {textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {searchChanges} from '../../blame/search.ts';
 import {compareImpact} from '../../causes/cause.ts';
 import type {Facts, Option} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {getMatchScore} from '../live-state.ts';
-import type {Cause} from '../../causes/types.ts';
+import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {isWithinFluxTimeout, remediatesByUninstalling, retriesOnFailure} from './attempt.ts';
 import {createFluxCause, shortenFluxError} from './helm-release.ts';
 import {buildFluxOption, buildRevertOption, offerFluxRecreation} from './options.ts';
@@ -59,7 +58,7 @@ function listFixes(facts: Facts, flux: FluxFacts, revert: Option, isFailing: boo
 }
 
 /** Flux itself usually reports only a timeout, so the reason comes from the causes found in the resources. */
-export function traceRemediation(facts: Facts, causes: readonly Cause[]): readonly Cause[] {
+export function traceRemediation(facts: Facts, causes: readonly Cause[], search: ChangeSearch): readonly Cause[] {
 	const flux = facts.gitops?.flux;
 	if (!flux || !['retrying', 'stalled'].includes(flux.helmRelease.state)) {
 		return [];
@@ -70,7 +69,7 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[]): readon
 	const [failing] = causes.filter(({impact}) => !['info', 'risk'].includes(impact.level)).toSorted(compareImpact);
 	const current = isRunning ? failing : undefined;
 	const earlier = causes.find(({rule}) => rule === 'upgrade-rolled-back');
-	const changes = listSpecChanges(facts, flux, null, failing && searchChanges(facts, failing).changes);
+	const changes = listSpecChanges(facts, flux, null, failing && search.blameCause(failing).changes);
 	const attempts = formatCount(Math.max(failedAttempts, 1), `failed ${action}`);
 	const retries = Number(textAt(live, `spec.${action}.remediation.retries`) ?? -1);
 	const outlook =

@@ -5,14 +5,13 @@ import type {Revision} from '../../../release/history/types.ts';
 import {lookupField} from '../../../shared/field-path.ts';
 import {isRollback} from '../../revisions.ts';
 import {isSameResource, listLiveResources} from '../../facts/workloads.ts';
-import {blameRejection, type Blame} from '../../blame/search.ts';
 import {offerKeepEdit} from '../../options/keep-edits.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../options/revert-edits.ts';
 import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
-import type {Cause} from '../../causes/types.ts';
+import type {Cause, Blame, ChangeSearch} from '../../causes/types.ts';
 import {createFailureCause, formatResourceForTitle, type FailureDetails, type OperationFailure} from './failure.ts';
 import {describeKnownError} from './error-cause.ts';
 import {detectRejection, findRejectedResource} from './rejection.ts';
@@ -30,10 +29,10 @@ function matchRejectedField(kind: string, path: string | null): RegExp | null {
 		: new RegExp(`^${parts.map(part => part.replaceAll(/\W/gu, '.')).join('.*')}`, 'u');
 }
 
-function blameRejectedField(facts: Facts, failure: OperationFailure): Blame | null {
+function blameRejectedField(facts: Facts, failure: OperationFailure, search: ChangeSearch): Blame | null {
 	const resource = findRejectedResource(facts, failure);
 	const path = matchRejectedField(resource.kind, failure.parsed.path);
-	return path === null || failure.revision === null ? null : blameRejection(facts, {resource, path});
+	return path === null || failure.revision === null ? null : search.blameRejection({resource, path});
 }
 
 /** An upgrade that no longer supplies the value has probably lost it, as when a values file is forgotten. */
@@ -90,9 +89,9 @@ function createFieldCause(
 	return {...cause, fixes: [recreation, ...cause.fixes], recommended: 'fix'};
 }
 
-export const detectImmutableField = detectRejection('immutable-field', (facts, failure) => {
+export const detectImmutableField = detectRejection('immutable-field', (facts, failure, search) => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
-	const blame = blameRejectedField(facts, failure);
+	const blame = blameRejectedField(facts, failure, search);
 	const {path} = failure.parsed;
 	const field = path === 'spec' ? (/^spec\.\w+/u.exec(blame?.changes[0]?.path ?? '')?.[0] ?? path) : path;
 	return createFieldCause(facts, failure, blame, {
@@ -112,11 +111,11 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 	});
 });
 
-export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure) => {
+export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure, search) => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const reason = extractRejectionReason(failure.parsed.text);
 	const details = [failure.parsed.path, reason].filter(part => part !== null);
-	return createFieldCause(facts, failure, blameRejectedField(facts, failure), {
+	return createFieldCause(facts, failure, blameRejectedField(facts, failure, search), {
 		problem: [`${object} is invalid`, ...details].join(': '),
 		meaning:
 			'The chart renders invalid output with these values. A retry fails the same way until you change them.',

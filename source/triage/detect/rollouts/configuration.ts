@@ -15,7 +15,6 @@ import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
-import {listLikelyChanges} from '../../blame/search.ts';
 import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {
@@ -38,7 +37,7 @@ import {
 } from '../../causes/cause.ts';
 import {detectPodFailures} from '../pods/pods.ts';
 import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
-import type {Cause, Detector} from '../../causes/types.ts';
+import type {Cause, Detector, ChangeSearch} from '../../causes/types.ts';
 import {buildDeletePodFix} from './rollouts.ts';
 
 /** Lists the keys that Helm has changed since a revision. Manual edits are drift and do not count. */
@@ -136,7 +135,7 @@ function listRegeneratedKeys(facts: Facts, secret: ReleaseResource, since: Revis
 }
 
 /** Without a login error, a crash is put down to the Secret only if something keeps the old value and no other change fits. */
-function failsOnSecret(facts: Facts, workload: Workload, isOldValueKept: boolean): boolean {
+function failsOnSecret(facts: Facts, workload: Workload, isOldValueKept: boolean, search: ChangeSearch): boolean {
 	const failure = detectPodFailures(facts).find(
 		({resource, error}) => error?.isApplication && isSameResource(resource, workload),
 	);
@@ -145,11 +144,16 @@ function failsOnSecret(facts: Facts, workload: Workload, isOldValueKept: boolean
 		(authenticationErrorPattern.test(failure.error!.text) ||
 			(isOldValueKept &&
 				!['oom-killed', 'log-errors'].includes(failure.code) &&
-				listLikelyChanges(facts, failure).every(({resource}) => resource.kind === 'Secret')))
+				search.listLikelyChanges(failure).every(({resource}) => resource.kind === 'Secret')))
 	);
 }
 
-function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
+function detectRegeneratedSecret(
+	facts: Facts,
+	secret: ReleaseResource,
+	staleUses: readonly StaleUse[],
+	search: ChangeSearch,
+): Cause | null {
 	const last = getLastRevision(facts.history);
 	const since = staleUses[0]?.revision ?? getPreviousRevision(facts.history);
 	if (secret.kind !== 'Secret' || last === null || since === undefined || getRollbackTarget(last) !== null) {
@@ -163,7 +167,7 @@ function detectRegeneratedSecret(facts: Facts, secret: ReleaseResource, staleUse
 	const holders = staleUses.filter(use => use.keys.some(key => keys.includes(key)));
 	const persistent = consumers.filter(({pods}) => pods?.some(pod => listClaimNames(pod).length > 0));
 	const failing = consumers.filter(workload =>
-		failsOnSecret(facts, workload, persistent.length > 0 || holders.some(use => use.workload !== workload)),
+		failsOnSecret(facts, workload, persistent.length > 0 || holders.some(use => use.workload !== workload), search),
 	);
 	if (
 		failing.length === 0 &&
@@ -284,8 +288,12 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 	});
 }
 
-export const detectConfigurationChanges: Detector = facts =>
+export const detectConfigurationChanges: Detector = (facts, search) =>
 	listReleaseResources(facts, 'Secret', 'ConfigMap').flatMap(config => {
 		const staleUses = listStaleUses(facts, config);
-		return detectRegeneratedSecret(facts, config, staleUses) ?? detectStaleConfig(facts, config, staleUses) ?? [];
+		return (
+			detectRegeneratedSecret(facts, config, staleUses, search) ??
+			detectStaleConfig(facts, config, staleUses) ??
+			[]
+		);
 	});

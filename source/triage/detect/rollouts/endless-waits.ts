@@ -12,6 +12,7 @@ import {
 	textAt,
 } from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
+import {migrationPattern} from '../../facts/failure-kinds.ts';
 import {findRunningInitContainer, listAwaitedServices} from '../../resources/init-containers.ts';
 import {
 	findLive,
@@ -26,7 +27,6 @@ import type {Facts, Workload} from '../../types.ts';
 import {buildChartFix, createCause, formatNames, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {getPostEvent, hasWaitTimedOut, listBlockedHooks, offerUpgradeWithoutWait} from '../hooks/blocked-hooks.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
-import {migrationPattern} from '../../blame/migrations.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {isMissingSetup} from './setup-tasks.ts';

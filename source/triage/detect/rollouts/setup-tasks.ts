@@ -4,10 +4,9 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isApiObject} from '../../../shared/json.ts';
 import {formatResource} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
-import {findStoredDocument} from '../../blame/field-changes.ts';
-import {migrationPattern} from '../../blame/migrations.ts';
-import {missingSchemaPattern} from '../../facts/failure-kinds.ts';
+import {missingSchemaPattern, migrationPattern} from '../../facts/failure-kinds.ts';
 import {getStoredGraph} from '../../resources/graphs.ts';
+import {findStoredDocument} from '../../resources/lookup.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
 
 const missingCrdPattern = /no matches for kind|could not find the requested resource|\bCRDs?\b/u;

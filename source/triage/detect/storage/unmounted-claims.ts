@@ -5,12 +5,11 @@ import {isApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {createCause, formatResource, observe, suspect, buildChartFix} from '../../causes/cause.ts';
 import type {Detector} from '../../causes/types.ts';
-import {mentionsPath} from '../../blame/rank.ts';
-import {maxFailureDelayMs} from '../../blame/search.ts';
+import {mentionsPath} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, getPreviousRevision} from '../../resources/lookup.ts';
-import {isRollback} from '../../revisions.ts';
+import {isRollback, maxFailureDelayMs} from '../../revisions.ts';
 
 /** A database that loses its mount starts with an empty directory, and is ready. */
 export const detectUnmountedClaims: Detector = facts => {
