@@ -129,9 +129,9 @@ const listStatefulSetDeletions = (before: ApiObject, after: ApiObject | null, lo
 export const mergeDeletions = (deletions: readonly Deletion[]): readonly Deletion[] =>
 	Array.from(Map.groupBy(deletions, ({object}) => getAddress(object)).values(), ([first]) => first!);
 
-function explainDeletion({isHook, isRecreated, orphans}: ResourceChange): string | null {
+function explainDeletion({isHook, isRecreated}: ResourceChange): string | null {
 	if (isRecreated === true) {
-		return `Helm must create it again${orphans === true ? '; its pods keep running' : ''}`;
+		return 'it must be created again';
 	}
 
 	return isHook === true ? 'it is a hook that runs again (skip with --no-hooks)' : null;

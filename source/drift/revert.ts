@@ -8,15 +8,15 @@ import type {ExtraField, FieldOwner, ObjectDrift} from './types.ts';
 
 export type Edit = {readonly path: FieldPath; readonly blame: FieldOwner | null};
 
+const isByPerson = (blame: FieldOwner | null): boolean =>
+	isCommandLineManager(blame?.manager) && blame?.manager?.startsWith('helm') !== true;
+
 /**
  * Added metadata may protect the resource, as a keep policy or a finalizer does. A chart that sets no replica count
  * leaves it to others, and removing it would scale the workload to one pod.
  */
 const isRevertible = ({path, blame}: ExtraField): boolean =>
-	isCommandLineManager(blame?.manager) &&
-	blame?.manager?.startsWith('helm') !== true &&
-	path[0] !== 'metadata' &&
-	formatFieldPath(path) !== 'spec.replicas';
+	isByPerson(blame) && path[0] !== 'metadata' && formatFieldPath(path) !== 'spec.replicas';
 
 /** Lists drift, reordered lists and the fields that a person added. Each path is valid on both sides. */
 export function listEdits({changes, extras, folded, document}: ObjectDrift): readonly Edit[] {
@@ -39,3 +39,9 @@ export const revertEdits = (resource: ObjectDrift, desired: JsonValue): JsonValu
 		changed: listEdits(resource).map(({path}) => path),
 		kept: [...listPersistentFields(resource.folded), ...listKeptAdditions(resource).map(({path}) => path)],
 	});
+
+/** Leaves out the differences that no person made, such as those that a failed upgrade did not get to. */
+export const selectManualEdits = (resource: ObjectDrift): ObjectDrift => ({
+	...resource,
+	changes: resource.changes.filter(({blame}) => isByPerson(blame)),
+});

@@ -6,11 +6,11 @@ import type {
 } from '@kubernetes/client-node';
 import pLimit, {type LimitFunction} from 'p-limit';
 import {takeLastLinesByBytes} from '../shared/format.ts';
-import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {getObjectField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createDiscoveryCache, fetchServerVersion, type DiscoveryCache} from './discovery.ts';
-import {dryRunApply} from './dry-run.ts';
-import {getUid, objectAt} from './fields.ts';
+import {dryRunApply, dryRunWrite} from './dry-run.ts';
+import {getUid, objectAt, textAt} from './fields.ts';
 import {getJson, parseSuccessfulResponse} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './http/connection.ts';
@@ -246,22 +246,20 @@ const selfSubjectReviewBody = JSON.stringify({
 } satisfies V1SelfSubjectReview);
 
 /**
- * Gets the current username with a SelfSubjectReview, which any authenticated user may submit and the server does not
+ * Gets the current user with a SelfSubjectReview, which any authenticated user may submit and the server does not
  * store.
  *
  * Returns null if the server denies the review or predates it (before Kubernetes 1.28). Fails only on connection
  * errors.
  */
-const fetchCurrentUsername = async (connection: Connection, signal: AbortSignal): Promise<Result<string | null>> => {
+const fetchCurrentUser = async (connection: Connection, signal: AbortSignal): Promise<Result<ApiObject | null>> => {
 	const response = await connection.review('selfsubjectreviews', selfSubjectReviewBody, signal);
 	if (!response.ok) {
 		return response;
 	}
 
 	const parsed = response.value.status < 300 ? parseJsonResponse(response.value, connection.server) : ok(null);
-	const user = parsed.ok && isApiObject(parsed.value) ? objectAt(parsed.value, 'status.userInfo') : null;
-	const name = user === null ? null : getStringField(user, 'username');
-	return ok(name === '' ? null : name);
+	return ok(parsed.ok && isApiObject(parsed.value) ? objectAt(parsed.value, 'status.userInfo') : null);
 };
 
 /**
@@ -342,9 +340,18 @@ export const createKubernetesCluster = (
 		},
 		dryRunApply: async (query, signal) =>
 			limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
+		dryRunWrite: async (write, signal) =>
+			limit(async () => dryRunWrite({connection, kinds, namespace: location.namespace}, write, signal)),
 		log: async (query, signal) => limit(async () => fetchPodLog(connection, query, signal)),
 		checkAccess: async (questions, signal) => fetchPermissions(connection, limit, questions, signal),
 		version: async signal => limit(async () => fetchServerVersion(connection, signal)),
-		whoAmI: async signal => limit(async () => fetchCurrentUsername(connection, signal)),
+		async whoAmI(signal) {
+			const user = await limit(async () => fetchCurrentUser(connection, signal));
+			return user.ok ? ok(textAt(user.value, 'username')) : user;
+		},
+		async listGroups(signal) {
+			const user = await limit(async () => fetchCurrentUser(connection, signal));
+			return user.ok ? ok(user.value && getStringList(user.value, 'groups')) : user;
+		},
 	};
 };

@@ -1,11 +1,13 @@
-import {getObjectField, getStringField, isApiObject} from '../shared/json.ts';
+import {getObjectField, getStringField, isApiObject, type JsonValue} from '../shared/json.ts';
 import {ok, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseObjectResponse} from './get.ts';
-import type {Connection} from './http/connection.ts';
+import type {ApiWriteRequest, Connection} from './http/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
-import {buildObjectPath, isPathSegment, type ResourceCollection} from './resource-path.ts';
-import type {ApplyConflict, DryRunApplyResult, DryRunQuery} from './types.ts';
+import {buildJsonPatch} from './object-patch.ts';
+import {getLiveObjectName} from './resource-name.ts';
+import {buildCollectionPath, buildObjectPath, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import type {ApplyConflict, DryRunApplyResult, DryRunQuery, DryRunWrite} from './types.ts';
 
 type ApplyRejection = Extract<DryRunApplyResult, {readonly kind: 'refused'}>;
 
@@ -126,41 +128,33 @@ const createApplyRejection = (
 /** `namespace` is the default for namespaced resources that do not specify one. */
 type DryRunApplyContext = {readonly connection: Connection; readonly kinds: DiscoveryCache; readonly namespace: string};
 
-/**
- * Runs Helm's server-side apply of one resource as a dry run.
- *
- * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
- * field validation. As in Helm, a kind that is not served in the exact API version is rejected.
- */
-export const dryRunApply = async (
+type DryRunTarget = {readonly resource: ResourceCollection; readonly name: string};
+
+/** Sends the request that `buildRequest` makes for the resource. A kind must be served in the exact API version. */
+async function sendDryRun(
 	{connection, kinds, namespace}: DryRunApplyContext,
-	{object, force, manager}: DryRunQuery,
+	object: JsonValue,
+	buildRequest: (target: DryRunTarget) => ApiWriteRequest,
 	signal: AbortSignal,
-): Promise<Result<DryRunApplyResult>> => {
-	const value = isApiObject(object) ? object : {};
-	const metadata = getObjectField(value, 'metadata');
-	const typeMeta = {apiVersion: getStringField(value, 'apiVersion') ?? '', kind: getStringField(value, 'kind') ?? ''};
-	const name = getStringField(metadata, 'name') ?? '';
-	const finder = await kinds.finder([typeMeta], signal);
+): Promise<Result<DryRunApplyResult>> {
+	const {apiVersion, kind, name, namespace: ownNamespace} = getLiveObjectName(object);
+	const finder = await kinds.finder([{apiVersion, kind}], signal);
 	if (!finder.ok) {
 		return finder;
 	}
 
-	const found = finder.value(typeMeta);
+	const found = finder.value({apiVersion, kind});
 	if (!found.ok) {
 		return createApplyRejection('other', found.problem.message);
 	}
 
-	if (found.value?.apiVersion !== typeMeta.apiVersion) {
-		return createApplyRejection(
-			'not-found',
-			`no matches for kind "${typeMeta.kind}" in version "${typeMeta.apiVersion}"`,
-		);
+	if (found.value?.apiVersion !== apiVersion) {
+		return createApplyRejection('not-found', `no matches for kind "${kind}" in version "${apiVersion}"`);
 	}
 
 	const resource: ResourceCollection = {
 		served: found.value,
-		namespace: found.value.namespaced ? (getStringField(metadata, 'namespace') ?? namespace) : null,
+		namespace: found.value.namespaced ? (ownNamespace ?? namespace) : null,
 	};
 	if (![name, ...(resource.namespace === null ? [] : [resource.namespace])].every(isPathSegment)) {
 		return createApplyRejection(
@@ -169,12 +163,8 @@ export const dryRunApply = async (
 		);
 	}
 
-	const response = await connection.dryRunApply(
-		buildObjectPath(resource, name),
-		{fieldManager: manager, force: String(force), fieldValidation: 'Strict'},
-		JSON.stringify(object),
-		signal,
-	);
+	const request = buildRequest({resource, name});
+	const response = await connection.dryRunWrite(request, signal);
 	if (!response.ok) {
 		return response;
 	}
@@ -184,6 +174,63 @@ export const dryRunApply = async (
 		return ok(rejection);
 	}
 
+	if (request.method === 'DELETE' && response.value.status < 300) {
+		return ok({kind: 'applied', value: null});
+	}
+
 	const applied = parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server);
 	return applied.ok ? ok({kind: 'applied', value: applied.value}) : applied;
-};
+}
+
+/**
+ * Runs Helm's server-side apply of one resource as a dry run.
+ *
+ * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
+ * field validation.
+ */
+export async function dryRunApply(
+	context: DryRunApplyContext,
+	{object, force, manager}: DryRunQuery,
+	signal: AbortSignal,
+): Promise<Result<DryRunApplyResult>> {
+	const query = `fieldManager=${manager}&force=${force}&fieldValidation=Strict`;
+	const buildRequest = ({resource, name}: DryRunTarget): ApiWriteRequest => ({
+		method: 'PATCH',
+		path: `${buildObjectPath(resource, name)}?${query}`,
+		text: JSON.stringify(object),
+		isApply: true,
+	});
+	return sendDryRun(context, object, buildRequest, signal);
+}
+
+function buildWriteRequest(write: DryRunWrite, {resource, name}: DryRunTarget): ApiWriteRequest {
+	const path = buildObjectPath(resource, name);
+	switch (write.operation) {
+		case 'create': {
+			return {method: 'POST', path: buildCollectionPath(resource), text: JSON.stringify(write.object)};
+		}
+
+		case 'update': {
+			return {method: 'PUT', path, text: JSON.stringify(write.object)};
+		}
+
+		case 'patch': {
+			// A status update since the read must not look like a rejection.
+			const operations = buildJsonPatch(write.object, write.content).filter(({op}) => op !== 'test');
+			return {method: 'PATCH', path, text: JSON.stringify(operations)};
+		}
+
+		case 'delete': {
+			const options = {kind: 'DeleteOptions', apiVersion: 'v1', dryRun: ['All']};
+			return {method: 'DELETE', path, text: JSON.stringify(options)};
+		}
+	}
+}
+
+/** Runs one of helm-triage's own writes as a dry run. */
+export const dryRunWrite = async (
+	context: DryRunApplyContext,
+	write: DryRunWrite,
+	signal: AbortSignal,
+): Promise<Result<DryRunApplyResult>> =>
+	sendDryRun(context, write.object, target => buildWriteRequest(write, target), signal);

@@ -40,6 +40,8 @@ export type ObjectPatch = {
 	readonly hiddenChanges?: readonly ObjectChange[];
 	/** The resource to create. It is never displayed or stored either. */
 	readonly content?: Mapping;
+	/** Creates the resource as Helm would, with server-side or client-side apply, so that Helm owns its fields. */
+	readonly helmMethod?: 'ssa' | 'csa';
 	readonly target: PinnedResource;
 	/** The deletion propagation policy. Null for a patch. */
 	readonly propagation: PropagationPolicy | null;

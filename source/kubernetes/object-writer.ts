@@ -41,6 +41,14 @@ const uncancelableObjectRead = new AbortController();
 const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> =>
 	fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
 
+/** A cluster that rejects a write is working, so the error must not say that it is unreachable. */
+function markRejection<T>(result: Result<T>, response: Result<ApiResponse>): Result<T> {
+	const isRejected = response.ok && [400, 403, 422].includes(response.value.status);
+	return isRejected && !result.ok && result.problem.code === 'server-error'
+		? {ok: false, problem: {...result.problem, code: 'action-failed'}}
+		: result;
+}
+
 /**
  * Creates, patches and deletes live resources.
  *
@@ -130,7 +138,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 	});
 
 	return {
-		async create(value) {
+		async create(value, helmMethod) {
 			const resolved = await resolveName(getLiveObjectName(value));
 			if (!resolved.ok) {
 				return resolved;
@@ -138,11 +146,13 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 
 			const target = {...resolved.value, uid: '', resourceVersion: ''};
 			const {resource, name} = target;
-			const response = await connection.write({
-				method: 'POST',
-				path: `${buildCollectionPath(resource)}?fieldManager=${triageFieldManager}`,
-				text: JSON.stringify(value),
-			});
+			const query = `?fieldManager=${helmMethod === undefined ? triageFieldManager : 'helm'}`;
+			const text = JSON.stringify(value);
+			const response = await connection.write(
+				helmMethod === 'ssa'
+					? {method: 'PATCH', path: buildObjectPath(resource, name) + query, text, isApply: true}
+					: {method: 'POST', path: buildCollectionPath(resource) + query, text},
+			);
 			if (!response.ok) {
 				return fail(
 					response.problem.code,
@@ -158,7 +168,7 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			const problem = checkWriteResponse(response.value, describeApiRequest(resource, 'create', name), target);
 			return problem === null
 				? parseObjectResponse(response.value, {resource, verb: 'create', name}, connection.server)
-				: {ok: false, problem};
+				: markRejection({ok: false, problem}, response);
 		},
 		async patch(live, content) {
 			const target = await resolveTarget(live);
@@ -202,11 +212,12 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			// A failed `test` operation and a validation error have the same status. Rereading the resource
 			// distinguishes them.
 			const isRejected = response.ok && response.value.status < 500;
-			return isWriteOutcomeUnknown(writeError)
-				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
+			const result: Result<JsonValue> = isWriteOutcomeUnknown(writeError)
+				? await resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
 						isRejected ? null : findWritten(current),
 					)
 				: {ok: false, problem: writeError};
+			return markRejection(result, response);
 		},
 		async remove(live, propagation) {
 			const target = await resolveTarget(live);
@@ -248,11 +259,12 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 				getUid(current) !== uid ||
 				(isApiObject(current) &&
 					getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
-			return isWriteOutcomeUnknown(writeError)
-				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
+			const result: Result<null> = isWriteOutcomeUnknown(writeError)
+				? await resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
 						!isRejected && isDeletedOrTerminating(current) ? ok(null) : null,
 					)
 				: {ok: false, problem: writeError};
+			return markRejection(result, response);
 		},
 	};
 };

@@ -1,6 +1,6 @@
 import type {JsonValue} from '../shared/json.ts';
 import type {Result} from '../shared/result.ts';
-import type {PropagationPolicy, ResourcePatchContent} from './object-patch.ts';
+import type {ObjectPatch, PropagationPolicy, ResourcePatchContent} from './object-patch.ts';
 import type {ObjectName} from './resource-name.ts';
 
 /** Identifies the cluster that a plan targets. It is checked before each step, and any change exits with code 7. */
@@ -79,6 +79,12 @@ export type DryRunQuery = {
 	readonly force: boolean;
 	readonly manager: 'helm';
 };
+
+/** One of helm-triage's own writes. `object` is the content of a creation or an update, and else the live resource. */
+export type DryRunWrite = {readonly object: JsonValue} & (
+	| {readonly operation: 'create' | 'update' | 'delete'}
+	| {readonly operation: 'patch'; readonly content: ResourcePatchContent}
+);
 
 /** A field that another field manager owns with a different value. */
 export type ApplyConflict = {
@@ -169,6 +175,8 @@ export type Cluster = {
 	readonly list: (query: ListQuery, signal: AbortSignal) => Promise<Result<readonly JsonValue[]>>;
 	/** Runs a server-side apply as a dry run. Fails with `usage` if there is no API server. */
 	readonly dryRunApply: (query: DryRunQuery, signal: AbortSignal) => Promise<Result<DryRunApplyResult>>;
+	/** Runs a write as a dry run. Absent if there is no API server. */
+	readonly dryRunWrite?: (write: DryRunWrite, signal: AbortSignal) => Promise<Result<DryRunApplyResult>>;
 	/**
 	 * Reads the last lines of a container's log, unredacted and oldest first. Returns null if the pod or container
 	 * instance does not exist. Fails with `not-found` for offline input without logs.
@@ -187,6 +195,8 @@ export type Cluster = {
 	 * with `not-found` for offline input.
 	 */
 	readonly whoAmI: (signal: AbortSignal) => Promise<Result<string | null>>;
+	/** Returns the groups of the authenticated user, or null if the server does not report them. */
+	readonly listGroups?: (signal: AbortSignal) => Promise<Result<readonly string[] | null>>;
 };
 
 /**
@@ -195,11 +205,11 @@ export type Cluster = {
  * Writes are atomic and cannot be canceled. If a response is lost, the resource is read again to determine the outcome,
  * and an error is returned if that fails too.
  * Errors: `moved` if another client changed, deleted or recreated the resource (nothing is written), `forbidden`,
- * `server-error` if the API server or a webhook rejects the write, and connection errors.
+ * `action-failed` if the API server or a webhook rejects the write, and connection errors.
  */
 export type ResourceWriter = {
 	/** Creates a resource that does not exist, and returns it. Requires the `create` permission. */
-	readonly create: (resource: JsonValue) => Promise<Result<JsonValue>>;
+	readonly create: (resource: JsonValue, helmMethod?: ObjectPatch['helmMethod']) => Promise<Result<JsonValue>>;
 	/** Sends a JSON patch and returns the updated resource. Requires the `patch` permission. */
 	readonly patch: (live: JsonValue, content: ResourcePatchContent) => Promise<Result<JsonValue>>;
 	/** Deletes a resource without waiting for its finalizers. Requires the `delete` permission. */

@@ -200,6 +200,14 @@ const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
 			`dry-run apply ${formatResourceAddress(getLiveObjectName(object))}${force ? ', conflicts forced' : ''}`,
 		summarizeDryRun,
 	),
+	...(cluster.dryRunWrite && {
+		dryRunWrite: traced(
+			trace,
+			cluster.dryRunWrite,
+			([{operation, object}]) => `dry-run ${operation} ${formatResourceAddress(getLiveObjectName(object))}`,
+			summarizeDryRun,
+		),
+	}),
 	log: traced(
 		trace,
 		cluster.log,

@@ -211,7 +211,7 @@ describe('resource writes', () => {
 		});
 		expect(await patch()).toMatchObject({
 			ok: false,
-			problem: {code: 'server-error', message: expect.stringContaining('not on Fridays') as string},
+			problem: {code: 'action-failed', message: expect.stringContaining('not on Fridays') as string},
 		});
 		await close();
 	});
@@ -229,7 +229,7 @@ describe('resource writes', () => {
 		});
 		expect(await patch()).toMatchObject({
 			ok: false,
-			problem: {code: 'server-error', message: expect.stringContaining('field is immutable') as string},
+			problem: {code: 'action-failed', message: expect.stringContaining('field is immutable') as string},
 		});
 		await close();
 	});

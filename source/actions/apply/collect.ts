@@ -10,6 +10,7 @@ import {readHookDocuments, type ManifestChanges} from '../../manifest/objects.ts
 import {createCachedSession} from '../../session/cache.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
+import {asMapping} from '../../shared/json.ts';
 import {createProgressStep, type ProgressStep} from '../../shared/progress.ts';
 import {notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {HelmContext} from '../plan/context.ts';
@@ -33,12 +34,15 @@ import {
 	readResourcesByAddress,
 	type ReleaseState,
 } from '../preflight/collect.ts';
-import {addPermissionBlockers, findMissingHelmPermissions} from '../preflight/permissions.ts';
+import type {DryRunResult} from '../preflight/dry-run-result.ts';
+import {findMissingHelmPermissions, findWriteBlockers} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
-import {toDryRunCopy} from '../writes/recreate.ts';
+import {readUserIdentity} from '../preflight/user.ts';
+import {dryRunRecreation} from '../writes/recreate.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
 import {compareRollbackManifests, planRollbackResources} from './objects.ts';
+import {checkRecreations} from './recreate.ts';
 import {adaptWaitStrategy} from './wait.ts';
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
@@ -142,12 +146,22 @@ export async function* collectApplyFacts(
 const selectDryRunResources = (objects: readonly PlannedObject[], facts: ApplyFacts): readonly PlannedObject[] =>
 	objects
 		.filter(({change}) => getApplyMethod(facts) === 'ssa' || change !== 'same')
-		.map(object => {
-			const found = facts.live.get(object.address);
-			const isRecreated = object.change === 'create' && found?.known === true && found.value !== null;
-			return isRecreated ? {...object, wanted: toDryRunCopy(object.wanted)} : object;
-		})
-		.filter(({wanted}) => wanted !== null);
+		.filter(({change, wanted}) => change !== 'recreate' && wanted !== null);
+
+async function dryRunRecreations(
+	cluster: Cluster,
+	objects: readonly PlannedObject[],
+	signal: AbortSignal,
+): Promise<ReadonlyArray<readonly [string, DryRunResult]>> {
+	return Promise.all(
+		objects
+			.filter(({change}) => change === 'recreate')
+			.map(async ({address, live, wanted}) => [
+				address,
+				await dryRunRecreation(cluster, {live: asMapping(live), wanted: asMapping(wanted)}, signal),
+			]),
+	);
+}
 
 /**
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
@@ -163,10 +177,11 @@ export async function* runPreflight<P extends Plan>(
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
-	const readRelated = async (objects: readonly PlannedObject[]): Promise<RelatedLookup> =>
+	const readRelated = async (objects: readonly PlannedObject[], known = facts): Promise<RelatedLookup> =>
 		collectRelated(
 			cluster,
 			related => [
+				checkRecreations({...known, related}, changes, objects),
 				predictApplyConsequences({...facts, related}, changes, objects),
 				checkCrdPruning({...facts, related}, changes, objects),
 			],
@@ -185,13 +200,17 @@ export async function* runPreflight<P extends Plan>(
 		signal,
 	);
 	const hookObjects = readExistingHookResources(cluster, facts, session.redactor, signal);
-	const dryRunResult = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
+	const recreations = dryRunRecreations(cluster, predicted, signal);
+	const user = predicted.some(({change}) => change === 'recreate') ? readUserIdentity(cluster, signal) : null;
+	const applied = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
+	const dryRunResult = new Map([...applied, ...(await recreations)]);
 	yield createProgressStep('checking permissions');
 	const verified = planRollbackResources({...facts, dryRunResult}, changes);
+	const identified = user === null ? facts : {...facts, user: await user};
 	const preflightFacts = adaptWaitStrategy(
 		{
-			...facts,
-			related: await readRelated(verified),
+			...identified,
+			related: await readRelated(verified, identified),
 			denied: await denied,
 			hookObjects: await hookObjects,
 			dryRunResult,
@@ -203,19 +222,9 @@ export async function* runPreflight<P extends Plan>(
 	}
 
 	const plan = assemble(preflightFacts, changes, verified);
-	return plan.steps.some(({id}) => id === 'write')
-		? addPermissionBlockers(
-				{cluster, backend},
-				plan,
-				blockers =>
-					assemble(
-						{...preflightFacts, deniedPodWrites: blockers.map(({object}) => object)},
-						changes,
-						verified,
-					),
-				signal,
-			)
-		: plan;
+	const hasWrites = plan.steps.some(({id}) => id === 'write');
+	const writeBlockers = hasWrites ? await findWriteBlockers({cluster, backend}, plan, signal) : [];
+	return writeBlockers.length === 0 ? plan : assemble({...preflightFacts, writeBlockers}, changes, verified);
 }
 
 export const collectBaseFacts = async (

@@ -130,6 +130,7 @@ export const describeRollbackEffect = (
 		...(rejectedCount > 0 ? [`fails on ${formatCount(rejectedCount, 'resource')}`] : []),
 		...(countChanges('patch') > 0 ? [`patches ${formatCount(countChanges('patch'), 'resource')}`] : []),
 		...(countChanges('create') > 0 ? [`creates ${countChanges('create')}`] : []),
+		...(countChanges('recreate') > 0 ? [`recreates ${countChanges('recreate')}`] : []),
 		// Helm skips deletions if any resource is rejected (verified on Helm 3.22.0 and 4.3.1).
 		...(countChanges('delete') > 0 && rejectedCount === 0 ? [`deletes ${countChanges('delete')}`] : []),
 		...(hooks > 0 ? [`runs ${formatCount(hooks, 'hook')}`] : []),

@@ -1,9 +1,6 @@
-import {compareObjects} from '../../drift/compare.ts';
 import {buildDesiredObject} from '../../drift/desired.ts';
 import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
-import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import {
 	isInHelmScheme,
 	type ApplyContext,
@@ -27,12 +24,13 @@ import {
 } from '../../manifest/objects.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
-import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
 import {findStoredRevision, getApplyMethod, getBaseRevision, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
-import {isNamed} from '../writes/recreate.ts';
+import {compareWithManifest, predictState} from '../plan/predict.ts';
+import {isNamed, predictRecreation} from '../writes/recreate.ts';
 
 /** A live resource and the write that Helm will make to it. */
 type FieldPredictionInput = {
@@ -46,23 +44,7 @@ type FieldPredictionInput = {
 };
 
 /** The predicted effect of a write on a live resource. */
-type FieldPredictions = {readonly fields: readonly PlannedField[]; readonly refusal: ResourceRejection | null};
-
-/** Returns fields that differ from the target or exist only on the live resource. */
-function findDifferingFields({write: {desired}, live, managers}: FieldPredictionInput): readonly FieldDifference[] {
-	const {changes, extras} = compareObjects({
-		desired,
-		live,
-		managers,
-		// A rollback also resets fields that another manager legitimately owns.
-		normalizers: equivalenceNormalizers,
-		clusterContext: emptyDriftClusterContext,
-	});
-	return [
-		...changes,
-		...extras.map(({path, live: value}): FieldDifference => ({path, change: 'extra', stored: null, live: value})),
-	];
-}
+type FieldPredictions = Pick<PlannedObject, 'fields' | 'refusal'>;
 
 const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string =>
 	`${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
@@ -181,7 +163,7 @@ const createFieldPredictor = (
  * With client-side apply, Helm patches a custom resource with only the differences between the two manifests, so manual
  * edits survive (verified on Helm 3.22.0 and 4.3.1).
  */
-function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
+function predictFieldChanges(object: FieldPredictionInput, differences: readonly FieldDifference[]): FieldPredictions {
 	const {method, write, live, managers, typed} = object;
 	const context: ApplyContext = {
 		typed,
@@ -194,7 +176,7 @@ function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
 	const found = predictRejection(object, context);
 	const predictField = createFieldPredictor(object, context, found);
 	const fields: PlannedField[] = [];
-	for (const change of findDifferingFields(object)) {
+	for (const change of differences) {
 		const field = predictField(change);
 		if (field !== null) {
 			fields.push(field);
@@ -311,33 +293,46 @@ function planTargetResource(
 		namespace: release.targetNamespace ?? cluster.namespace,
 		namespaced: object.namespace !== null,
 	});
-	if (live.value === null || isNamed(object, facts.request.recreate)) {
-		const whyMissing = previous === null ? `only in revision ${to}` : 'missing from the cluster';
+	const refusal = inferRejectionFromDryRun(dryRunResults.get(object.address), method, false);
+	if (!isMapping(live.value)) {
 		return createPlannedResource(object, {
 			change: 'create',
-			why: live.value === null ? whyMissing : 'deleted first, then created again',
-			refusal: inferRejectionFromDryRun(dryRunResults.get(object.address), method, false),
+			why: previous === null ? `only in revision ${to}` : 'missing from the cluster',
+			refusal,
 			wanted: desired,
+			predicted: asMapping(encodeStringData(desired)),
 		});
 	}
 
+	if (isNamed(object, facts.request.recreate)) {
+		return createPlannedResource(object, {
+			...predictRecreation(live.value, asMapping(desired)),
+			...summarizeLiveResource(live.value, facts.cluster),
+			refusal,
+		});
+	}
+
+	const difference = compareWithManifest(live.value, desired);
 	const base = findStoredRevision(facts.history, getBaseRevision(facts));
-	const compared = predictFieldChanges({
-		method,
-		write: {
+	const compared = predictFieldChanges(
+		{
 			method,
-			forced: method === 'ssa' && policy.forceConflicts.value,
-			migrates: !facts.rendered || (base !== null && base.applyMethod !== 'ssa'),
-			// An upgrade that adopts a resource uses the new manifest as the patch base.
-			previous: previous ?? (facts.rendered ? desired : null),
-			desired,
-			revision: to,
+			write: {
+				method,
+				forced: method === 'ssa' && policy.forceConflicts.value,
+				migrates: !facts.rendered || (base !== null && base.applyMethod !== 'ssa'),
+				// An upgrade that adopts a resource uses the new manifest as the patch base.
+				previous: previous ?? (facts.rendered ? desired : null),
+				desired,
+				revision: to,
+			},
+			typed: isInHelmScheme(object.apiVersion, object.kind),
+			live: live.value,
+			managers: readManagedFields(live.value),
+			dryRunResult: dryRunResults.get(object.address),
 		},
-		typed: isInHelmScheme(object.apiVersion, object.kind),
-		live: live.value,
-		managers: readManagedFields(live.value),
-		dryRunResult: dryRunResults.get(object.address),
-	});
+		difference.fields,
+	);
 	const isWritten = compared.refusal !== null || compared.fields.some(({outcome}) => outcome === 'restored');
 	return createPlannedResource(object, {
 		change: isWritten ? 'patch' : 'same',
@@ -345,11 +340,16 @@ function planTargetResource(
 		...compared,
 		...summarizeLiveResource(live.value, facts.cluster),
 		wanted: desired,
+		predicted: predictState(
+			difference,
+			compared.fields.filter(({outcome}) => outcome === 'restored').map(({path}) => path),
+		),
 	});
 }
 
 const rollbackChangeOrder: ReadonlyArray<PlannedObject['change']> = [
 	'delete',
+	'recreate',
 	'create',
 	'patch',
 	'keep',

@@ -1,7 +1,6 @@
 import {isConfig} from '../../consequences/config-data.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
-import {encodeStringData} from '../../drift/predict/documents.ts';
 import {listConfigUses} from '../../graph/config.ts';
 import {evaluatePod} from '../../health/pods.ts';
 import {getName, getNamespace, getPodTemplate, isPodReady, isTerminating, timeAt} from '../../kubernetes/fields.ts';
@@ -18,9 +17,9 @@ import {
 	isRolloutKind,
 	waitsForUnreadyPods,
 } from '../../kubernetes/workloads.ts';
-import {isPathPrefix, lookupField} from '../../shared/field-path.ts';
+import {isPathPrefix} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {isMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
 import {
 	createPodDeletionStep,
 	createRestartStep,
@@ -30,41 +29,15 @@ import {
 	suggestManualRollout,
 	type PodChanges,
 } from '../plan/pod-steps.ts';
-import type {PlannedObject} from '../plan/types.ts';
+import {changesPodTemplate, predictRollout} from '../plan/rollout.ts';
+import type {PlannedObject, PlannedRollout} from '../plan/types.ts';
 import type {ApplyFacts} from '../preflight/apply-facts.ts';
+import {keepsPods, predictRecreatedRollout} from '../writes/recreate.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
 	fields.some(
 		({path, outcome}) => outcome === 'restored' && (isPathPrefix(prefix, path) || isPathPrefix(path, prefix)),
 	);
-
-export const changesPodTemplate = (object: PlannedObject): boolean => changesField(object, 'spec', 'template');
-
-/** Returns the live resource with the spec or data that Helm leaves it with. A list that changes is taken from the manifest. */
-export const predictResource = (object: PlannedObject, live: Mapping): Mapping => {
-	const merge = (current: JsonValue, wanted: JsonValue, path: readonly string[]): JsonValue => {
-		if (!changesField(object, ...path)) {
-			return current;
-		}
-
-		// Helm can remove single keys of a map that the manifest no longer has.
-		const next = wanted === null && isConfig(live) ? {} : wanted;
-		return isMapping(current) && isMapping(next)
-			? Object.fromEntries(
-					Object.keys({...current, ...next}).map(key => [
-						key,
-						merge(current[key] ?? null, next[key] ?? null, [...path, key]),
-					]),
-				)
-			: wanted;
-	};
-
-	const wanted = encodeStringData(object.wanted);
-	const predict = (key: string): JsonValue =>
-		merge(live[key] ?? null, lookupField(wanted, [key])?.value ?? null, [key]);
-	const keys = isConfig(live) ? ['data', 'binaryData'] : ['spec'];
-	return {...live, ...Object.fromEntries(keys.map(key => [key, predict(key)]))};
-};
 
 /** The kubelet refreshes mounted files, but not env or subPath mounts. */
 type ConfigReference = {readonly kind: string; readonly name: string; readonly isRefreshed: boolean};
@@ -104,10 +77,8 @@ const formatPods = (pods: readonly ApiObject[]): string =>
 		3,
 	).join(', ');
 
-const canWrite = (
-	{request: {keepPods}, deniedPodWrites = []}: ApplyFacts,
-	{steps = []}: Partial<PodChanges>,
-): boolean => keepPods !== true && steps.every(({patch}) => !deniedPodWrites.includes(patch!.object));
+const canWrite = ({request: {keepPods}, writeBlockers = []}: ApplyFacts, {steps = []}: Partial<PodChanges>): boolean =>
+	keepPods !== true && steps.every(({patch}) => writeBlockers.every(({object}) => object !== patch!.object));
 
 const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
 	const problem = `${formatWorkload(workload)} does not replace unready pods (${formatPods(pods)})`;
@@ -123,17 +94,24 @@ const planStuckPods = (facts: ApplyFacts, workload: Mapping, pods: readonly Mapp
 		return {warnings: [message]};
 	}
 
-	const denial = `${message} You lack permission to get or delete pods.`;
+	const rejection = facts.writeBlockers?.find(
+		({code, object}) => code !== 'may-not-write' && steps.some(({patch}) => patch!.object === object),
+	);
+	const denial = `${message} ${rejection?.message ?? 'You lack permission to get or delete pods.'}`;
 	// The rollback itself fails only if Helm waits for these pods.
 	return facts.policy.wait.value === 'hookOnly' || getStrategyType(workload) === 'OnDelete'
 		? {warnings: [denial]}
 		: {blockers: [{code: 'pod-stuck', subcode: 'permission', message: denial, object: formatWorkload(workload)}]};
 };
 
-const planTemplateRollout = (workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
+const planTemplateRollout = (
+	workload: Mapping,
+	pods: readonly Mapping[],
+	rollout: PlannedRollout,
+): Partial<PodChanges> => {
 	const obstacle = findRolloutObstacle(workload);
 	if (obstacle === null) {
-		return {rollouts: [describeRollout(workload)], warnings: listRolloutWarnings(workload)};
+		return {rollouts: [rollout], warnings: rollout.pods === 0 ? [] : listRolloutWarnings(workload)};
 	}
 
 	const names = pods.length === 0 ? '' : ` (${formatPods(pods)})`;
@@ -150,6 +128,7 @@ const planConfigRestart = (
 	facts: ApplyFacts,
 	workload: Mapping,
 	config: readonly ConfigReference[],
+	isRecreated: boolean,
 ): Partial<PodChanges> => {
 	const label = formatWorkload(workload);
 	const sources = joinWithAnd([...new Set(config.map(({kind, name}) => `${kind}/${name}`))]);
@@ -158,7 +137,7 @@ const planConfigRestart = (
 	}
 
 	const steps = [createRestartStep(workload, facts.now ?? 0)];
-	return findRolloutObstacle(workload) === null && canWrite(facts, {steps})
+	return findRolloutObstacle(workload) === null && !isRecreated && canWrite(facts, {steps})
 		? {
 				steps,
 				rollouts: [describeRollout(workload)],
@@ -175,29 +154,39 @@ const planWorkloadPods = (
 	object: PlannedObject,
 	objects: readonly PlannedObject[],
 ): ReadonlyArray<Partial<PodChanges>> => {
-	const workload = isMapping(object.live) ? predictResource(object, object.live) : null;
-	if (workload === null || getDesiredPods(workload) === 0) {
+	const {live, predicted: workload} = object;
+	if (!isMapping(live) || workload === undefined || getDesiredPods(workload) === 0) {
 		return [];
+	}
+
+	const isRecreated = object.change === 'recreate';
+	if (isRecreated && !keepsPods(facts.related, live, workload)) {
+		return [{rollouts: [predictRecreatedRollout(facts.related, {live, predicted: workload})!]}];
 	}
 
 	const listed = listOwnedPods(facts.related, workload) as readonly Mapping[] | null;
 	const pods = (listed ?? []).filter(pod => !isTerminating(pod));
-	const isChanged = changesPodTemplate(object);
-	const config = isChanged ? [] : findChangedConfig(workload, objects);
+	const isChanged = changesPodTemplate(live, workload);
+	const rollout = predictRollout(facts.related, live, workload);
+	// A pod that keeps running also keeps the configuration that it has read.
+	const config = isChanged && rollout.keptPods === undefined ? [] : findChangedConfig(workload, objects);
+	const isStale =
+		config.length > 0 && pods.some(pod => !predatesNextRevision(pod, facts) && (!isChanged || isPodReady(pod)));
 	const canGetStuck =
 		waitsForUnreadyPods(workload) || (object.kind === 'StatefulSet' && getStrategyType(workload) === 'OnDelete');
 	const changes: Array<Partial<PodChanges>> = [];
-	if (isChanged) {
+	const restart = isStale ? planConfigRestart(facts, workload, config, isRecreated) : {};
+	if (isChanged && restart.rollouts === undefined) {
 		changes.push(
 			planTemplateRollout(
 				workload,
 				pods.filter(pod => isPodReady(pod)),
+				rollout,
 			),
 		);
-	} else if (config.length > 0 && pods.some(pod => !predatesNextRevision(pod, facts))) {
-		changes.push(planConfigRestart(facts, workload, config));
 	}
 
+	changes.push(restart);
 	const isRestarted = changes.some(({steps = []}) => steps.length > 0);
 	const stuck = pods.filter(
 		pod =>

@@ -16,7 +16,7 @@ import {checkForceConflictsSupported, checkWaitForJobs} from '../preflight/envir
 import {checkRecordPermission, checkUnownedDeletions} from '../preflight/resources.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
-import {checkRecreations, planRecreationSteps} from './recreate.ts';
+import {checkRecreations} from './recreate.ts';
 import {checkWaitStrategy} from './wait.ts';
 
 const liveKeepPolicyHint =
@@ -89,13 +89,13 @@ const describePartialRollback = (
 	{change: rejectedChange}: PlannedObject,
 ): string => {
 	const others = objects.filter(
-		({change, refusal}) => refusal === null && (change === 'patch' || change === 'create'),
+		({change, refusal}) => refusal === null && ['patch', 'create', 'recreate'].includes(change),
 	).length;
 	const dropped = objects.filter(({change}) => change === 'delete').length;
 	const {last} = history.helmView;
 	const noDeployed = last !== null && last === history.helmView.deployed;
 	const impact =
-		rejectedChange === 'create'
+		rejectedChange === 'create' || rejectedChange === 'recreate'
 			? 'Helm stops at a resource that it cannot create and skips the rest'
 			: others === 0
 				? 'No other resources would be applied'
@@ -130,7 +130,7 @@ const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
 		const sentences = [
 			`${message.replace(/(?<![!.?])$/u, '.')} ${describePartialRollback(facts, objects, object)}`,
 			code === 'conflict' ? getForceConflictsHint(facts) : '',
-			recreate === null ? '' : ` To delete it and have Helm create it again, add --recreate=${recreate}.`,
+			recreate === null ? '' : ` To delete it and create it again, add --recreate=${recreate}.`,
 		];
 		return [{code, message: sentences.join(''), object: object.address, ...(recreate !== null && {recreate})}];
 	});
@@ -204,7 +204,7 @@ const checkRecordPermissions = (facts: ApplyFacts): readonly Blocker[] => [
 ];
 
 const checkResourcePermission = (facts: ApplyFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
-	if (change === 'create' && refusal === null && isDenied(facts, 'create', address)) {
+	if (['create', 'recreate'].includes(change) && refusal === null && isDenied(facts, 'create', address)) {
 		return {
 			code: 'may-not-write',
 			message:
@@ -237,18 +237,14 @@ const checkRollbackPermissions: ApplyCheck = (facts, _changes, objects) => [
 	...objects.map(object => checkResourcePermission(facts, object)).filter(blocker => blocker !== null),
 ];
 
-const checkDeniedRecreations: ApplyCheck = (facts, _changes, objects) =>
-	planRecreationSteps(facts, objects)
-		.filter(({patch}) => facts.deniedPodWrites?.includes(patch!.object))
-		.map(({patch}) => ({
-			code: 'may-not-write',
-			message: 'You lack permission to delete this resource.',
-			object: patch!.object,
-		}));
+const checkRecreationWrites: ApplyCheck = ({writeBlockers = []}, _changes, objects) =>
+	writeBlockers.filter(({object}) =>
+		objects.some(({address, change}) => change === 'recreate' && address === object),
+	);
 
 export const resourceChecks: readonly ApplyCheck[] = [
 	checkRecreations,
-	checkDeniedRecreations,
+	checkRecreationWrites,
 	checkConsequences,
 	checkAbsentData,
 	checkCrdPruning,

@@ -98,7 +98,9 @@ async function* planFluxOperation(
 		recreation === null
 			? listWarnings({history, redactor}, flux, operation)
 			: [...recreation.warnings, ...checkSuspensionHolds(flux, false)];
-	const objects = operation === 'suspend' ? [] : await readConfigsToBackUp(session, history, signal);
+	const configs = operation === 'suspend' ? [] : await readConfigsToBackUp(session, history, signal);
+	const recreated = recreation?.objects ?? [];
+	const objects = [...recreated, ...configs.filter(({address}) => recreated.every(item => item.address !== address))];
 	const notes = notChecked.map(({what}) => `Not checked: ${what}`);
 	return planWrites(
 		session,
@@ -118,7 +120,7 @@ async function* planFluxOperation(
 				},
 			),
 			// With `rollouts`, the records that Flux then writes do not count as a conflict.
-			rollouts: [],
+			rollouts: recreation?.rollouts ?? [],
 		}),
 		signal,
 	);

@@ -9,21 +9,24 @@ import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {asMapping, isMapping} from '../../shared/json.ts';
-import {drainSteps} from '../../shared/progress.ts';
 import {isLockedByFlux} from '../../triage/detect/gitops/attempt.ts';
 import {checkRedeployment, findLastAttempt} from '../../triage/detect/gitops/spec-changes.ts';
-import type {PlanStep} from '../plan/types.ts';
+import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
+import type {PlannedObject, PlannedRollout, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
-import {dryRunResources, readResourcesByAddress} from '../preflight/collect.ts';
+import {readResourcesByAddress} from '../preflight/collect.ts';
 import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
+import {readUserIdentity} from '../preflight/user.ts';
+import {checkRecreation} from '../writes/recreate-checks.ts';
 import {
 	checkNamedResources,
-	checkRecreation,
-	createRecreationStep,
+	createRecreationSteps,
+	dryRunRecreation,
 	isNamed,
 	listRecreationChanges,
 	planRecreation,
-	toDryRunCopy,
+	predictRecreatedRollout,
+	predictRecreation,
 } from '../writes/recreate.ts';
 
 type FluxRecreation = {
@@ -31,6 +34,8 @@ type FluxRecreation = {
 	readonly blockers: readonly Blocker[];
 	readonly consequences: readonly Consequence[];
 	readonly warnings: readonly string[];
+	readonly objects: readonly PlannedObject[];
+	readonly rollouts: readonly PlannedRollout[];
 };
 
 type RecreationInput = {readonly history: History; readonly flux: FluxFacts; readonly names: readonly string[]};
@@ -70,31 +75,39 @@ export async function planFluxRecreation(
 	const named = resources.filter(resource => isNamed(resource, names));
 	const found = await readResourcesByAddress(named, cluster, redactor, signal);
 	// A resource that is already gone, as after an interrupted run, is simply created.
-	const existing = named.flatMap(({address, document, namespace: own}) => {
+	const existing = named.flatMap(resource => {
+		const {address, document, namespace: own} = resource;
 		const live = found.get(address)!;
 		const wanted = buildDesiredObject(document.value, {release: release.name, namespace, namespaced: own !== null});
-		return live.known && isMapping(live.value) ? [{address, live: live.value, wanted: asMapping(wanted)}] : [];
+		return live.known && isMapping(live.value)
+			? [{resource, live: live.value, ...predictRecreation(live.value, asMapping(wanted), false)}]
+			: [];
 	});
-	const predict = (related: RelatedLookup): Omit<FluxRecreation, 'warnings'> => {
-		const recreations = existing.map(({live, wanted}) => planRecreation(related, live, wanted));
-		const context = {release, related, cluster: {namespace}};
+	const user = session.backend === 'cluster' ? await readUserIdentity(cluster, signal) : null;
+	const target = expected?.record.decoded?.release ?? null;
+	const predict = (related: RelatedLookup): Omit<FluxRecreation, 'warnings' | 'objects'> => {
+		const recreations = existing.map(item => planRecreation(related, item, null));
+		const context = {release, related, cluster: {namespace}, user, target, runsHooks: true};
 		return {
-			steps: recreations.map(recreation => createRecreationStep(recreation)),
-			blockers: recreations.flatMap(recreation => checkRecreation(context, recreation)),
-			consequences: predictConsequences(listRecreationChanges(related, recreations), related, history),
+			steps: recreations.flatMap(recreation => createRecreationSteps(recreation)),
+			blockers: recreations.flatMap(item => checkRecreation({...context, operation: 'upgrade'}, item)),
+			consequences: predictConsequences(listRecreationChanges(recreations), related, history),
+			rollouts: recreations.flatMap(item => predictRecreatedRollout(related, item) ?? []),
 		};
 	};
 
-	const copies = existing
-		.map(({address, wanted}) => ({address, wanted: toDryRunCopy(wanted)}))
-		.filter(({wanted}) => wanted !== null && session.backend !== 'folder');
 	const [related, dryRuns] = await Promise.all([
 		collectRelated(cluster, predict, signal),
-		drainSteps(dryRunResources(cluster, copies, signal)),
+		Promise.all(
+			existing.map(async item => [item.resource.address, await dryRunRecreation(cluster, item, signal)] as const),
+		),
 	]);
 	const planned = predict(related);
 	return {
 		...planned,
+		objects: existing.map(({resource, live, ...prediction}) =>
+			createPlannedResource(resource, {...prediction, ...summarizeLiveResource(live, {namespace})}),
+		),
 		blockers: [
 			...checkFluxCanRecreate(input),
 			...checkNamedResources(resources, names, {flag: '--recreate', revision}),
@@ -103,7 +116,7 @@ export async function planFluxRecreation(
 					? []
 					: [{code: 'object-unread', message: 'The resource could not be read.', object, isFatal: true}],
 			),
-			...[...dryRuns].flatMap(([object, result]): Blocker[] => {
+			...dryRuns.flatMap(([object, result]): Blocker[] => {
 				const rejection = inferRejectionFromDryRun(result, 'csa', false);
 				return rejection === null ? [] : [{...rejection, object}];
 			}),

@@ -10,8 +10,8 @@ import {buildTriageCommand} from '../../triage/options/options.ts';
 import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {RollbackPlan} from '../plan/types.ts';
-import {toPlanBlocker, type Blocker} from '../plan/blocker.ts';
-import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
+import {findWriteBlockers} from '../preflight/permissions.ts';
 import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
 import {createFluxStep} from '../plan/flux-steps.ts';
 
@@ -44,7 +44,8 @@ export async function addFluxSteps(
 	}
 
 	const added = isSuspended ? [] : [createFluxStep(helmRelease, 'suspend')];
-	const steps = plan.steps.flatMap(step => (step.id === 'run' ? [...added, step] : [step]));
+	// Flux must not react to the other writes.
+	const steps = plan.steps.flatMap(step => (step.id === 'backup' ? [step, ...added] : [step]));
 	const warnings = [
 		...checkSuspensionHolds(flux, true),
 		describeGitChange(flux, listSpecChanges(facts, flux, plan.to, triage(facts).findings[0]?.changes)),
@@ -56,19 +57,16 @@ export async function addFluxSteps(
 		...describeKustomization(flux),
 		`Then resume it${resume === null ? '.' : `: ${resume}`}`,
 	];
-	const build = (denied: readonly Blocker[]): RollbackPlan => {
-		const reasons = [
-			...plan.reasons.filter(reason => !isFluxBlocker(reason)),
-			...[...checkRunningAttempt(facts, flux), ...denied].map(blocker =>
-				toPlanBlocker(blocker, context.acknowledge),
-			),
-		];
-		return {...plan, ...buildBasePlan('rollback', plan.release, context, {...plan, reasons, steps})};
-	};
-
-	const checked = await addPermissionBlockers(session, {...build([]), steps: added}, build, signal);
+	const rejected = await findWriteBlockers(session, {...plan, steps: added}, signal);
+	const reasons = [
+		...plan.reasons.filter(reason => !isFluxBlocker(reason)),
+		...[...checkRunningAttempt(facts, flux), ...rejected].map(blocker =>
+			toPlanBlocker(blocker, context.acknowledge),
+		),
+	];
 	return {
-		...checked,
+		...plan,
+		...buildBasePlan('rollback', plan.release, context, {...plan, reasons, steps}),
 		steps,
 		followUp,
 		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),

@@ -7,7 +7,7 @@ import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
 import {toPlanBlocker} from '../plan/blocker.ts';
-import {findWritePermissionBlockers} from '../preflight/permissions.ts';
+import {findWriteBlockers} from '../preflight/permissions.ts';
 import {resumeInstructions} from '../../triage/ownership/owner.ts';
 import {readConfigsToBackUp} from './backup.ts';
 import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
@@ -40,7 +40,7 @@ export async function addSuspension<P extends Plan>(
 		.filter(({id}) => id !== 'watch')
 		.flatMap(step => (step === writes[0] ? wrapped : writes.includes(step) ? [] : [step]));
 	const [denied, configs] = await Promise.all([
-		findWritePermissionBlockers(session, {...plan, steps: wrapped.slice(-1)}, signal),
+		findWriteBlockers(session, {...plan, steps: wrapped.slice(-1)}, signal),
 		readConfigsToBackUp(session, facts.history, signal),
 	]);
 	const reasons = [

@@ -14,7 +14,8 @@ export const listResourceBackups = ({objects, consequences = []}: PlannedChanges
 			getUid(live) === null ? [] : [[object, live as Mapping] as const],
 		),
 		...objects.flatMap(({address, change, live}) =>
-			isMapping(live) && (change === 'delete' || (['patch', 'unknown'].includes(change) && isConfig(live)))
+			isMapping(live) &&
+			(['delete', 'recreate'].includes(change) || (['patch', 'unknown'].includes(change) && isConfig(live)))
 				? [[address, live] as const]
 				: [],
 		),

@@ -106,6 +106,7 @@ const blockerDefinitions = {
 	'still-listed': {kind: 'failure', canAcknowledge: true},
 	'not-ours': {kind: 'failure', canAcknowledge: false},
 	'nothing-to-adopt': {kind: 'failure', canAcknowledge: false},
+	'needed-meanwhile': {kind: 'harm', canAcknowledge: true},
 	'pods-not-replaced': {kind: 'failure', canAcknowledge: false},
 } as const satisfies Record<string, BlockerDefinition>;
 

@@ -68,7 +68,8 @@ export const hashJson = (value: JsonValue): string =>
 		.update(JSON.stringify(sortKeysDeep(value)))
 		.digest('hex');
 
-const isChangedByPlan = ({change}: PlannedObject): boolean => ['create', 'patch', 'delete'].includes(change);
+const isChangedByPlan = ({change}: PlannedObject): boolean =>
+	['create', 'patch', 'recreate', 'delete'].includes(change);
 
 const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
 	object.address,
@@ -79,13 +80,16 @@ const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
 		.map(({path, live}) => [formatFieldPath(path), sortKeysDeep(live)]),
 ];
 
-/** Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately. */
-const serializePatchOptions = ({target, propagation, disowned, owned, content}: ObjectPatch): JsonValue => [
+/**
+ * Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately, and so is
+ * the manifest from which a resource is created in Helm's place.
+ */
+const serializePatchOptions = ({target, propagation, disowned, owned, content, helmMethod}: ObjectPatch): JsonValue => [
 	target.uid,
 	propagation,
 	disowned.map(({manager, operation}) => [manager, operation]),
 	owned.map(entry => sortKeysDeep(entry)),
-	...(content === undefined ? [] : [hashJson(content)]),
+	...(content === undefined || helmMethod !== undefined ? [] : [hashJson(content)]),
 ];
 
 /** The annotation that `kubectl rollout restart` sets. Its new value is the current time, so digests leave it out. */

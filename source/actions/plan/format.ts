@@ -138,6 +138,7 @@ export function formatPlanDiffs(plan: Plan, redactor: Redactor): PlanDiffs {
 
 const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
 	['delete', 'deleted'],
+	['recreate', 'recreated'],
 	['create', 'created'],
 	['patch', 'changed'],
 	['keep', 'kept'],

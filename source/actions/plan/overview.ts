@@ -17,12 +17,12 @@ import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import {describeException, formatPlanDiffs, formatPlannedFields, type PlanDiffs} from './format.ts';
 import {sortJobsFirst} from './hooks.ts';
 import {isPodDeletion} from './pod-steps.ts';
-import type {Plan, PlannedField, PlannedObject, PlannedValue} from './types.ts';
+import type {Plan, PlannedField, PlannedObject, PlannedRollout, PlannedValue} from './types.ts';
 
 const maxOverviewItems = 4;
 
 const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): readonly string[] => {
-	if ((change !== 'patch' && change !== 'create') || kind === 'Secret' || kind === 'ConfigMap') {
+	if (!['patch', 'create', 'recreate'].includes(change) || kind === 'Secret' || kind === 'ConfigMap') {
 		return [];
 	}
 
@@ -66,6 +66,16 @@ function describeDeletions({objects, steps, prunes, consequences = []}: Plan, re
 	return isUncertain ? 'not fully checked' : losesData ? 'no resource, but data may be lost' : 'nothing';
 }
 
+const describeRollouts = (rollouts: readonly PlannedRollout[]): readonly string[] =>
+	rollouts.flatMap(({workload: {kind, name}, pods, keptPods = 0, strategy}) => {
+		const kept = `${formatCount(keptPods, 'pod')} ${keptPods === 1 ? 'keeps' : 'keep'} running`;
+		if (pods === 0) {
+			return keptPods === 0 ? [] : [`none in ${kind}/${name} (${kept})`];
+		}
+
+		return [`${kind}/${name} (${formatCount(pods, 'pod')}, ${strategy}${keptPods === 0 ? '' : `; ${kept}`})`];
+	});
+
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
 	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = [], consequences = []} = plan;
@@ -77,8 +87,9 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
 		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
 	const warningRows = limit(warnings).map(text => ({label: 'Warning', text}));
+	const restartRows = toOverviewRows('Restarts', join(describeRollouts(rollouts)));
 	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
-		return warningRows;
+		return objects.length === 0 ? warningRows : [...warningRows, ...restartRows];
 	}
 
 	const pods = steps.flatMap(({patch}) => (isPodDeletion(patch) ? [shortenAddress(patch.object)] : []));
@@ -86,10 +97,6 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	const deleted = [
 		...new Set([...lost, ...objects.filter(({change}) => change === 'delete').map(({address}) => address)]),
 	];
-	const restarts = rollouts.map(
-		({workload: {kind, name}, pods: count, strategy}) =>
-			`${kind}/${name} (${formatCount(count, 'pod')}, ${strategy})`,
-	);
 	return [
 		...warningRows,
 		...toOverviewRows('Deletes', [
@@ -102,7 +109,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 		),
 		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : []),
 		...toOverviewRows('Images', limit([...new Set(objects.flatMap(object => listImageChanges(object)))])),
-		...toOverviewRows('Restarts', join(restarts)),
+		...restartRows,
 		...toOverviewRows('Hooks', join(isFull ? hooks : sortJobsFirst(hooks), 'none')),
 	];
 };
@@ -131,7 +138,7 @@ const hasOnlyChecksums = (fields: readonly PlannedField[]): boolean =>
 const rankResource = ({refusal, change, fields, kind, wanted}: PlannedObject): number =>
 	[
 		refusal !== null,
-		change === 'delete',
+		change === 'delete' || change === 'recreate',
 		fields.some(field => describeException(field) !== null),
 		listWorkloadImages(wanted).length > 0 && !hasOnlyChecksums(fields),
 		kind !== 'CustomResourceDefinition' && !hasOnlyChecksums(fields),

@@ -8,7 +8,7 @@ import type {PrunedRecord} from '../../release/history/revisions.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import type {JsonValue, Mapping} from '../../shared/json.ts';
 import type {DiffChangeType} from '../../diff/types.ts';
 import type {AppError} from '../../shared/result.ts';
 
@@ -77,7 +77,7 @@ export type PlannedObject = {
 	readonly address: string;
 	readonly apiVersion: string;
 	readonly kind: string;
-	readonly change: 'create' | 'patch' | 'delete' | 'keep' | 'same' | 'unknown';
+	readonly change: 'create' | 'patch' | 'recreate' | 'delete' | 'keep' | 'same' | 'unknown';
 	readonly why: string;
 	/** Fields that differ from the desired state. Empty if the resource is created or deleted. */
 	readonly fields: readonly PlannedField[];
@@ -93,6 +93,8 @@ export type PlannedObject = {
 	/** The full live and desired resources, needed as context for redacting field values. Null if absent. */
 	readonly live: JsonValue;
 	readonly wanted: JsonValue;
+	/** The whole resource after the plan, if it will exist and its live state was read. Unredacted. */
+	readonly predicted?: Mapping;
 };
 
 /**
@@ -101,10 +103,13 @@ export type PlannedObject = {
  */
 export type PlannedImage = {readonly image: string; readonly seen: 'running' | 'kept' | 'nowhere' | 'unknown'};
 
-/** A workload whose pods are replaced, by its update strategy or because the plan deletes them. */
+/** A workload whose pods change, by its update strategy or because the plan deletes them. */
 export type PlannedRollout = {
 	readonly workload: ObjectName;
+	/** How many pods are started in place of others. */
 	readonly pods: number;
+	/** How many pods already have the predicted template, and keep running. */
+	readonly keptPods?: number;
 	readonly strategy: 'rolling' | 'recreate' | 'delete';
 };
 

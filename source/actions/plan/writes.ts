@@ -96,34 +96,40 @@ type PlannedWrites = Pick<Plan, 'checksums' | 'warnings'> & {
 	readonly notes: readonly string[];
 	/** The planned change to each live resource. Omitted if the plan writes only release records. */
 	readonly objects?: readonly PlannedObject[];
+	/** Overwriting values is what the user asked for, so their loss is only a warning. */
+	readonly discardsValues?: boolean;
 };
 
 /** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
-export const buildWritePlan = <A extends PlanAction>(
+export function buildWritePlan<A extends PlanAction>(
 	action: A,
 	{consequences = [], ...context}: WritePlanContext,
-	{from, steps, blockers, notes, objects = [], warnings = [], checksums = {}}: PlannedWrites,
-): Plan & {readonly action: A} => ({
-	...buildBasePlan(action, context.history.release, context, {
-		reasons: [...toConsequenceBlockers(consequences), ...blockers].map(blocker =>
-			toPlanBlocker(blocker, context.acknowledge),
-		),
-		steps,
-		objects,
-		consequences,
+	{from, steps, blockers, notes, objects = [], warnings = [], checksums = {}, discardsValues = false}: PlannedWrites,
+): Plan & {readonly action: A} {
+	const intended = consequences.filter(({kind}) => discardsValues && kind === 'values');
+	const others = consequences.filter(consequence => !intended.includes(consequence));
+	return {
+		...buildBasePlan(action, context.history.release, context, {
+			reasons: [...toConsequenceBlockers(others), ...blockers].map(blocker =>
+				toPlanBlocker(blocker, context.acknowledge),
+			),
+			steps,
+			objects,
+			consequences,
+			checksums,
+		}),
+		warnings: [...warnings, ...intended.map(({message}) => message), ...toConsequenceWarnings(others)],
 		checksums,
-	}),
-	warnings: [...warnings, ...toConsequenceWarnings(consequences)],
-	checksums,
-	from,
-	to: null,
-	hooks: [],
-	prunes: [],
-	method: null,
-	images: [],
-	policy: null,
-	notes: [...notes, ...toConsequenceNotes(consequences)],
-});
+		from,
+		to: null,
+		hooks: [],
+		prunes: [],
+		method: null,
+		images: [],
+		policy: null,
+		notes: [...notes, ...toConsequenceNotes(consequences)],
+	};
+}
 
 /** Example: `Secret/NAMESPACE/NAME`. */
 export const formatRecordAddress = ({

@@ -15,6 +15,7 @@ import type {HelmContext, HelmFacts} from '../plan/context.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {ApplyOptions, PlannedImage, PlannedObject} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
+import type {UserIdentity} from './user.ts';
 
 /** Images used by a namespace's pods and ReplicaSets. */
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>};
@@ -66,8 +67,10 @@ export type ApplyFacts = HelmFacts & {
 	/** Container images in use in the release namespace. */
 	readonly running: MaybeKnown<RunningImages>;
 	readonly request: ApplyOptions;
-	/** The addresses of the plan's own writes that the user lacks permission for. */
-	readonly deniedPodWrites?: ReadonlyArray<string | null>;
+	/** Why some of the plan's own writes would fail. */
+	readonly writeBlockers?: readonly Blocker[];
+	/** Read only for a recreation. */
+	readonly user?: UserIdentity;
 };
 
 /** If several records have this revision number, prefers the one that Helm would read. */

@@ -6,6 +6,7 @@ import type {Session} from '../../session/types.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import type {DeniedPermission, HelmFacts} from '../plan/context.ts';
+import {findRejectedWrites} from './dry-run-writes.ts';
 
 /** Kinds that API discovery lacks cannot be checked and yield no query. */
 const buildResourceQueries = (
@@ -62,7 +63,8 @@ export const findMissingHelmPermissions = async (
 	const kinds = facts.served.known ? (facts.served.value.kinds as readonly ServedKind[]) : [];
 	const checks = [
 		...records.flatMap(verb => buildRecordQueries(verb, facts).map(query => ({verb, address: null, query}))),
-		...objects.flatMap(({address, apiVersion, kind, change: verb}) => {
+		...objects.flatMap(({address, apiVersion, kind, change}) => {
+			const verb = change === 'recreate' ? 'create' : change;
 			const target = {apiVersion, kind, namespace: address.split('/').at(-2)!};
 			return verb === 'create' || verb === 'delete'
 				? buildResourceQueries(verb, target, kinds).map(query => ({verb, address, query}))
@@ -87,16 +89,11 @@ const buildPatchQueries = (
 	return verbs.flatMap(verb => buildResourceQueries(verb, patch.target, kinds));
 };
 
-/** Skipped for a dump, which has no user to check. */
-export const findWritePermissionBlockers = async (
-	{cluster, backend}: Pick<Session, 'cluster' | 'backend'>,
+async function findDeniedWrites(
+	cluster: Cluster,
 	plan: Pick<Plan, 'release' | 'cluster' | 'steps'>,
 	signal: AbortSignal,
-): Promise<readonly Blocker[]> => {
-	if (cluster === null || backend === 'folder') {
-		return [];
-	}
-
+): Promise<readonly Blocker[]> {
 	const discovery = await cluster.discover(signal);
 	const kinds = discovery.ok ? discovery.value.kinds : [];
 	const checks = plan.steps.flatMap(({patch}) =>
@@ -110,15 +107,21 @@ export const findWritePermissionBlockers = async (
 			`${namespace === null ? '' : ` in ${namespace}`}, which this plan requires.`,
 		object,
 	}));
-};
+}
 
-/** Rebuilds the plan with blockers if any permissions are missing. */
-export const addPermissionBlockers = async <P extends Plan>(
-	session: Pick<Session, 'cluster' | 'backend'>,
-	plan: P,
-	rebuild: (denied: readonly Blocker[]) => P,
+/** Checks the permissions for a plan's own writes, and dry-runs them. Skipped for a dump, which has no API server. */
+export async function findWriteBlockers(
+	{cluster, backend}: Pick<Session, 'cluster' | 'backend'>,
+	plan: Pick<Plan, 'release' | 'cluster' | 'steps'>,
 	signal: AbortSignal,
-): Promise<P> => {
-	const denied = await findWritePermissionBlockers(session, plan, signal);
-	return denied.length === 0 ? plan : rebuild(denied);
-};
+): Promise<readonly Blocker[]> {
+	if (cluster === null || backend === 'folder') {
+		return [];
+	}
+
+	const blockers = await Promise.all([
+		findDeniedWrites(cluster, plan, signal),
+		findRejectedWrites(cluster, plan, signal),
+	]);
+	return blockers.flat();
+}

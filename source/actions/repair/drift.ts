@@ -1,11 +1,10 @@
 /** Reverts the edits of single resources, without a new revision and without touching the rest of the release. */
 import {isConfig} from '../../consequences/config-data.ts';
 import {buildDesiredObject} from '../../drift/desired.ts';
-import {listEdits, revertEdits} from '../../drift/revert.ts';
+import {listEdits, revertEdits, selectManualEdits} from '../../drift/revert.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {ObjectChange} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import {isRolloutKind} from '../../kubernetes/workloads.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -16,22 +15,18 @@ import {createRepairSuggestion} from '../../triage/detect/records/repairs/offer.
 import {describeRewrites, offerEditRevert} from '../../triage/options/revert-edits.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
-import {describeRollout} from '../plan/pod-steps.ts';
 import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../plan/writes.ts';
 import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 
-/** After a failed upgrade, a difference from the latest manifest is not an edit. */
+/** After a failed operation, a difference from the latest manifest is an edit only if a person made it. */
 function listEditedResources(facts: Facts): readonly ObjectDrift[] {
 	const {drift, history} = facts;
 	const foreign = new Set(getForeignOwnedResources(facts).map(({address}) => address));
-	return drift.known && history.helmView.last === history.helmView.deployed
-		? drift.value.report.objects.filter(
-				resource =>
-					['differs', 'equal'].includes(resource.state) &&
-					!foreign.has(resource.address) &&
-					listEdits(resource).length > 0,
-			)
-		: [];
+	const isApplied = history.helmView.last === history.helmView.deployed;
+	return (drift.known ? drift.value.report.objects : [])
+		.filter(({state, address}) => ['differs', 'equal'].includes(state) && !foreign.has(address))
+		.map(resource => (isApplied ? resource : selectManualEdits(resource)))
+		.filter(resource => listEdits(resource).length > 0);
 }
 
 /** Descends while both sides have the same shape, so that a change shows no more than the edit. */
@@ -102,6 +97,7 @@ function planRevert(
 		fields,
 		live,
 		wanted: reverted,
+		predicted: asMapping(reverted),
 		uid: target.uid,
 		refusal: null,
 		owner: null,
@@ -115,9 +111,9 @@ const matches = ({address, kind, name}: ObjectDrift, argument: string): boolean 
 export const driftFix: Fix = {
 	offers: facts =>
 		listEditedResources(facts)
-			.filter(({state}) => state === 'differs')
+			.filter(({changes}) => changes.length > 0)
 			.map(resource => {
-				const {title, risk, effect, request} = offerEditRevert(facts, resource);
+				const {title, risk, effect, request} = offerEditRevert(facts, [resource]);
 				const evidence = resource.changes.map(({path}) => `${formatFieldPath(path)} differs from the manifest`);
 				return createRepairSuggestion(facts, {
 					fix: 'drift',
@@ -135,7 +131,7 @@ export const driftFix: Fix = {
 		const unknown = names.find(name => !edited.some(resource => matches(resource, name)));
 		const choices =
 			edited.length === 0
-				? 'No resource of a deployed latest revision is edited.'
+				? 'No resource is edited.'
 				: `Edited: ${edited.map(({address}) => address).join(', ')}.`;
 		if (unknown !== undefined || names.length === 0) {
 			return createBlockedRepair(
@@ -147,14 +143,10 @@ export const driftFix: Fix = {
 
 		const reverts = selected.map(resource => planRevert(resource, facts));
 		const objects = reverts.map(({object}) => object);
-		const rollouts = objects
-			.filter(object => isRolloutKind(object) && object.fields.some(({path}) => path[0] === 'spec'))
-			.map(({wanted}) => describeRollout(asMapping(wanted)));
 		return {
 			from: null,
 			writes: reverts.flatMap(({steps}) => steps),
 			objects,
-			...(rollouts.length > 0 && {rollouts}),
 			blockers: [],
 			notes: [
 				describeRewrites(objects.flatMap(({fields}) => fields.map(({owner}) => owner?.manager))),

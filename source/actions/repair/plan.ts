@@ -46,10 +46,11 @@ export type RepairPlan = Plan & {readonly action: 'repair'};
  */
 export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
-	const {from, writes, blockers, notes, check, objects = [], rollouts} = fixesByCode[choice.fix].plan(repair);
+	const {from, writes, blockers, notes, check, objects = []} = fixesByCode[choice.fix].plan(repair);
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
-	const plan = buildWritePlan('repair', repair, {
+	return buildWritePlan('repair', repair, {
 		from,
+		discardsValues: choice.fix === 'drift',
 		objects,
 		steps:
 			writes.length === 0
@@ -72,5 +73,4 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 			...buildClusterIdentityNotes(repair),
 		],
 	});
-	return rollouts === undefined ? plan : {...plan, rollouts};
 };

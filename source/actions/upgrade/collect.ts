@@ -9,7 +9,7 @@ import {collectApplyFacts, collectBaseFacts, runPreflight} from '../apply/collec
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {PlanTarget} from '../plan/types.ts';
 import {finishPlanning} from '../preflight/collect.ts';
-import {findWritePermissionBlockers} from '../preflight/permissions.ts';
+import {findWriteBlockers} from '../preflight/permissions.ts';
 import {planAdoption} from './adoption.ts';
 import {withPendingKinds} from './crds.ts';
 import {assembleUpgradePlan} from './plan.ts';
@@ -118,7 +118,7 @@ export async function* planUpgrade(
 	}
 
 	const {live, cluster} = adoption.value;
-	const denied = await findWritePermissionBlockers(current, {...base.value, steps: crds.steps}, signal);
+	const denied = await findWriteBlockers(current, {...base.value, steps: crds.steps}, signal);
 	const preparations = [{...crds, blockers: [...crds.blockers, ...denied]}, adoption.value];
 	const context = {request, preview: preview.value, preparations, redactor: session.redactor};
 	return finishPlanning(

@@ -53,6 +53,7 @@ const digestNote = 'The digest identifies this exact plan. If the release change
 const changeStyles: Readonly<Record<PlannedObject['change'], LineStyle>> = {
 	create: 'plain',
 	patch: 'plain',
+	recreate: 'attention',
 	delete: 'attention',
 	keep: 'quiet',
 	same: 'quiet',

@@ -1,20 +1,31 @@
-/** Gets past an immutable field by deleting a resource, which Helm or Flux then creates again. */
-import {getAddress, listOwnedPods} from '../../consequences/lookup.ts';
+/** Gets past an immutable field by deleting a resource and creating it again. */
+import {isConfig} from '../../consequences/config-data.ts';
+import {isCustomResource} from '../../consequences/deletions.ts';
+import {getAddress, getGroupKind, listOwnedPods} from '../../consequences/lookup.ts';
 import type {RelatedLookup, ResourceChange} from '../../consequences/types.ts';
-import {getLabels, getName, isPodReady, objectAt} from '../../kubernetes/fields.ts';
+import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
+import {readManagedFields} from '../../drift/managed-fields/parse.ts';
+import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
+import {encodeStringData, getPodSpecPath} from '../../drift/predict/documents.ts';
+import {toLivePath} from '../../drift/predict/next-operation.ts';
+import type {IgnoredDifference} from '../../drift/types.ts';
+import {getLabels, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
-import {isRolloutKind} from '../../kubernetes/workloads.ts';
-import {dataLossKinds, type ManifestObject} from '../../manifest/objects.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
+import {getDesiredPods, isRolloutKind} from '../../kubernetes/workloads.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
+import {lookupField} from '../../shared/field-path.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
-import type {JsonValue, Mapping} from '../../shared/json.ts';
+import {asMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
-import {getOwningRelease} from '../plan/build.ts';
-import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
-import {getOwnerName} from '../plan/context.ts';
-import {listWriteChanges} from './consequences.ts';
-import {buildResourceDeletion, createWriteStep, pinResource} from '../plan/writes.ts';
+import {compareWithManifest, predictState} from '../plan/predict.ts';
+import {changesPodTemplate, predictRollout} from '../plan/rollout.ts';
+import type {PlannedField, PlannedObject, PlannedRollout, PlanStep} from '../plan/types.ts';
+import {buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
+import type {DryRunResult} from '../preflight/dry-run-result.ts';
 
 export const recreateFlag = defineValueFlag(
 	'recreate KIND/NAME',
@@ -42,71 +53,209 @@ export const checkNamedResources = (
 			object: name,
 		}));
 
-/** A dry run under another name shows whether the creation will succeed. A Service would collide with its own ports. */
-export const toDryRunCopy = (wanted: JsonValue): JsonValue =>
-	getLiveObjectName(wanted).kind === 'Service'
-		? null
-		: replaceValue(wanted, ['metadata', 'name'], `${getName(wanted).slice(0, 44)}-dry-run`);
+/** A port is the same if it has the same name, or the same number and protocol. */
+const isSamePort = (a: ApiObject, b: ApiObject): boolean =>
+	(a['name'] !== undefined && a['name'] === b['name']) ||
+	(a['port'] === b['port'] && (a['protocol'] ?? 'TCP') === (b['protocol'] ?? 'TCP'));
 
-export type Recreation = {readonly live: Mapping; readonly wanted: Mapping; readonly orphans: boolean};
+/** Clients and firewalls rely on the address and the node ports that the cluster assigned to a Service. */
+function withAssignedValues(wanted: Mapping, live: Mapping): Mapping {
+	if (getGroupKind(live) !== 'Service') {
+		return wanted;
+	}
 
-/** Pods that the new workload does not select would run forever, or keep the names that it needs. */
-export function planRecreation(related: RelatedLookup, live: Mapping, wanted: Mapping): Recreation {
-	const orphans =
-		isRolloutKind(getLiveObjectName(live)) &&
-		[objectAt(live, 'spec.template'), ...(listOwnedPods(related, live) ?? [])].every(pod =>
-			labelSelectorMatches(objectAt(wanted, 'spec.selector'), getLabels(pod)),
+	const type = textAt(wanted, 'spec.type') ?? 'ClusterIP';
+	const address = textAt(live, 'spec.clusterIP') ?? 'None';
+	const keepsAddress =
+		address !== 'None' &&
+		type !== 'ExternalName' &&
+		['clusterIP', 'clusterIPs', 'ipFamilies'].every(key =>
+			['', undefined, null].includes(getSpec(wanted)[key] as string),
 		);
-	return {live, wanted, orphans};
+	let result = keepsAddress ? replaceValue(wanted, ['spec', 'clusterIP'], address) : wanted;
+	const ports = ['NodePort', 'LoadBalancer'].includes(type) ? listAt(wanted, 'spec.ports') : [];
+	const taken = new Set(ports.map(port => getIntegerField(port, 'nodePort')));
+	for (const [index, port] of ports.entries()) {
+		const nodePort = getIntegerField(
+			listAt(live, 'spec.ports').find(other => isSamePort(port, other)) ?? {},
+			'nodePort',
+		);
+		if (nodePort !== null && !taken.has(nodePort) && (getIntegerField(port, 'nodePort') ?? 0) === 0) {
+			result = replaceValue(result, ['spec', 'ports', index, 'nodePort'], nodePort);
+			taken.add(nodePort);
+		}
+	}
+
+	return asMapping(result);
 }
 
-export function createRecreationStep({live, orphans}: Recreation): PlanStep {
+/** The values that a Service is assigned are worth a line in the diff. Those of a Job are not. */
+const isAssignedAddress = ({code, path}: IgnoredDifference): boolean =>
+	code === 'allocated' && ['clusterIP', 'nodePort', 'healthCheckNodePort'].includes(path.at(-1) as string);
+
+/** A recreation is a change from the live resource: whatever the manifest lacks is lost, whoever set it. */
+export function predictRecreation(
+	live: Mapping,
+	manifest: Mapping,
+	keepsAssignedValues = true,
+): Pick<PlannedObject, 'change' | 'why' | 'fields'> & Pick<Recreation, 'wanted' | 'predicted'> {
+	const wanted = keepsAssignedValues ? withAssignedValues(manifest, live) : manifest;
+	const difference = compareWithManifest(live, wanted);
+	const managers = readManagedFields(live);
+	const fields = [...difference.fields, ...difference.ignored.filter(item => isAssignedAddress(item))].map(
+		({path: storedPath}): PlannedField => {
+			const path = toLivePath(storedPath, wanted);
+			return {
+				path,
+				live: lookupField(live, path)?.value ?? null,
+				wanted: lookupField(encodeStringData(wanted), path)?.value ?? null,
+				outcome: 'restored',
+				reason: 'The new resource has only what the manifest sets.',
+				owner: findFieldOwner(managers, path, helmManager),
+				taken: false,
+			};
+		},
+	);
+	const predicted = predictState(
+		{...difference, ignored: difference.ignored.filter(item => !isAssignedAddress(item))},
+		fields.map(({path}) => path),
+	);
+	return {change: 'recreate', why: 'deleted first, then created again', fields, wanted, predicted};
+}
+
+/** Pods that the new workload does not select would run forever, or keep the names that it needs. */
+export const keepsPods = (related: RelatedLookup, live: Mapping, predicted: Mapping): boolean =>
+	isRolloutKind(getLiveObjectName(live)) &&
+	[objectAt(live, 'spec.template'), ...(listOwnedPods(related, live) ?? [])].every(pod =>
+		labelSelectorMatches(objectAt(predicted, 'spec.selector'), getLabels(pod)),
+	);
+
+export type Recreation = {
+	readonly live: Mapping;
+	readonly wanted: Mapping;
+	readonly predicted: Mapping;
+	/** The pods outlive the deletion, and the new workload adopts them. */
+	readonly orphans: boolean;
+	/** Set if helm-triage creates the resource itself, right after the deletion. */
+	readonly createsWith: HelmApplyMethod | null;
+};
+
+/** Creating a workload or a custom resource would start something ahead of the hooks that must run first. */
+const isPassive = (resource: Mapping): boolean => getPodSpecPath(resource) === null && !isCustomResource(resource);
+
+/** `method` is Helm's apply method, or null if another client creates the resource. */
+export function planRecreation(
+	related: RelatedLookup,
+	{live, wanted, predicted}: Pick<Recreation, 'live' | 'wanted' | 'predicted'>,
+	method: HelmApplyMethod | null,
+): Recreation {
+	const orphans = keepsPods(related, live, predicted);
+	return {live, wanted, predicted, orphans, createsWith: isPassive(live) ? method : null};
+}
+
+/** Returns null for a resource that is not a workload. */
+export function predictRecreatedRollout(
+	related: RelatedLookup,
+	{live, predicted}: Pick<Recreation, 'live' | 'predicted'>,
+): PlannedRollout | null {
+	if (!isRolloutKind(getLiveObjectName(live))) {
+		return null;
+	}
+
+	return keepsPods(related, live, predicted)
+		? predictRollout(related, live, predicted)
+		: {workload: getLiveObjectName(live), pods: getDesiredPods(predicted), strategy: 'recreate'};
+}
+
+function createDeletionStep({live, orphans, createsWith}: Recreation): PlanStep {
 	const name = getLiveObjectName(live);
 	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
+	const gap =
+		createsWith === null
+			? 'the resource is missing until Helm creates it, which is after the hooks that run first'
+			: 'the resource is missing until the next step';
 	const step = createWriteStep(buildResourceDeletion(target, orphans ? 'Orphan' : 'Background'), {
 		title: `delete ${getAddress(live)}${orphans ? ', but not its pods' : ''}`,
 		effect: orphans
-			? 'the pods keep running, and the workload that Helm creates adopts them'
-			: 'the resource is missing until Helm creates it, which is after the hooks that run first',
+			? 'the workload that Helm creates adopts the pods, and replaces those with another template'
+			: gap,
 		precondition: 'the resource has the same UID and spec as when it was planned',
 		reverse: 'none: run the same command again to finish; the backup has a copy',
 	});
 	return {...step, isPrerequisite: true};
 }
 
-/** The second change compares the old workload with the one that takes its place. */
-export const listRecreationChanges = (
-	related: RelatedLookup,
-	recreations: readonly Recreation[],
-): readonly ResourceChange[] => [
-	...listWriteChanges(
-		recreations.map(recreation => createRecreationStep(recreation)),
-		related,
-	).map(change => ({...change, isRecreated: true})),
-	...recreations
-		.filter(({orphans}) => orphans)
-		.map(({live, wanted}) => ({before: live, after: wanted, restarts: true})),
-];
-
-type RecreationContext = Parameters<typeof getOwnerName>[0] & {readonly related: RelatedLookup};
-
-export function checkRecreation(context: RecreationContext, {live, orphans}: Recreation): readonly Blocker[] {
-	const object = getAddress(live);
-	const owner = getOwningRelease(live, context.cluster);
-	if (owner !== getOwnerName(context)) {
-		const message = `It belongs to ${owner === null ? 'no release' : `release ${owner}`}, so it is not recreated.`;
-		return [{code: 'not-ours', message, object}];
+export function createRecreationSteps(recreation: Recreation): readonly PlanStep[] {
+	const {live, wanted, createsWith} = recreation;
+	if (createsWith === null) {
+		return [createDeletionStep(recreation)];
 	}
 
-	if (dataLossKinds.has(getLiveObjectName(live).kind)) {
-		const message = 'Recreating it would delete its data. Set the field back instead.';
-		return [{code: 'deletes-data', message, object, isFatal: true}];
+	const patch = buildResourcePatch({...getLiveObjectName(live), uid: '', resourceVersion: ''}, []);
+	return [
+		createDeletionStep(recreation),
+		createWriteStep(
+			{...patch, operation: 'create', content: wanted, helmMethod: createsWith},
+			{
+				title: `create ${getAddress(live)} again`,
+				effect: 'hooks, lookup and pods find the new resource; if it is rejected, the old one is put back',
+				precondition: 'the deletion has completed',
+				reverse: 'recreate it again with the earlier manifest; the backup has a copy',
+			},
+		),
+	];
+}
+
+/** The deletion of a Secret or ConfigMap already covers its values. Others are also compared with their successor. */
+export const listRecreationChanges = (recreations: readonly Recreation[]): readonly ResourceChange[] =>
+	recreations.flatMap(({live, predicted, orphans}) => [
+		{before: live, after: null, orphans, isRecreated: true},
+		...(isConfig(live)
+			? []
+			: [{before: live, after: predicted, restarts: orphans && changesPodTemplate(live, predicted)}]),
+	]);
+
+/** The Service that is about to be deleted still holds its node ports, so a dry run would find them taken. */
+function withoutOwnNodePorts(wanted: Mapping, live: Mapping): JsonValue {
+	const own = new Set(listAt(live, 'spec.ports').map(({nodePort}) => nodePort));
+	let result: JsonValue = wanted;
+	for (const [index, {nodePort}] of listAt(wanted, 'spec.ports').entries()) {
+		if (nodePort !== undefined && own.has(nodePort)) {
+			result = replaceValue(result, ['spec', 'ports', index, 'nodePort']);
+		}
 	}
 
-	const isServing =
-		isRolloutKind(getLiveObjectName(live)) &&
-		(listOwnedPods(context.related, live)?.some(pod => isPodReady(pod)) ?? true);
-	const message =
-		'The new selector does not match the running pods, so they are deleted too. The workload is down until new ones are ready.';
-	return isServing && !orphans ? [{code: 'reduces-availability', subcode: 'recreation', message, object}] : [];
+	const port = asMapping(wanted['spec'])['healthCheckNodePort'];
+	return port !== undefined && port === asMapping(live['spec'])['healthCheckNodePort']
+		? replaceValue(result, ['spec', 'healthCheckNodePort'])
+		: result;
+}
+
+/**
+ * Dry-runs the creation while the old resource still exists. Validation and admission come before the check for an
+ * existing name, so that error means success. A quota still counts the old resource.
+ */
+export async function dryRunRecreation(
+	cluster: Cluster,
+	{live, wanted}: Pick<Recreation, 'live' | 'wanted'>,
+	signal: AbortSignal,
+): Promise<DryRunResult> {
+	const result = await cluster.dryRunWrite?.(
+		{operation: 'create', object: withoutOwnNodePorts(wanted, live)},
+		signal,
+	);
+	if (result?.ok !== true || result.value.kind !== 'refused') {
+		return result?.ok === false
+			? {kind: 'not-tried', why: result.problem.message}
+			: {kind: 'applied', value: wanted, conflicts: []};
+	}
+
+	const {code, message} = result.value;
+	if (message.endsWith('already exists')) {
+		return {kind: 'applied', value: wanted, conflicts: []};
+	}
+
+	return code === 'dry-run-forbidden' || message.includes('exceeded quota')
+		? {kind: 'not-tried', why: message}
+		: result.value;
 }

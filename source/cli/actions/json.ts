@@ -164,9 +164,10 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 			output.text,
 		),
 		warnings: (plan.warnings ?? []).map(output.text),
-		rollouts: (plan.rollouts ?? []).map(({workload, pods, strategy}) => ({
+		rollouts: (plan.rollouts ?? []).map(({workload, pods, keptPods = 0, strategy}) => ({
 			address: output.text(formatResourceAddress(workload)),
 			pods,
+			keptPods,
 			strategy: safeLiteral(strategy),
 		})),
 		chart: plan.chart === undefined ? null : {from: output.text(plan.chart.from), to: output.text(plan.chart.to)},

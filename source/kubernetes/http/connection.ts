@@ -74,15 +74,10 @@ export type Connection = {
 		listener: BodyStream['onHeaders'] | BodyStream | null,
 	) => Promise<Result<ApiResponse>>;
 	/**
-	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
-	 * errors are the same as for `get`.
+	 * Sends a write with `dryRun=All`. It changes nothing, so retries and errors are the same as for `get`. The API
+	 * server ignores the query of a deletion that has a body, so that body must set `dryRun` too.
 	 */
-	readonly dryRunApply: (
-		path: string,
-		query: Readonly<Record<string, string>>,
-		text: string,
-		signal: AbortSignal,
-	) => Promise<Result<ApiResponse>>;
+	readonly dryRunWrite: (request: ApiWriteRequest, signal: AbortSignal) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a write with a JSON body. It takes no abort signal because a sent write cannot be canceled.
 	 *
@@ -104,12 +99,19 @@ export type Connection = {
 	readonly close: () => void;
 };
 
-/** A write to one resource. `PATCH` bodies use JSON Patch. */
-type ApiWriteRequest = {
+/** A write to one resource. A `PATCH` is a JSON Patch unless `isApply` makes it a server-side apply. */
+export type ApiWriteRequest = {
 	readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 	readonly path: string;
 	readonly text: string;
+	readonly isApply?: boolean;
 };
+
+function toApiRequest({method, path, text, isApply = false}: ApiWriteRequest, signal: AbortSignal): ApiRequest {
+	const patchType = isApply ? applyPatchContentType : 'application/json-patch+json';
+	const body = {type: method === 'PATCH' ? patchType : 'application/json', text};
+	return {method, path, accept: 'application/json', body, signal, onHeaders: null};
+}
 
 const sleepUnlessAborted = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
 	try {
@@ -247,24 +249,11 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 					? {onHeaders: listener}
 					: {onHeaders: listener.onHeaders, stream: listener}),
 			}),
-		dryRunApply: async (path, query, text, signal) =>
-			sendWithRetries({
-				method: 'PATCH',
-				path: `${path}?${new URLSearchParams({...query, dryRun: 'All'}).toString()}`,
-				accept: 'application/json',
-				body: {type: applyPatchContentType, text},
-				signal,
-				onHeaders: null,
-			}),
-		write: async ({method, path, text}) =>
-			sendWithRetries({
-				method,
-				path,
-				accept: 'application/json',
-				body: {type: method === 'PATCH' ? 'application/json-patch+json' : 'application/json', text},
-				signal: uncancelableRequest.signal,
-				onHeaders: null,
-			}),
+		dryRunWrite: async ({path, ...request}, signal) =>
+			sendWithRetries(
+				toApiRequest({...request, path: `${path}${path.includes('?') ? '&' : '?'}dryRun=All`}, signal),
+			),
+		write: async request => sendWithRetries(toApiRequest(request, uncancelableRequest.signal)),
 		review: async (kind, text, signal) =>
 			sendWithRetries({
 				method: 'POST',

@@ -158,13 +158,11 @@ export type ApiRequest = {
 export const applyPatchContentType = 'application/apply-patch+yaml';
 
 /**
- * Whether the request can change the cluster. Server-side apply cannot, because it is always sent as a dry run.
- * Neither can a self-subject review, which the API server answers without storing anything.
+ * Whether the request can change the cluster. A dry run cannot, and neither can a self-subject review, which the API
+ * server answers without storing anything.
  */
-export const isWriteRequest = ({method, path, body}: ApiRequest): boolean =>
-	method !== 'GET' &&
-	body?.type !== applyPatchContentType &&
-	!/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/u.test(path);
+export const isWriteRequest = ({method, path}: ApiRequest): boolean =>
+	method !== 'GET' && !path.endsWith('dryRun=All') && !/^\/apis\/auth\w+\.k8s\.io\/v1\/selfsubject/u.test(path);
 
 /** Sends requests with the current credentials. */
 export type RequestSender = {

@@ -167,7 +167,7 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
 			const validationError = validateSimulatedUpdate(target, existing, patched.value, patched.value);
 			if (validationError !== null) {
 				return fail(
-					'server-error',
+					'action-failed',
 					`The API server rejected the patch for ${formatResourceAddress(target)}: ${validationError}`,
 					'The resource was not changed.',
 				);

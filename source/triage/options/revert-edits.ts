@@ -1,6 +1,6 @@
-import {isConfig} from '../../consequences/config-data.ts';
 import {isCommandLineManager} from '../../drift/managed-fields/managers.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Facts, Option} from '../types.ts';
 import {buildRepairOption} from './options.ts';
@@ -17,12 +17,14 @@ export function describeRewrites(managers: ReadonlyArray<string | null | undefin
 		: `${controllers.join(' and ')} is not a known command-line tool. If it is a controller, it will write its value again.`;
 }
 
-export const offerEditRevert = (facts: Facts, resource: ObjectDrift): Option =>
+export const offerEditRevert = (facts: Facts, resources: readonly ObjectDrift[]): Option =>
 	buildRepairOption(facts, {
 		fix: 'drift',
-		// Discarding the edited values is the purpose, and the plan shows them.
-		more: [`--object=${resource.address}`, ...(isConfig(resource) ? ['--acknowledge=loses-values'] : [])],
-		title: `Revert the edit of ${formatResource(resource)}`,
-		effect: `Sets the edited fields back to the manifest and returns them to Helm. ${describeRewrites(resource.changes.map(({blame}) => blame?.manager))}`,
+		more: resources.map(({address}) => `--object=${address}`),
+		title: `Revert the edit of ${joinWithAnd(
+			resources.map(resource => formatResource(resource)),
+			2,
+		)}`,
+		effect: `Sets the edited fields back to the manifest and returns them to Helm. ${describeRewrites(resources.flatMap(({changes}) => changes.map(({blame}) => blame?.manager)))}`,
 		undo: 'Repeat the edit. The backup has the edited resource.',
 	});

@@ -1,16 +1,15 @@
 import {compareValues} from '../../diff/values.ts';
 import {validateImmutableFields} from '../../drift/predict/rejections.ts';
-import {createDriftRedactors} from '../../drift/redact.ts';
+import {listEdits} from '../../drift/revert.ts';
 import {isPodReady} from '../../kubernetes/fields.ts';
 import {getSpec} from '../../kubernetes/object-fields.ts';
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
-import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
-import {toJsonPointer} from '../../shared/json-patch.ts';
-import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
-import {describeLaterConflict, formatResource, getFieldManagerFlags, usesServerSideApply} from '../causes/cause.ts';
+import {lookupField} from '../../shared/field-path.ts';
+import {getObjectField, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {formatResource, usesServerSideApply} from '../causes/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
 import type {Cause, Blame, ManualEdit} from '../causes/types.ts';
@@ -19,7 +18,8 @@ import {findStoredDocument} from '../resources/lookup.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
-import {buildKubectlCommand, buildRollbackOption, buildTriageCommand, warnAboutHooks} from '../options/options.ts';
+import {buildRollbackOption, buildTriageCommand, warnAboutHooks} from '../options/options.ts';
+import {offerEditRevert} from '../options/revert-edits.ts';
 import {offerValueRestore} from '../options/upgrade-options.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
@@ -195,26 +195,6 @@ function offerRollback(
 	};
 }
 
-/** Returns null if the field cannot be addressed, or if the command would contain a secret. */
-function buildRevertOperation(facts: Facts, {resource, path, stored, live}: ManualEdit): JsonValue {
-	const key = path.at(-1);
-	const parent = resolveFieldPath(resource.live, path.slice(0, -1));
-	const location =
-		resolveFieldPath(resource.live, path) ??
-		(parent === null ? null : [...parent, typeof key === 'string' ? key : '-']);
-	if (
-		location === null ||
-		!isJsonEqual(createDriftRedactors(facts.redactor, resource).stored(path, stored), stored)
-	) {
-		return null;
-	}
-
-	const pointer = toJsonPointer(location);
-	return stored === null
-		? {op: 'remove', path: pointer}
-		: {op: live === null ? 'add' : 'replace', path: pointer, value: stored};
-}
-
 function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null {
 	const resource = edits[0]?.resource;
 	const revision = getLastRevision(facts.history)?.revision ?? null;
@@ -237,31 +217,8 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 		};
 	}
 
-	const own = edits.filter(edit => edit.resource === resource);
-	// Remove list items last and from the end, so that the other indexes stay valid.
-	const operations = [
-		...own.filter(({stored}) => stored !== null),
-		...own.filter(({stored}) => stored === null).toReversed(),
-	].map(edit => buildRevertOperation(facts, edit));
-	const target = `${resource.address.split('/')[0]!}/${resource.name}`;
-	const patch = [
-		'patch',
-		target,
-		'--type=json',
-		`--patch=${JSON.stringify(operations)}`,
-		...getFieldManagerFlags(facts),
-	];
-	return {
-		id: 'fix',
-		title: `Revert the manual edit of ${name}`,
-		risk: 'medium',
-		...buildKubectlCommand(facts, operations.includes(null) ? ['edit', target] : patch, resource.namespace),
-		effect:
-			`Sets the edited fields back to revision ${revision}. First ask why they were changed.` +
-			describeLaterConflict(facts),
-		undo: 'Repeat the edit.',
-		revision: null,
-	};
+	const edited = [...new Set(edits.map(edit => edit.resource))].filter(item => listEdits(item).length > 0);
+	return edited.length === 0 ? null : {...offerEditRevert(facts, edited), id: 'fix', risk: 'medium'};
 }
 
 /** Recommends undoing the blamed change if that is safe, and the cause's own fix otherwise. */

@@ -490,7 +490,7 @@ describe('redirects', () => {
 		const server = await serve({
 			before: (_request, index) => replyWith(307, {location: index === 0 ? '/b?dryRun=All' : '/c'}),
 		});
-		await openConnection(server.url).dryRunApply('/a', {}, '{}', neverAborted);
+		await openConnection(server.url).dryRunWrite({method: 'PATCH', path: '/a', text: '{}'}, neverAborted);
 		expect(server.requests.map(({url}) => url)).toEqual(['/a?dryRun=All', '/b?dryRun=All']);
 	});
 });

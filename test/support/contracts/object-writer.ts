@@ -198,7 +198,7 @@ export const objectWriterContract = (adapter: string, setUp: ResourceWriterFacto
 			const [change] = changes([['data', 'color'], 'blue']);
 			expect(
 				await fixture.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []}),
-			).toMatchObject({ok: false, problem: {code: expect.stringMatching(/moved|server-error/v) as string}});
+			).toMatchObject({ok: false, problem: {code: expect.stringMatching(/moved|action-failed/v) as string}});
 			expect(await readAgain(settings)).toMatchObject({data: {color: 'green'}});
 		});
 

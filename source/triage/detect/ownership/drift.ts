@@ -128,7 +128,7 @@ function listEditOptions(facts: Facts, objects: readonly ObjectDrift[], keep: Op
 	const edited = objects.filter(({state}) => state === 'differs').slice(0, maxResourcesWithOptions);
 	return [
 		...(keep !== null && objects.length > 1 ? [keep] : []),
-		...edited.flatMap(resource => [offerKeepEdit(facts, resource, objects), offerEditRevert(facts, resource)]),
+		...edited.flatMap(resource => [offerKeepEdit(facts, resource, objects), offerEditRevert(facts, [resource])]),
 	];
 }
 
@@ -147,7 +147,7 @@ export function detectEdit(facts: Facts, address: string): readonly Cause[] {
 		meaning: 'Helm does not record these changes.',
 		evidence: buildResourceDriftEvidence(resource),
 		fixes: [
-			offerEditRevert(facts, resource),
+			offerEditRevert(facts, [resource]),
 			offerKeepEdit(facts, resource, objects),
 			objects.length > 1 ? offerKeepingAll(facts, objects) : null,
 		],
