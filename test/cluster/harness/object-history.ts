@@ -1,9 +1,7 @@
 /** Records every version of every object in a namespace, and of the cluster-scoped ones that its releases manage. */
-import http2 from 'node:http2';
-import type {RequestOptions} from 'node:https';
 import {createInterface} from 'node:readline';
 import {json} from 'node:stream/consumers';
-import {KubeConfig} from '@kubernetes/client-node';
+import {connectToApi, type Collection} from './api.ts';
 
 export type LiveObject = {
 	readonly apiVersion: string;
@@ -25,22 +23,6 @@ export type LiveObject = {
 /** `time` is when the test saw it. */
 export type ObjectVersion = {readonly time: number; readonly object: LiveObject; readonly isDeleted: boolean};
 
-type Discovery = {
-	readonly items?: ReadonlyArray<{
-		readonly metadata: {readonly name?: string};
-		readonly versions: ReadonlyArray<{
-			readonly version: string;
-			readonly resources?: ReadonlyArray<{
-				readonly resource: string;
-				readonly scope: string;
-				readonly verbs: readonly string[];
-			}>;
-		}>;
-	}>;
-};
-
-const aggregatedDiscovery = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
-
 /** Controllers create and delete these all the time. */
 const derivedResources = new Set([
 	'events',
@@ -53,23 +35,7 @@ const derivedResources = new Set([
 
 /** The result's `stop` returns the versions in the order seen. */
 export async function recordObjects(kubeconfig: string, namespace: string) {
-	const config = new KubeConfig();
-	config.loadFromFile(kubeconfig);
-	const options: RequestOptions = {};
-	await config.applyToHTTPSOptions(options);
-	const {ca, cert, key, rejectUnauthorized} = options;
-	const {authorization, Authorization: token = authorization} = (options.headers ?? {}) as Record<string, string>;
-	const connect = () =>
-		http2
-			.connect(config.getCurrentCluster()!.server, {ca, cert, key, rejectUnauthorized})
-			.on('error', () => undefined);
-	let connection = connect();
-	const get = (path: string, accept = 'application/json') => {
-		// Some tests restart the API server.
-		connection = connection.closed || connection.destroyed ? connect() : connection;
-		return connection.request({':path': path, accept, ...(token !== undefined && {authorization: token})});
-	};
-
+	const api = await connectToApi(kubeconfig);
 	const versions: ObjectVersion[] = [];
 	/** The existing objects by UID, for each watched collection. */
 	const collections = new Map<string, Map<string, LiveObject>>();
@@ -87,7 +53,7 @@ export async function recordObjects(kubeconfig: string, namespace: string) {
 	};
 
 	const watch = (path: string, onObject: (object: LiveObject, isDeleted: boolean) => void): void => {
-		const stream = get(`${path}watch=1&resourceVersion=0`).on('error', () => undefined);
+		const stream = api.get(`${path}watch=1&resourceVersion=0`).on('error', () => undefined);
 		createInterface({input: stream})
 			.on('error', () => undefined)
 			.on('line', line => {
@@ -98,11 +64,10 @@ export async function recordObjects(kubeconfig: string, namespace: string) {
 			});
 	};
 
-	const watchCollection = (prefix: string, resource: string, scope: string): void => {
-		const path =
-			scope === 'Namespaced'
-				? `${prefix}/namespaces/${namespace}/${resource}?`
-				: `${prefix}/${resource}?labelSelector=app.kubernetes.io/managed-by%3DHelm&`;
+	const watchCollection = ({prefix, resource, isNamespaced}: Collection): void => {
+		const path = isNamespaced
+			? `${prefix}/namespaces/${namespace}/${resource}?`
+			: `${prefix}/${resource}?labelSelector=app.kubernetes.io/managed-by%3DHelm&`;
 		if (!collections.has(path) && !derivedResources.has(resource)) {
 			const existing = new Map<string, LiveObject>();
 			collections.set(path, existing);
@@ -113,24 +78,17 @@ export async function recordObjects(kubeconfig: string, namespace: string) {
 	};
 
 	const discover = async (): Promise<void> => {
-		for (const root of ['/api', '/apis']) {
-			const {items = []} = (await json(get(root, aggregatedDiscovery))) as Discovery;
-			for (const {
-				metadata,
-				versions: [preferred],
-			} of items) {
-				const prefix = [root, metadata.name, preferred?.version].filter(Boolean).join('/');
-				for (const {resource, scope} of preferred?.resources?.filter(({verbs}) => verbs.includes('watch')) ??
-					[]) {
-					watchCollection(prefix, resource, scope);
-				}
-			}
+		for (const collection of await api.discover()) {
+			watchCollection(collection);
 		}
 	};
 
 	const refresh = async (): Promise<void> => {
 		for (const [path, existing] of [...collections].filter(([, {size}]) => size > 0)) {
-			const {items = [], code = 404} = (await json(get(path))) as {items?: readonly LiveObject[]; code?: number};
+			const {items = [], code = 404} = (await json(api.get(path))) as {
+				items?: readonly LiveObject[];
+				code?: number;
+			};
 			if (code !== 404) {
 				throw new Error(`Listing ${path} failed with status ${code}`);
 			}
@@ -149,7 +107,7 @@ export async function recordObjects(kubeconfig: string, namespace: string) {
 		/** Reads the known objects again, because their latest events may not have arrived. */
 		refresh,
 		stop(): readonly ObjectVersion[] {
-			connection.destroy();
+			api.close();
 			return versions;
 		},
 	};
