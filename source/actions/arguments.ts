@@ -1,25 +1,17 @@
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseDuration} from '../shared/time.ts';
-import type {Option, OptionRequest} from '../triage/types.ts';
+import {listArguments, type OptionRequest} from '../triage/request.ts';
+import type {Option} from '../triage/types.ts';
 import type {Action, ActionRequest} from './action.ts';
 import {findAction} from './registry.ts';
 
-const isFlag = (argument: string): boolean => argument.startsWith('--');
-
-/** Reads flags as generated commands spell them: `--name` or `--name=value`. */
-const readFlags = (argv: readonly string[]): FlagValues => {
+const readFlags = (flags: ReturnType<typeof listArguments>['flags']): FlagValues => {
 	const list = (name: string): readonly string[] =>
-		argv.flatMap(argument => (argument.startsWith(`--${name}=`) ? [argument.slice(name.length + 3)] : []));
+		flags.filter(([flag]) => flag === name).map(([, value]) => String(value));
 	const text = (name: string): string | null => list(name).at(-1) ?? null;
-	const yes = (name: string): boolean => argv.includes(`--${name}`);
-	return {
-		list,
-		text,
-		isSet: yes,
-		number: name => parseDuration(text(name) ?? ''),
-		given: name => yes(name) || text(name) !== null,
-	};
+	const given = (name: string): boolean => text(name) !== null;
+	return {list, text, given, isSet: given, number: name => parseDuration(text(name) ?? '')};
 };
 
 const noFlags = readFlags([]);
@@ -52,16 +44,11 @@ export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): 
 		: ok(request.value);
 };
 
-/** Turns a triage option into the request that its command would make. Null if it plans nothing or reads a file. */
-export const parseOptionRequest = ({action: name, arguments: argv}: OptionRequest): ActionRequest | null => {
-	const action = findAction(name);
-	const flags = readFlags(argv);
-	if (action === null || action.flags.some(flag => flag.value === 'FILE' && flags.given(flag.name))) {
-		return null;
-	}
-
-	const request = action.parse({positionals: argv.filter(argument => !isFlag(argument)), revision: null, flags});
-	return request.ok ? request.value : null;
+/** Turns a triage option into the request that its command would make. Null if it plans nothing. */
+export const parseOptionRequest = (option: OptionRequest): ActionRequest | null => {
+	const {positionals, flags} = listArguments(option);
+	const request = findAction(option.action)?.parse({positionals, revision: null, flags: readFlags(flags)});
+	return request?.ok === true ? request.value : null;
 };
 
 /** Returns null for a manual option, or one that lacks an input. A rollback or a blocked plan can be previewed. */

@@ -40,13 +40,13 @@ function listOptions({recommended, findings}: Triage, scope: PlanScope): readonl
 	return options.filter(option => option !== null);
 }
 
-/** Says why an option is not planned, given the keys of those that are. */
+/** Says why an option is not planned, given the actions of those that are. */
 function findObstacle(option: Option, isRecommended: boolean, earlier: readonly string[]): string | null {
-	if (option.request!.arguments.includes('--dependency-update')) {
+	if (option.request?.action === 'upgrade' && option.request.dependencyUpdate === true) {
 		return 'triage does not fetch chart dependencies; run the command with --dry-run first';
 	}
 
-	const alike = earlier.filter(key => key.startsWith('upgrade') !== isQuick(option));
+	const alike = earlier.filter(action => (action === 'upgrade') !== isQuick(option));
 	return !isRecommended && alike.length >= maxPlanned[isQuick(option) ? 'other' : 'upgrade']
 		? 'not every option was planned; run a command with --dry-run first'
 		: null;
@@ -87,12 +87,16 @@ async function checkOptions(
 	}
 
 	const {planOption} = await import('./plan-option.ts');
-	const keys = [...planned.keys(), ...pending.map(([key]) => key)];
+	const actions = [...planned.values(), ...pending.map(([, [option]]) => option!.request!)].map(({action}) => action);
 	const plans = await Promise.all(
-		pending.map(async ([key, [option]]) => {
-			const unchecked = findObstacle(option!, option === diagnosis.recommended, keys.slice(0, keys.indexOf(key)));
+		pending.map(async ([key, [option]], index) => {
+			const position = planned.size + index;
+			const unchecked = findObstacle(option!, option === diagnosis.recommended, actions.slice(0, position));
 			const plan = unchecked === null ? await planOption(session, option!, signal) : null;
-			return [key, plan ?? {blockers: [], unchecked, goesBeyondHelm: false}] as const;
+			return [
+				key,
+				{action: actions[position]!, ...(plan ?? {blockers: [], unchecked, goesBeyondHelm: false})},
+			] as const;
 		}),
 	);
 	return checkOptions(session, new Map([...planned, ...plans]), check, signal);

@@ -56,7 +56,7 @@ function describeError({backend}: Session, {code, message}: AppError): OptionPla
 	};
 }
 
-/** Returns null for an option that reads a file. */
+/** Returns null for an option that only reads. */
 export async function planOption(
 	session: DiagnosedSession,
 	option: Option,

@@ -21,6 +21,7 @@ import type {ValuesSubjectFacts} from './facts/values.ts';
 import type {UnfinishedHelmRun} from './facts/locks/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
+import type {OptionRequest, ValueSetting} from './request.ts';
 import type {RelatedResources} from './resources/types.ts';
 
 export type Risk = 'low' | 'medium' | 'high';
@@ -102,16 +103,6 @@ export type OptionId =
 
 export type ReleaseAddress = {readonly namespace: string; readonly name: string};
 
-/** A helm-triage command, without the release name and connection flags. */
-export type OptionRequest = {
-	readonly action: string;
-	readonly arguments: readonly string[];
-	/** Set if the command concerns another release. */
-	readonly release?: ReleaseAddress;
-	/** Set if the option has no command only because its plan is blocked. The plan can still be opened. */
-	readonly isBlocked?: true;
-};
-
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
 	readonly id: OptionId;
@@ -125,8 +116,8 @@ export type Option = {
 	readonly revision: number | null;
 	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
 	readonly request?: OptionRequest;
-	/** Alternative --set flags for this fix, among which a render decides. */
-	readonly candidates?: readonly string[];
+	/** Alternative settings for this fix, among which a render decides. */
+	readonly candidates?: readonly ValueSetting[];
 	/** The resources that a manual step deletes or restarts. Their consequences can raise the risk. */
 	readonly disrupts?: ReadonlyArray<ResourceReference & {readonly how: 'delete' | 'orphan' | 'restart'}>;
 };

@@ -65,11 +65,12 @@ type ValueChanges = SetFlags & {
 	readonly restored?: Mapping;
 	readonly unset?: readonly string[];
 	readonly files?: readonly Mapping[];
+	readonly assignments?: readonly Assignment[];
 };
 
 export const applyValueChanges = (
 	current: Mapping,
-	{restored = {}, unset = [], files = [], ...flags}: ValueChanges,
+	{restored = {}, unset = [], files = [], assignments = [], ...flags}: ValueChanges,
 ): Result<Mapping> => {
 	const original = mergeValues(restored, current);
 	let values = original;
@@ -95,12 +96,12 @@ export const applyValueChanges = (
 		values = mergeValues(values, file);
 	}
 
-	const assignments = parseAssignments(flags);
-	if (!assignments.ok) {
-		return assignments;
+	const parsed = parseAssignments(flags);
+	if (!parsed.ok) {
+		return parsed;
 	}
 
-	for (const {path, value} of assignments.value) {
+	for (const {path, value} of [...assignments, ...parsed.value]) {
 		values = replaceValue(values, path, value) as Mapping;
 	}
 

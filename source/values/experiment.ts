@@ -13,7 +13,7 @@ import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts
 import {fail, ok, type Result} from '../shared/result.ts';
 import {prepareForTemplate, rebuildChart, shiftChartClock, stubSubcharts} from './chart.ts';
 import {containsField, joinManifests, listChangedFields, type FieldChange} from './fields.ts';
-import {formatValuePath, listLeaves, readStoredValues} from './paths.ts';
+import {formatValuePath, listLeaves, readStoredValues, type Assignment} from './paths.ts';
 import {createSecretCheck, maskQuotedSecrets} from './secrets.ts';
 import {readStoredChart} from './subcharts.ts';
 
@@ -36,8 +36,8 @@ type TrialOptions = {
 	readonly ignoresCopies?: boolean;
 	/** Validates the values against the chart's schema. */
 	readonly validates?: boolean;
-	/** The flags that gave these values. Those that set a large integer are passed on, or Helm would print a float. */
-	readonly flags?: readonly string[];
+	/** The assignments that gave these values. A large integer is passed with --set, or Helm would print a float. */
+	readonly assignments?: readonly Assignment[];
 };
 
 /** Fails with the reason why the chart cannot be rendered at all. */
@@ -119,6 +119,16 @@ async function listCapabilityFlags(
 	return [`--kube-version=${kubeVersion}`, ...new Set(names.map(name => `--api-versions=${name}`))];
 }
 
+/** Go prints a float of this size as `1e+06`. */
+const minExponentInteger = 1_000_000;
+
+/** Only --set gives Helm integers. */
+const listIntegerFlags = (assignments: readonly Assignment[]): readonly string[] =>
+	assignments
+		.filter(({value}) => Number.isSafeInteger(value))
+		.map(({path, value}) => `--set=${formatValuePath(path)}=${Number(value)}`)
+		.filter(flag => !hasControlCharacters(flag));
+
 function createRenderer(
 	{helm, cluster, redactor}: RenderSession,
 	release: Release,
@@ -150,13 +160,11 @@ function createRenderer(
 			return rendered;
 		}
 
-		// Only --set gives Helm integers.
 		const isSecret = createSecretCheck(redactor, values, release.config);
 		return run(
-			listLeaves(values, true)
-				.filter(({path, value}) => Number.isSafeInteger(value) && !isSecret(path))
-				.map(({path, value}) => `--set=${formatValuePath(path)}=${Number(value)}`)
-				.filter(flag => !hasControlCharacters(flag)),
+			listIntegerFlags(
+				listLeaves(values, true).filter(({path, value}) => typeof value === 'number' && !isSecret(path)),
+			),
 		);
 	};
 }
@@ -187,7 +195,7 @@ export function createExperiment(
 			.replaceAll(/^Helm failed: |\s*Use --debug.*/gu, '')
 			.replaceAll(/\s+/gu, ' ');
 
-	const run: Experiment = async (values, {ignoresCopies = false, validates = false, flags = []} = {}) => {
+	const run: Experiment = async (values, {ignoresCopies = false, validates = false, assignments = []} = {}) => {
 		const baseline = await renderOnce(stored, 'plain');
 		if (!baseline.ok) {
 			const {code, message} = baseline.problem;
@@ -200,7 +208,9 @@ export function createExperiment(
 			);
 		}
 
-		const integers = flags.filter(flag => /^--set=[^=]+=-?\d{7,}$/u.test(flag));
+		const integers = listIntegerFlags(
+			assignments.filter(({value}) => Math.abs(Number(value)) >= minExponentInteger),
+		);
 		const changed = await renderer!(values, validates ? 'validated' : 'plain', integers);
 		if (!changed.ok) {
 			return changed.problem.code === 'usage'

@@ -2,13 +2,23 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseOptionRequest} from '../../source/actions/arguments.ts';
+import {findAction} from '../../source/actions/registry.ts';
+import {parseFlags} from '../../source/cli/parse/flags.ts';
+import {defineValueFlag} from '../../source/shared/flags.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
+import {formatArguments} from '../../source/triage/request.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
-const parse = (action: string, ...argv: readonly string[]) => parseOptionRequest({action, arguments: argv});
+/** The request that the command line makes of these arguments. */
+function parse(name: string, ...argv: readonly string[]) {
+	const action = findAction(name);
+	const given = parseFlags(argv, [...(action?.flags ?? []), defineValueFlag('acknowledge CODE', 'list', '')], '');
+	const request = given.ok ? action?.parse({...given.value, revision: null}) : undefined;
+	return request?.ok === true ? request.value : null;
+}
 
-describe('parseOptionRequest', () => {
+describe('action arguments', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', strategy => {
 		expect(parse('unlock', `--to=${strategy}`)).toEqual({kind: 'unlock', strategy});
 	});
@@ -65,7 +75,7 @@ describe('parseOptionRequest', () => {
 
 	it.each([
 		['adopt'],
-		['adopt', '--log=build.log'],
+
 		['repair'],
 		['repair', '--fix=everything'],
 		['repair', '--fix=prune'],
@@ -84,7 +94,7 @@ const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/sce
 );
 
 describe('suggested commands in recorded incidents', () => {
-	it.each(scenarios)('parses every helm-triage action suggested for %s', async name => {
+	it.each(scenarios)('plans the request that each printed command makes in %s', async name => {
 		const {session, memory} = await demoSession({}, scenario => scenario, name);
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));
@@ -106,9 +116,11 @@ describe('suggested commands in recorded incidents', () => {
 								: [],
 						)
 				: [];
-			expect(
-				suggestions.filter(({request}) => request === undefined || parseOptionRequest(request) === null),
-			).toEqual([]);
+			for (const {command, request} of suggestions) {
+				const planned = parseOptionRequest(request!);
+				expect(planned, command).not.toBeNull();
+				expect(planned, command).toEqual(parse(request!.action, ...formatArguments(request!)));
+			}
 		}
 	});
 });

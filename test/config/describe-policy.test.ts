@@ -9,6 +9,7 @@ import {formatGoDuration} from '../../source/shared/time.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildUpgradeOption} from '../../source/triage/options/options.ts';
+import type {UpgradeOptions} from '../../source/triage/request.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {buildFacts, helm3, helm4} from '../support/builders/facts.ts';
 import {buildHistory} from '../support/builders/record.ts';
@@ -161,12 +162,12 @@ describe('suggested upgrade flags', () => {
 	const getRequirements = (
 		text: string,
 		needs: string,
-		flags: string[] = [],
+		options: UpgradeOptions = {},
 		helm: Facts['helm'] = toKnown(helm4),
 	): string | null =>
 		assessOption(
 			buildFacts(buildHistory({revision: 1}), {policies: resolveAllPolicies(web, parsePolicies(text)), helm}),
-			{...buildUpgradeOption('It runs.'), needs, request: {action: 'upgrade', arguments: flags}},
+			{...buildUpgradeOption('It runs.'), needs, request: {action: 'upgrade', ...options}},
 			{rule: 'drift'},
 		).option.needs;
 
@@ -175,13 +176,13 @@ describe('suggested upgrade flags', () => {
 			'the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)',
 		);
 		expect(
-			getRequirements('release: {history: {max: 5}}', 'helm upgrade with --history-max=10', ['--history-max=10']),
+			getRequirements('release: {history: {max: 5}}', 'helm upgrade with --history-max=10', {historyMax: 10}),
 		).toBe('helm upgrade with --history-max=10');
 		expect(getRequirements('', 'the chart')).toBe('the chart');
 	});
 
 	it('uses portable flags when the Helm version is unknown', () => {
-		expect(getRequirements('release: {upgrade: {on_failure: rollback}}', 'the chart', [], notRequested)).toContain(
+		expect(getRequirements('release: {upgrade: {on_failure: rollback}}', 'the chart', {}, notRequested)).toContain(
 			'--atomic',
 		);
 	});

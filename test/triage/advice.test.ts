@@ -55,7 +55,7 @@ it('treats 25 small revisions as information', () => {
 it('offers no upgrade command, which would have to be planned, for a history that a repair can prune', () => {
 	const records = Array.from({length: 24}, (_, index) => ({revision: index + 1, status: 'superseded'}));
 	const [repair, upgrade] = diagnose(...records, {revision: 25}).findings[0].options;
-	expect(repair.request?.arguments).toContain('--fix=prune');
+	expect(repair.request).toMatchObject({action: 'repair', fix: 'prune'});
 	expect(upgrade.needs).toContain('--history-max=10');
 	expect(upgrade.request).toBeUndefined();
 });

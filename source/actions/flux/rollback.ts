@@ -50,7 +50,7 @@ export async function addFluxSteps(
 		...checkSuspensionHolds(flux, true),
 		describeGitChange(flux, listSpecChanges(facts, flux, plan.to, triage(facts).findings[0]?.changes)),
 	];
-	const resume = buildTriageCommand({...facts, clientDead: null}, 'flux', ['resume']).command;
+	const resume = buildTriageCommand({...facts, clientDead: null}, {action: 'flux', operation: 'resume'}).command;
 	const followUp = [
 		`${subject} is suspended.`,
 		...warnings,

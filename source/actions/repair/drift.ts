@@ -113,7 +113,7 @@ export const driftFix: Fix = {
 		listEditedResources(facts)
 			.filter(({changes}) => changes.length > 0)
 			.map(resource => {
-				const {title, risk, effect, request} = offerEditRevert(facts, [resource]);
+				const {title, risk, effect} = offerEditRevert(facts, [resource]);
 				const evidence = resource.changes.map(({path}) => `${formatFieldPath(path)} differs from the manifest`);
 				return createRepairSuggestion(facts, {
 					fix: 'drift',
@@ -122,7 +122,7 @@ export const driftFix: Fix = {
 					effect,
 					evidence,
 					needs: null,
-					more: request!.arguments.slice(1),
+					choice: {objects: [resource.address]},
 				});
 			}),
 	plan({facts, choice: {objects: names}}) {

@@ -180,7 +180,7 @@ export const keepPolicyFix: Fix = {
 							'Uninstalling this release, with any Helm version, leaves the resources that another ' +
 							'release uses. No resources are applied.',
 						needs: null,
-						more: ownedByOthers.map(({address}) => `--object=${address}`),
+						choice: {objects: ownedByOthers.map(({address}) => address)},
 					}),
 				];
 	},

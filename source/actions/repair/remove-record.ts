@@ -154,7 +154,7 @@ const suggestRecordRemoval = (facts: Facts, unusable: UnusableRecord): RepairSug
 		],
 		effect: `The release record is backed up and deleted: ${recordRemovalEffects[unusable.why]}.`,
 		needs: null,
-		more: [`--record=${unusable.revision.record.object.name}`],
+		choice: {record: unusable.revision.record.object.name},
 	});
 
 /** Backs up and deletes a release record that Helm cannot use. */

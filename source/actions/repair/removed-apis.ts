@@ -428,7 +428,7 @@ export const removedApisFix: Fix = {
 								'No resources are applied.'
 							: 'The release records are edited in place, including hooks. No resources are applied.',
 						needs: null,
-						more: createsRevision ? [] : ['--in-place'],
+						choice: {inPlace: !createsRevision},
 					}),
 				];
 	},

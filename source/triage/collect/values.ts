@@ -10,26 +10,23 @@ import type {FieldChange} from '../../values/fields.ts';
 import type {ValuesSubject} from '../../values/ignored.ts';
 import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../values/paths.ts';
 import {addressesSubchart, hasStoredChart, readStoredChart} from '../../values/subcharts.ts';
-import {listValueFlags} from '../options/upgrade-options.ts';
+import {getTrialKey} from '../options/upgrade-options.ts';
+import {getValueChanges, type ValueChange} from '../request.ts';
 import type {Facts, Option, Triage} from '../types.ts';
 import type {ValuesSubjectFacts} from '../facts/values.ts';
 import {getValuesSubject, listCorrections} from '../options/value-corrections.ts';
 
 const maxTracedValues = 24;
 
-/** Returns null if the flags are invalid, or if a missing subchart would make the render inconclusive. */
-function applyFlags({history}: Facts, release: Release, flags: readonly string[]): Mapping | null {
-	const list = (name: string): readonly string[] =>
-		flags.filter(flag => flag.startsWith(`--${name}=`)).map(flag => flag.slice(flag.indexOf('=') + 1));
+/** Returns null if the changes are invalid, or if a missing subchart would make the render inconclusive. */
+function applyChanges({history}: Facts, release: Release, changes: readonly ValueChange[]): Mapping | null {
 	const stored = readStoredValues(release);
-	const restored = readStoredValues(
-		getRevisionByNumber(history, Number(list('values-from')[0]))?.record.decoded?.release ?? null,
-	);
+	const restore = changes.find(change => change.kind === 'restore');
+	const source = restore && getRevisionByNumber(history, restore.revision)?.record.decoded?.release;
 	const values = applyValueChanges(stored, {
-		set: list('set'),
-		setString: list('set-string'),
-		unset: list('unset'),
-		restored,
+		restored: readStoredValues(source ?? null),
+		unset: changes.filter(change => change.kind === 'unset').map(({path}) => formatValuePath(path)),
+		assignments: changes.filter(change => change.kind === 'set'),
 	});
 	const {subcharts} = readStoredChart(release);
 	return values.ok &&
@@ -47,20 +44,21 @@ async function tryFixes(
 	options: readonly Option[],
 ): Promise<{readonly trials: ReadonlyMap<string, Outcome>; readonly notChecked: readonly string[]}> {
 	const fixes = options.flatMap(({request, candidates = []}) => [
-		request?.action === 'upgrade' && request.release === undefined ? listValueFlags(request.arguments) : [],
-		...candidates.map(flag => [flag]),
+		request?.release === undefined ? getValueChanges(request) : [],
+		...candidates.map(setting => [setting]),
 	]);
 	const trials = new Map<string, Outcome>();
 	const reasons = new Set<string>();
 	await Promise.all(
 		[
 			...Map.groupBy(
-				fixes.filter(flags => flags.length > 0),
-				flags => flags.join(' '),
+				fixes.filter(changes => changes.length > 0),
+				changes => getTrialKey(changes),
 			),
-		].map(async ([key, [flags]]) => {
-			const values = applyFlags(facts, release, flags!);
-			const outcome = values === null ? null : await experiment(values, {validates: true, flags: flags!});
+		].map(async ([key, [changes]]) => {
+			const values = applyChanges(facts, release, changes!);
+			const assignments = changes!.filter(change => change.kind === 'set');
+			const outcome = values === null ? null : await experiment(values, {validates: true, assignments});
 			if (outcome?.ok === true) {
 				trials.set(key, outcome.value);
 			} else {

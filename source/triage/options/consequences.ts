@@ -48,15 +48,13 @@ function listHelmChanges(facts: Facts, rollbackTarget: number | null): readonly 
 }
 
 function listDisruptions({request, disrupts = []}: Option): NonNullable<Option['disrupts']> {
-	const how = request?.action === 'restart' ? 'restart' : 'delete';
-	const targets = how === 'restart' || request?.action === 'delete-pod' ? request!.arguments : [];
-	return [
-		...disrupts,
-		...targets.map(target => {
-			const [name = '', kind = 'Pod'] = target.split('/').toReversed();
-			return {kind, namespace: null, name, how} as const;
-		}),
-	];
+	if (request?.action === 'restart') {
+		return request.workloads.map(({kind, name}) => ({kind, namespace: null, name, how: 'restart'}));
+	}
+
+	return request?.action === 'delete-pod'
+		? [{kind: 'Pod', namespace: null, name: request.pod, how: 'delete'}]
+		: disrupts;
 }
 
 function listChanges(facts: Facts, option: Option, known: readonly ApiObject[]): readonly ResourceChange[] {

@@ -4,16 +4,10 @@ import {getKeySensitivity} from '../../redact/secret-names.ts';
 import {formatFieldPath, isPathPrefix, type FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {mentionsValue, type FieldChange} from '../../values/fields.ts';
-import {formatValuePath, type Assignment} from '../../values/paths.ts';
+import {formatValuePath, type Assignment, type ValuePath} from '../../values/paths.ts';
+import type {ValueSetting} from '../request.ts';
 import type {Facts} from '../types.ts';
-import {
-	findTrial,
-	findValueKey,
-	formatSetFlag,
-	getLatestRelease,
-	isPrintable,
-	listSettableValues,
-} from './upgrade-options.ts';
+import {createSetting, findTrial, findValuePath, getLatestRelease, listSettableValues} from './upgrade-options.ts';
 
 type Scalar = string | number | boolean;
 
@@ -23,15 +17,15 @@ type EditedField = {readonly path: FieldPath; readonly live: Scalar; readonly be
 /** A part of an edited field that one value may set. `key` matches the conventional names of that value. */
 type EditedPart = {readonly before: string; readonly after: string; readonly key: RegExp | null};
 
-/** `flag` is null if the content is too long or too sensitive for a command. */
-type Setting = {readonly key: string; readonly flag: string | null};
+/** `change` is null if the content is too long or too sensitive for a command. */
+type Setting = {readonly key: string; readonly change: ValueSetting | null};
 
 export type EditedValue = {
 	readonly path: FieldPath;
 	/** Null if no value was found. */
 	readonly setting: Setting | null;
-	/** The flags that a render has yet to try. */
-	readonly candidates: readonly string[];
+	/** The settings that a render has yet to try. */
+	readonly candidates: readonly ValueSetting[];
 	/** Every field that the setting changes. Empty until it has been rendered. */
 	readonly fields: readonly FieldChange[];
 };
@@ -99,10 +93,10 @@ function toTypeOf(model: JsonValue, text: string): Scalar {
 	return typeof model === 'boolean' && /^(?:true|false)$/u.test(text) ? text === 'true' : text;
 }
 
-function buildSetting(facts: Facts, key: string, value: Scalar): Setting {
-	const flag = formatSetFlag(key, value);
-	const isPublic = getKeySensitivity(key.split('.').at(-1)!) === 'none' && isPrintable(facts, flag);
-	return {key, flag: isPublic ? flag : null};
+function buildSetting(facts: Facts, path: ValuePath, value: Scalar): Setting {
+	const key = formatValuePath(path);
+	const isPublic = getKeySensitivity(key.split('.').at(-1)!) === 'none';
+	return {key, change: isPublic ? createSetting(facts, {path, value}) : null};
 }
 
 /** Lists the values whose content appears where the edit is, and the unset ones that are named like the field. */
@@ -127,7 +121,7 @@ function listSettings(facts: Facts, field: EditedField, part: EditedPart): reado
 		})
 		.toSorted((a, b) => (a.isNamed === b.isNamed ? b.length - a.length : Number(b.isNamed) - Number(a.isNamed)))
 		.slice(0, maxSettings)
-		.map(({item, value}) => buildSetting(facts, formatValuePath(item.path), value));
+		.map(({item, value}) => buildSetting(facts, item.path, value));
 }
 
 export const isSameField = (resource: ObjectDrift, path: FieldPath, field: FieldChange): boolean =>
@@ -150,11 +144,11 @@ function changesOnlyEditedLines({before, after}: EditedField, rendered: JsonValu
 function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, part: EditedPart): EditedValue {
 	const settings = listSettings(facts, edited, part);
 	const candidates = settings
-		.flatMap(({flag}) => flag ?? [])
+		.flatMap(({change}) => change ?? [])
 		.slice(0, maxCandidates)
-		.filter(flag => findTrial(facts, [flag]) === undefined);
+		.filter(change => findTrial(facts, [change]) === undefined);
 	const rendered = settings.flatMap(setting => {
-		const trial = setting.flag === null ? undefined : findTrial(facts, [setting.flag]);
+		const trial = setting.change === null ? undefined : findTrial(facts, [setting.change]);
 		return trial === undefined ? [] : [{setting, fields: trial.fields}];
 	});
 	const [proven] = rendered
@@ -167,7 +161,8 @@ function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, p
 			),
 		)
 		.toSorted((a, b) => a.fields.length - b.fields.length);
-	const guess = part.key && findValueKey(facts, resource.name, {key: part.key, from: part.before});
+	const guessedPath = part.key && findValuePath(facts, resource.name, {key: part.key, from: part.before});
+	const guess = guessedPath && formatValuePath(guessedPath);
 	const untried = settings.find(setting => setting.key === guess && !rendered.some(item => item.setting === setting));
 	return {path: edited.path, candidates, setting: untried ?? null, fields: [], ...proven};
 }

@@ -4,11 +4,12 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {formatField, type FieldChange} from '../../values/fields.ts';
 import {buildChartFix, formatNames, formatResource} from '../causes/cause.ts';
+import {formatSetting, type ValueSetting} from '../request.ts';
 import type {Facts, Option} from '../types.ts';
 import {findEditedValues, isSameField, type EditedValue} from './edited-values.ts';
 import {postpone} from './options.ts';
 import {isController} from './revert-edits.ts';
-import {offerUpgrade} from './upgrade-options.ts';
+import {listUniqueChanges, offerUpgrade} from './upgrade-options.ts';
 
 /** Beyond this, a command is too long to review, and finding its values takes too many renders. */
 const maxKeptFields = 8;
@@ -24,9 +25,8 @@ const listEditedValues = (facts: Facts, resource: ObjectDrift): readonly EditedV
 		.slice(0, maxKeptFields)
 		.flatMap(change => findEditedValues(facts, resource, change));
 
-const listFlags = (values: readonly EditedValue[]): readonly string[] => [
-	...new Set(values.flatMap(({setting}) => setting?.flag ?? [])),
-];
+const listSettings = (values: readonly EditedValue[]): readonly ValueSetting[] =>
+	listUniqueChanges(values.flatMap(({setting}) => setting?.change ?? []));
 
 /** Whether --set flags can reproduce every edit. They cannot if two edits would set the same key to different values. */
 const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): boolean =>
@@ -35,8 +35,8 @@ const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedVa
 			state === 'differs' && changes.length <= maxKeptFields && !changes.some(change => isControlled(change)),
 	) &&
 	values.length > 0 &&
-	values.every(({setting}) => typeof setting?.flag === 'string') &&
-	new Set(values.map(({setting}) => setting!.key)).size === listFlags(values).length;
+	values.every(({setting}) => Boolean(setting?.change)) &&
+	new Set(values.map(({setting}) => setting!.key)).size === listSettings(values).length;
 
 /** The fields that the values would change although nobody edited them. */
 const listSideEffects = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): readonly FieldChange[] =>
@@ -44,9 +44,9 @@ const listSideEffects = (resources: readonly ObjectDrift[], values: readonly Edi
 		.flatMap(({fields}) => fields)
 		.filter(field => !resources.some(item => item.changes.some(({path}) => isSameField(item, path, field))));
 
-const formatAssignments = (flags: readonly string[]): string =>
+const formatAssignments = (settings: readonly ValueSetting[]): string =>
 	joinWithAnd(
-		flags.map(flag => flag.slice(flag.indexOf('=') + 1)),
+		settings.map(setting => formatSetting(setting)),
 		3,
 	);
 
@@ -60,7 +60,7 @@ function offerValues(
 	// Server-side apply shares a field with the manager that set the same value (verified on Helm 4.3.1).
 	const isShared = resources.some(({changes}) => changes.some(({next}) => next.upgrade.outcome === 'fails'));
 	return offerUpgrade(facts, {
-		title: `Keep ${subject}: set ${formatAssignments(listFlags(values))}`,
+		title: `Keep ${subject}: set ${formatAssignments(listSettings(values))}`,
 		effect: [
 			'Upgrades with the edited values. Make the same change in your repository.',
 			others.length > 0 && `This also changes ${joinWithAnd(others, 2)}.`,
@@ -69,7 +69,7 @@ function offerValues(
 		]
 			.filter(Boolean)
 			.join(' '),
-		flags: listFlags(values),
+		values: listSettings(values),
 	});
 }
 
@@ -96,13 +96,13 @@ function describeChartChange(resource: ObjectDrift, values: readonly EditedValue
 	const {kind, changes} = resource;
 	const formatPaths = (items: ReadonlyArray<Pick<DriftChange, 'path'>>): string =>
 		joinWithAnd([...new Set(items.map(({path}) => formatFieldPath(path)))], 3);
-	const unprinted = [...new Set(values.flatMap(({setting}) => (setting?.flag === null ? [setting.key] : [])))];
+	const unprinted = [...new Set(values.flatMap(({setting}) => (setting?.change === null ? [setting.key] : [])))];
 	const unmatched = values.filter(({setting, candidates}) => setting === null && candidates.length === 0);
 	const unconfirmed = values.flatMap(({setting, candidates}) => (setting === null ? candidates.slice(0, 1) : []));
 	const unsearched = listManualEdits(resource).slice(maxKeptFields);
 	const controlled = changes.filter(change => isControlled(change));
 	return [
-		listFlags(values).length > 0 && `Set ${formatAssignments(listFlags(values))}.`,
+		listSettings(values).length > 0 && `Set ${formatAssignments(listSettings(values))}.`,
 		unconfirmed.length > 0 && `Try ${formatAssignments(unconfirmed)}, which no render has confirmed.`,
 		unprinted.length > 0 && `Copy the live content into ${joinWithAnd(unprinted, 3)}.`,
 		unmatched.length > 0 &&
@@ -132,10 +132,10 @@ function describeOtherEdits(resource: ObjectDrift, objects: readonly ObjectDrift
 }
 
 /**
- * Lists the --set flags to try with `helm template`. Covers all drifted resources, so that one upgrade can keep every
+ * Lists the settings to try with `helm template`. Covers all drifted resources, so that one upgrade can keep every
  * edit. If more than `maxKeptFields` fields were edited in total, covers only `resource`.
  */
-function listCandidates(facts: Facts, resource: ObjectDrift, objects: readonly ObjectDrift[]): readonly string[] {
+function listCandidates(facts: Facts, resource: ObjectDrift, objects: readonly ObjectDrift[]): readonly ValueSetting[] {
 	const resources = objects.flatMap(({changes}) => changes).length > maxKeptFields ? [resource] : objects;
 	return resources.flatMap(item => listEditedValues(facts, item)).flatMap(({candidates}) => candidates);
 }

@@ -17,6 +17,7 @@ import {
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
+import {formatArguments, type OptionRequest, type RepairArguments} from '../request.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
@@ -79,10 +80,7 @@ const describeBlockingRecord = ({history}: Facts): string | null => {
 /** Plain Helm may fail on a sequenced revision, and ignores a separate target namespace. Those need the preflight. */
 function buildRollbackCommand(facts: Facts, to: number, forceConflicts: boolean): OptionCommand {
 	const {target, helm, release, history} = facts;
-	const guided = buildTriageCommand(facts, 'rollback', [
-		String(to),
-		...(forceConflicts ? ['--force-conflicts'] : []),
-	]);
+	const guided = buildTriageCommand(facts, {action: 'rollback', to, forceConflicts});
 	const blockingRecord = describeBlockingRecord(facts);
 	if (blockingRecord !== null) {
 		return {...guided, command: null, needs: blockingRecord};
@@ -186,13 +184,8 @@ function listLockFlags({clientDead, lock, history}: Facts): readonly string[] {
 	return isUnfinished && clientDead !== null ? [`--client-dead=${clientDead.replaceAll(/\p{Control}+/gu, ' ')}`] : [];
 }
 
-/** Builds a helm-triage command for the diagnosed release, or for `other`. */
-export function buildTriageCommand(
-	facts: Facts,
-	action: string,
-	commandArguments: readonly string[],
-	other?: ReleaseAddress,
-): OptionCommand {
+export function buildTriageCommand(facts: Facts, request: OptionRequest): OptionCommand {
+	const {action, release: other} = request;
 	const {target, connectionFlags} = facts;
 	const {name, namespace} = other ?? {
 		name: facts.release.name,
@@ -206,10 +199,10 @@ export function buildTriageCommand(
 	return {
 		...formatCommand(
 			facts,
-			['helm-triage', action, name, ...commandArguments, ...flags],
+			['helm-triage', action, name, ...formatArguments(request), ...flags],
 			validateTriageCommandTarget({release: name, namespace, connectionFlags}),
 		),
-		request: {action, arguments: commandArguments, ...(other && {release: other})},
+		request,
 	};
 }
 
@@ -229,7 +222,7 @@ export const buildUninstallOption = (facts: Facts, {title, noHooks, effect}: Uni
 	id: 'uninstall',
 	title,
 	risk: 'high',
-	...buildTriageCommand(facts, 'uninstall', noHooks ? ['--no-hooks'] : []),
+	...buildTriageCommand(facts, {action: 'uninstall', noHooks}),
 	effect,
 	undo: 'helm-triage undo restores only the release records, Secrets and ConfigMaps. Other resources, including PVCs and their data, are lost.',
 	revision: null,
@@ -240,7 +233,7 @@ export const buildRestoreOption = (facts: Facts, revision: number | null): Optio
 	id: 'complete',
 	title: `Restore revision ${revision}`,
 	risk: 'low',
-	...buildTriageCommand(facts, 'uninstall', ['--bring-back']),
+	...buildTriageCommand(facts, {action: 'uninstall', bringBack: true}),
 	effect:
 		`Marks revision ${revision} deployed so that upgrades work again. Live resources do not change. ` +
 		'Blocked if any resource is missing.',
@@ -253,7 +246,7 @@ export const buildMarkFailedOption = (facts: Facts, revision: number | null, bas
 	id: 'mark-failed',
 	title: `Mark revision ${revision} failed`,
 	risk: 'medium',
-	...buildTriageCommand(facts, 'unlock', ['--to=failed']),
+	...buildTriageCommand(facts, {action: 'unlock', strategy: 'failed'}),
 	effect:
 		`Marks revision ${revision} failed, which clears the lock. Live resources do not change. ` +
 		`The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
@@ -273,7 +266,7 @@ export const buildMarkDeployedOption = (
 	id: 'complete',
 	title: `Mark revision ${revision} deployed`,
 	risk: 'medium',
-	...(needs === null ? buildTriageCommand(facts, 'unlock', ['--to=deployed']) : {command: null, needs}),
+	...(needs === null ? buildTriageCommand(facts, {action: 'unlock', strategy: 'deployed'}) : {command: null, needs}),
 	effect:
 		`Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to ` +
 		'match what is running. Live resources do not change.',
@@ -295,8 +288,8 @@ export const buildRemoveRecordOption = (
 		title: `Back up and delete record ${revision ?? object.name}`,
 		risk: 'medium',
 		...(isLock
-			? buildTriageCommand(facts, 'unlock', ['--to=aside'])
-			: buildTriageCommand(facts, 'repair', ['--fix=aside', `--record=${object.name}`])),
+			? buildTriageCommand(facts, {action: 'unlock', strategy: 'aside'})
+			: buildTriageCommand(facts, {action: 'repair', fix: 'aside', record: object.name})),
 		effect:
 			base === null
 				? 'Frees the revision number. Helm then has no record of this release.'
@@ -310,8 +303,7 @@ export const buildRemoveRecordOption = (
 /** `needs` describes any input that the user must provide first. */
 type RepairOptionInput = {
 	readonly fix: FixCode;
-	/** Additional flags, in `--name=value` form. */
-	readonly more?: readonly string[];
+	readonly choice?: RepairArguments;
 	readonly title: string;
 	readonly effect: string;
 	readonly revision?: number | null;
@@ -324,7 +316,7 @@ export const buildRepairOption = (
 	facts: Facts,
 	{
 		fix,
-		more: extraArguments = [],
+		choice,
 		title,
 		effect,
 		revision = null,
@@ -336,9 +328,7 @@ export const buildRepairOption = (
 	id: 'repair',
 	title,
 	risk,
-	...(needs === null
-		? buildTriageCommand(facts, 'repair', [`--fix=${fix}`, ...extraArguments])
-		: {command: null, needs}),
+	...(needs === null ? buildTriageCommand(facts, {action: 'repair', fix, ...choice}) : {command: null, needs}),
 	effect,
 	undo,
 	revision,
@@ -353,8 +343,8 @@ type AdoptOptionInput = {
 };
 
 /** The adopt action requires a keep policy for the kinds that hold data. */
-const listKeepFlag = (addresses: readonly string[]): readonly string[] =>
-	addresses.some(address => dataLossKinds.has(address.split(/[./]/u, 1)[0]!)) ? ['--keep'] : [];
+const holdsData = (addresses: readonly string[]): boolean =>
+	addresses.some(address => dataLossKinds.has(address.split(/[./]/u, 1)[0]!));
 
 /**
  * Offers to adopt live resources by address. The plan shows each owner and blocks resources that are owned elsewhere.
@@ -368,14 +358,18 @@ export const buildAdoptOption = (
 	title,
 	risk,
 	...(needs === null
-		? buildTriageCommand(facts, 'adopt', [...objects, ...listKeepFlag(objects)])
+		? buildTriageCommand(facts, {action: 'adopt', objects, keep: holdsData(objects)})
 		: {command: null, needs}),
 	effect,
 	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,
 });
 
-/** Formats an `adopt` command for any release, for use inside a message. */
-export const formatAdoptSuggestion = (facts: Facts, release: ReleaseAddress, flags: readonly string[]): string =>
-	buildTriageCommand(facts, 'adopt', flags, release).command ??
-	`helm-triage adopt ${release.namespace}/${release.name} ${flags.join(' ')}`;
+/** Formats the command that has another release keep its resources, for use inside a message. */
+export function formatKeepSuggestion(facts: Facts, release: ReleaseAddress, objects: readonly string[]): string {
+	const request = {action: 'adopt', objects, keep: true, release} as const;
+	return (
+		buildTriageCommand(facts, request).command ??
+		`helm-triage adopt ${release.namespace}/${release.name} ${formatArguments(request).join(' ')}`
+	);
+}

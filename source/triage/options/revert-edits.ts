@@ -20,7 +20,7 @@ export function describeRewrites(managers: ReadonlyArray<string | null | undefin
 export const offerEditRevert = (facts: Facts, resources: readonly ObjectDrift[]): Option =>
 	buildRepairOption(facts, {
 		fix: 'drift',
-		more: resources.map(({address}) => `--object=${address}`),
+		choice: {objects: resources.map(({address}) => address)},
 		title: `Revert the edit of ${joinWithAnd(
 			resources.map(resource => formatResource(resource)),
 			2,

@@ -5,6 +5,7 @@ import {findBlockingRecord, getLastRevision} from '../../release/history/revisio
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {formatValueFlag, type UpgradeOptions, type ValueChange, type ValueSetting} from '../request.ts';
 import {buildTriageCommand, buildUpgradeOption} from './options.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import {perturb, type Outcome} from '../../values/experiment.ts';
@@ -15,7 +16,6 @@ import {
 	formatValuePath,
 	listLeaves,
 	overlaps,
-	parseValuePath,
 	replaceValue,
 	type Assignment,
 	type ValuePath,
@@ -33,11 +33,9 @@ const causeFixedFirst = 'the cause fixed first; add --set or --chart if the fix 
 export const getLatestRelease = ({history}: Facts): Release | null =>
 	getLastRevision(history)?.record.decoded?.release ?? null;
 
-/** Lists the subcharts that an upgrade needs. It stubs those that contribute nothing and that no flag addresses. */
-function listNeededSubcharts(release: Release, flags: readonly string[]): readonly Subchart[] {
-	const paths = listValueFlags(flags).map(flag =>
-		flag.startsWith('--values-from') ? [] : (parseValuePath(flag.split('=')[1]!) ?? []),
-	);
+/** Lists the subcharts that an upgrade needs. It stubs those that contribute nothing and that no change addresses. */
+function listNeededSubcharts(release: Release, changes: readonly ValueChange[]): readonly Subchart[] {
+	const paths = changes.map(change => (change.kind === 'restore' ? [] : change.path));
 	return readStoredChart(release).subcharts.filter(
 		subchart =>
 			subchart.hasResources ||
@@ -62,12 +60,12 @@ function explainMissingChart(release: Release, needed = listNeededSubcharts(rele
 	return hasStoredChart(release) ? null : 'the release record has no templates';
 }
 
-export const listValueFlags = (flags: readonly string[]): readonly string[] =>
-	flags.filter(flag => /^--(?:set|set-string|unset|values-from)=/u.test(flag));
+export const getTrialKey = (changes: readonly ValueChange[]): string =>
+	changes.map(change => formatValueFlag(change)).join(' ');
 
-/** Returns what an upgrade with these flags would change, once it has been rendered. */
-export const findTrial = ({values}: Facts, flags: readonly string[]): Outcome | undefined =>
-	values?.trials.get(listValueFlags(flags).join(' '));
+/** Returns the effect of an upgrade with these changes, once it has been rendered. */
+export const findTrial = ({values}: Facts, changes: readonly ValueChange[]): Outcome | undefined =>
+	values?.trials.get(getTrialKey(changes));
 
 export const isFailedTrial = (trial: Outcome | undefined): trial is Outcome =>
 	trial?.fields.length === 0 && !trial.mayHideEffect;
@@ -79,31 +77,35 @@ const hasUpgradableRevision = (facts: Facts): boolean =>
 export const canUpgradeFromRecord = (facts: Facts): boolean =>
 	hasUpgradableRevision(facts) && explainMissingChart(getLatestRelease(facts)!) === null;
 
-type UpgradeInput = {
+type UpgradeInput = UpgradeOptions & {
 	readonly effect: string;
 	readonly title?: string;
-	readonly flags?: readonly string[];
 	/** What must be done before the command can succeed. */
 	readonly needs?: string;
 	/** Why the stored chart will not do. */
 	readonly whyChart?: string;
-	/** Set if the user must replace a placeholder in `flags`. */
+	/** Set if the user must replace a placeholder in `values`. */
 	readonly isIncomplete?: boolean;
 };
 
 /** Offers `helm-triage upgrade`, which starts from the chart and values of the latest revision. */
 export function offerUpgrade(
 	facts: Facts,
-	{effect, title = 'Upgrade again', flags = [], needs, whyChart, isIncomplete = false}: UpgradeInput,
+	{effect, title = 'Upgrade again', needs, whyChart, isIncomplete = false, ...options}: UpgradeInput,
 ): Option {
+	const {values = []} = options;
 	const release = getLatestRelease(facts);
 	const isUpgradable = hasUpgradableRevision(facts);
-	const needed = release === null ? [] : listNeededSubcharts(release, flags);
+	const needed = release === null ? [] : listNeededSubcharts(release, values);
 	const missingChart = whyChart ?? (release === null ? null : explainMissingChart(release, needed));
-	const chartFlags = missingChart === null ? (needed.length > 0 ? ['--dependency-update'] : []) : ['--chart=CHART'];
-	const {request, ...suggested} = buildTriageCommand(facts, 'upgrade', [...flags, ...chartFlags]);
+	const {request, ...suggested} = buildTriageCommand(facts, {
+		action: 'upgrade',
+		...options,
+		needsChart: missingChart !== null,
+		dependencyUpdate: missingChart === null && needed.length > 0,
+	});
 	const option = {...buildUpgradeOption(effect), title, ...(request && !isIncomplete && {request})};
-	const trial = findTrial(facts, flags);
+	const trial = findTrial(facts, values);
 	if (isFailedTrial(trial)) {
 		const reason =
 			trial.error === null ? 'these do not change the manifest' : `the chart rejects these: ${trial.error}`;
@@ -132,7 +134,7 @@ export const offerCrdUpgrade = (facts: Facts, input: Pick<UpgradeInput, 'whyChar
 		...input,
 		title: "Apply the CRDs in the chart's crds/ and upgrade",
 		effect: 'Creates or updates the CRDs for the whole cluster, then runs Helm.',
-		flags: ['--apply-crds'],
+		applyCrds: true,
 	}),
 	id: 'fix',
 	undo: 'A rollback does not revert CRDs. The backup has the earlier ones.',
@@ -144,29 +146,36 @@ export const offerRetry = (facts: Facts, effect: string): Option =>
 		? offerUpgrade(facts, {effect, needs: causeFixedFirst})
 		: buildUpgradeOption(effect);
 
-/** Returns null for values that `--set` cannot express: fractions and empty collections. */
-export function formatSetFlag(key: string, value: JsonValue): string | null {
-	if (typeof value !== 'string') {
-		return value === null || typeof value === 'boolean' || Number.isSafeInteger(value)
-			? `--set=${key}=${JSON.stringify(value)}`
-			: null;
-	}
+const canPrint = ({redactor}: Facts, text: string): boolean =>
+	!hasControlCharacters(text) && redactor.text(text) === text;
 
-	const flag = /^(?:true|false|null|[+-]?\d+)$/iu.test(value) ? '--set-string' : '--set';
-	return value.length > maxValueLength ? null : `${flag}=${key}=${value.replaceAll(/[,\\]|^\{/gu, String.raw`\$&`)}`;
+const isPrintable = (facts: Facts, change: ValueChange | null): change is ValueChange =>
+	change !== null && canPrint(facts, formatValueFlag(change));
+
+/** `--set` cannot express fractions and empty collections. */
+const isSettable = (value: JsonValue): value is ValueSetting['value'] =>
+	typeof value === 'string'
+		? value.length <= maxValueLength
+		: value === null || typeof value === 'boolean' || Number.isSafeInteger(value);
+
+/** Returns null if no printable command can set the value. */
+export function createSetting(facts: Facts, {path, value}: Assignment): ValueSetting | null {
+	const setting = isSettable(value) ? ({kind: 'set', path, value} as const) : null;
+	return isPrintable(facts, setting) ? setting : null;
 }
 
-export const isPrintable = ({redactor}: Facts, flag: string | null): flag is string =>
-	flag !== null && !hasControlCharacters(flag) && redactor.text(flag) === flag;
+export const listUniqueChanges = <Change extends ValueChange>(changes: readonly Change[]): readonly Change[] => [
+	...new Map(changes.map(change => [formatValueFlag(change), change])).values(),
+];
 
 const valueAt = (values: JsonValue, path: ValuePath): JsonValue => lookupField(values, path)?.value ?? null;
 
-/** Returns the flags that give values their content in an earlier revision, or null if no printable command can. */
-function buildRestoreFlags(
+/** Returns the changes that give values their content in an earlier revision, or null if no printable command can. */
+function listRestoringChanges(
 	facts: Facts,
 	paths: ReadonlyArray<readonly string[]>,
 	earlier: Release,
-): readonly string[] | null {
+): readonly ValueChange[] | null {
 	const latest = getLatestRelease(facts);
 	if (latest === null || paths.length === 0) {
 		return null;
@@ -174,29 +183,27 @@ function buildRestoreFlags(
 
 	const values = computeReleaseValues(earlier);
 	const redacted = facts.redactor.json(values, ['values']);
-	const flags = paths.flatMap((path): ReadonlyArray<string | null> => {
+	const changes = paths.flatMap((path): ReadonlyArray<ValueChange | null> => {
 		const wanted = valueAt(values, path);
-		const unset = lookupField(latest.config, path) === null ? [] : [`--unset=${formatValuePath(path)}`];
+		const unset = lookupField(latest.config, path) === null ? [] : [{kind: 'unset', path} as const];
 		if (isJsonEqual(valueAt(latest.chartValues, path), wanted)) {
 			return unset;
 		}
 
-		const set = listLeaves(wanted, true, path).map(leaf => formatSetFlag(formatValuePath(leaf.path), leaf.value));
+		const set = listLeaves(wanted, true, path).map(leaf => createSetting(facts, leaf));
 		const isSecret =
 			!isJsonEqual(valueAt(redacted, path), wanted) ||
 			(typeof wanted !== 'boolean' && getKeySensitivity(path.at(-1)!) !== 'none');
-		if (!isSecret && set.length < maxValueFlags && set.every(flag => isPrintable(facts, flag))) {
+		if (!isSecret && set.length < maxValueFlags && !set.includes(null)) {
 			// Setting an index edits the current list, whose other items would remain.
 			return isList(wanted) ? [...unset, ...set] : set;
 		}
 
 		const isLost = unset.length === 0 && lookupField(earlier.config, path) !== null;
-		return [isLost ? `--values-from=${earlier.version}` : null];
+		return [isLost && earlier.version !== null ? {kind: 'restore', revision: earlier.version} : null];
 	});
-	const unique = [...new Set(flags)];
-	return unique.length > 0 && unique.length <= maxValueFlags && unique.every(flag => isPrintable(facts, flag))
-		? unique
-		: null;
+	const unique = changes.every(change => isPrintable(facts, change)) ? listUniqueChanges(changes) : [];
+	return unique.length > 0 && unique.length <= maxValueFlags ? unique : null;
 }
 
 /** Identifies the Helm value behind a field by its conventional key and its content. */
@@ -231,21 +238,23 @@ const listValuesEqualTo = (release: Release | null, content: string): readonly A
 	listSettableValues(release).filter(({value}) => (typeof value === 'number' ? String(value) : value) === content);
 
 /** Finds the only matching value, or the only one that is named after the resource. */
-export function findValueKey(facts: Facts, resourceName: string, {key, from}: Omit<ValueEdit, 'to'>): string | null {
+export function findValuePath(
+	facts: Facts,
+	resourceName: string,
+	{key, from}: Omit<ValueEdit, 'to'>,
+): ValuePath | null {
 	const matches = listValuesEqualTo(getLatestRelease(facts), from).filter(({path}) => key.test(path.join('.')));
 	const named = matches.filter(({path}) => resourceName.replaceAll('-', '').endsWith(String(path[0]).toLowerCase()));
 	const [match, ...others] = named.length > 0 ? named : matches;
-	const name = match === undefined || others.length > 0 ? null : formatValuePath(match.path);
-	return isPrintable(facts, name) ? name : null;
+	return match !== undefined && others.length === 0 && canPrint(facts, formatValuePath(match.path))
+		? match.path
+		: null;
 }
 
 const maxCandidates = 6;
 
 /** Lists the values that may set a field: those with its content, and unset ones that are named like it. */
-function listCandidates(
-	facts: Facts,
-	{key, field, from, to}: ValueEdit,
-): ReadonlyArray<{readonly name: string; readonly flag: string}> {
+function listCandidates(facts: Facts, {key, field, from, to}: ValueEdit): readonly ValueSetting[] {
 	const release = getLatestRelease(facts);
 	if (release === null || field === undefined) {
 		return [];
@@ -259,12 +268,9 @@ function listCandidates(
 		...listValuesEqualTo(release, from).map(({path}) => path),
 		...blocks.map(path => [...path, ...rest]),
 	];
-	return [...new Set(paths.map(path => formatValuePath(path)))]
-		.toSorted((a, b) => Number(key.test(b)) - Number(key.test(a)))
-		.flatMap(name => {
-			const flag = formatSetFlag(name, to ?? perturb(from));
-			return isPrintable(facts, flag) ? [{name, flag}] : [];
-		})
+	const isNamed = ({path}: ValueSetting): boolean => key.test(formatValuePath(path));
+	return listUniqueChanges(paths.flatMap(path => createSetting(facts, {path, value: to ?? perturb(from)}) ?? []))
+		.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
 		.slice(0, maxCandidates);
 }
 
@@ -272,9 +278,9 @@ function listCandidates(
 export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEdit): Option | null {
 	const {field = '', to} = edit;
 	const candidates = listCandidates(facts, edit);
-	const rendered = candidates.flatMap(({name, flag}) => {
-		const trial = findTrial(facts, [flag]);
-		return trial === undefined ? [] : [{name, fields: trial.fields}];
+	const rendered = candidates.flatMap(candidate => {
+		const trial = findTrial(facts, [candidate]);
+		return trial === undefined ? [] : [{path: candidate.path, fields: trial.fields}];
 	});
 	const setsField = ({name, path, after}: FieldChange): boolean =>
 		name === resourceName &&
@@ -286,12 +292,11 @@ export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEd
 	const [proven] = rendered
 		.filter(({fields}) => fields.some(change => setsField(change)))
 		.toSorted((a, b) => a.fields.length - b.fields.length);
-	const guess = findValueKey(facts, resourceName, edit);
-	const name = proven?.name ?? (rendered.some(other => other.name === guess) ? null : guess);
-	const flag = name === null ? null : formatSetFlag(name, to ?? 'VALUE');
-	const untried =
-		facts.values === undefined && candidates.length > 0 ? {candidates: candidates.map(other => other.flag)} : null;
-	if (!isPrintable(facts, flag)) {
+	const guess = findValuePath(facts, resourceName, edit);
+	const path = proven?.path ?? (rendered.some(other => isJsonEqual(other.path, guess)) ? null : guess);
+	const setting = path && createSetting(facts, {path, value: to ?? 'VALUE'});
+	const untried = facts.values === undefined && candidates.length > 0 ? {candidates} : null;
+	if (setting === null) {
 		return (
 			untried && {
 				...buildUpgradeOption(`Change the value or template that sets ${field}.`),
@@ -301,12 +306,13 @@ export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEd
 		);
 	}
 
+	const name = formatValuePath(setting.path);
 	return {
 		...untried,
 		...offerUpgrade(facts, {
 			title: `Upgrade with ${to === null ? `another ${name}` : `${name}=${to}`}`,
 			effect: `Changes ${name} and keeps all other values.`,
-			flags: [flag],
+			values: [setting],
 			...(to === null && {needs: `a new value for ${name}`, isIncomplete: true}),
 		}),
 	};
@@ -323,13 +329,13 @@ export function offerAssignments(
 		const isSecret = createSecretCheck(facts.redactor, config, replaceValue(config, path, value) as Mapping);
 		const hasSecretSource = listLeaves(valueAt(config, source), true, source).some(leaf => isSecret(leaf.path));
 		return listLeaves(value, true, path).map(leaf =>
-			hasSecretSource || isSecret(leaf.path) ? null : formatSetFlag(formatValuePath(leaf.path), leaf.value),
+			hasSecretSource || isSecret(leaf.path) ? null : createSetting(facts, leaf),
 		);
 	});
 	const moved = assignments.filter(({source, path}) => !overlaps(source, path));
-	const flags = [...set, ...moved.map(({source}) => `--unset=${formatValuePath(source)}`)];
-	return set.length > 0 && set.length <= maxValueFlags && flags.every(flag => isPrintable(facts, flag))
-		? offerUpgrade(facts, {title, flags, effect: 'Keeps all other values. Correct your values file too.'})
+	const values = [...set, ...moved.map(({source}): ValueChange => ({kind: 'unset', path: source}))];
+	return set.length > 0 && set.length <= maxValueFlags && values.every(change => isPrintable(facts, change))
+		? offerUpgrade(facts, {title, values, effect: 'Keeps all other values. Correct your values file too.'})
 		: {...buildUpgradeOption('Upgrade with the corrected values file.'), title};
 }
 
@@ -339,13 +345,13 @@ export function offerValueRestore(
 	paths: ReadonlyArray<readonly string[]>,
 	earlier: Release,
 ): Option | null {
-	const flags = buildRestoreFlags(facts, paths, earlier);
+	const values = listRestoringChanges(facts, paths, earlier);
 	const subject = paths.length === 1 ? formatValuePath(paths[0]!) : `${paths.length} values`;
-	return flags === null
+	return values === null
 		? null
 		: offerUpgrade(facts, {
 				title: `Upgrade with ${subject} as in revision ${earlier.version}`,
 				effect: 'Keeps the chart and the other changes. Upgrade hooks run again.',
-				flags,
+				values,
 			});
 }

@@ -2,17 +2,15 @@ import {buildUpgradePolicyFlags} from '../../config/describe-policy.ts';
 import type {RuleId} from '../../explain/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../detect/foreign-resources.ts';
+import {getValueChanges, listArguments} from '../request.ts';
 import type {Facts, Option, OptionId} from '../types.ts';
 import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
-import {buildTriageCommand, type OptionCommand} from '../options/options.ts';
+import {buildTriageCommand} from '../options/options.ts';
 import {findTrial, isFailedTrial} from '../options/upgrade-options.ts';
 import {checkPreflight, type Objection, type Preflight} from './preflight.ts';
 
 export const runsRollback = ({request, revision}: Option): boolean =>
 	request?.action === 'rollback' && request.release === undefined && revision !== null;
-
-const buildGuidedRollback = (facts: Facts, {request}: Option): OptionCommand =>
-	buildTriageCommand(facts, 'rollback', request!.arguments);
 
 /**
  * A rollback silently takes ownership of everything in its target manifest, and an upgrade of everything that is also
@@ -50,8 +48,8 @@ function checkPolicy({policies, helm}: Facts, {id, command, needs, request}: Opt
 		return {};
 	}
 
-	const given = new Set(request?.arguments.map(flag => flag.split('=')[0]));
-	const flags = policy.flags.filter(flag => !given.has(flag.split('=')[0]));
+	const given = new Set(request && listArguments(request).flags.map(([name]) => `--${name}`));
+	const flags = policy.flags.filter(flag => !given.has(flag.split('=')[0]!));
 	const added = flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`];
 	return {needs: [...added, ...policy.notes].join('; ')};
 }
@@ -60,7 +58,7 @@ const maxListedConsequences = 2;
 
 function checkDamage(facts: Facts, option: Option, preflight: Objection): Objection {
 	// The preflight has described the values that its command acknowledges.
-	const isAcknowledged = preflight.command?.request?.arguments.includes('--acknowledge=loses-values') === true;
+	const isAcknowledged = preflight.command?.request?.acknowledge?.includes('loses-values') === true;
 	const damage = predictDamage(facts, option).filter(({kind}) => !(isAcknowledged && kind === 'values'));
 	if (damage.length === 0) {
 		return {};
@@ -79,7 +77,7 @@ function checkDamage(facts: Facts, option: Option, preflight: Objection): Object
 		// Unlike Helm, the rollback action asks before it loses data.
 		...(losesData &&
 			runsRollback(option) &&
-			preflight.command === undefined && {command: buildGuidedRollback(facts, option)}),
+			preflight.command === undefined && {command: buildTriageCommand(facts, option.request!)}),
 	};
 }
 
@@ -99,7 +97,7 @@ function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: 
 
 /** A render has shown that the proposed values have no effect, or that the chart rejects them. */
 const checkRenderedValues = (facts: Facts, {request}: Option): Objection => ({
-	isUnsafe: isFailedTrial(findTrial(facts, request?.arguments ?? [])),
+	isUnsafe: isFailedTrial(findTrial(facts, getValueChanges(request))),
 });
 
 type AssessmentContext = {

@@ -3,8 +3,10 @@ import {formatHelmRelease, summarizeFluxProblem} from '../../gitops/helm-release
 import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
+import {formatValuePath} from '../../values/paths.ts';
 import {lockRuleIds} from '../link/rank.ts';
 import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../ownership/owner.ts';
+import {formatSetting, getValueChanges} from '../request.ts';
 import {runsRollback} from './assess.ts';
 import {buildTriageCommand} from '../options/options.ts';
 import type {Advice, Facts, Option, OptionId} from '../types.ts';
@@ -49,8 +51,7 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 }
 
 function addSuspendFlag(facts: Facts, option: Option): Option {
-	const {action, arguments: given} = option.request!;
-	const {needs, ...command} = buildTriageCommand(facts, action, [...new Set([...given, '--suspend'])]);
+	const {needs, ...command} = buildTriageCommand(facts, {...option.request!, suspend: true, isBlocked: undefined});
 	return {
 		...option,
 		...command,
@@ -82,13 +83,17 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 	};
 }
 
+const appliesCrds = (request: Option['request']): boolean =>
+	request?.action === 'upgrade' && request.applyCrds === true;
+
 function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, request}: Option): Option {
-	const edits = (request?.arguments ?? []).flatMap(flag => {
-		const [, verb, value] = /^--(set|unset)[\w-]*=(.*)$/su.exec(flag) ?? [];
-		return verb === undefined ? [] : [`${verb} ${value}`];
-	});
+	const edits = getValueChanges(request)
+		.filter(change => change.kind !== 'restore')
+		.map(change =>
+			change.kind === 'set' ? `set ${formatSetting(change)}` : `unset ${formatValuePath(change.path)}`,
+		);
 	const subject = formatHelmRelease(flux.helmRelease);
-	if (request?.arguments.includes('--apply-crds') === true) {
+	if (appliesCrds(request)) {
 		const instruction = `Set spec.upgrade.crds to CreateReplace in ${subject}. Flux then applies crds/ before each upgrade.`;
 		return buildGitOption(flux, 'Have Flux apply the CRDs of the chart', instruction);
 	}
@@ -110,7 +115,7 @@ const recordOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'complete
 
 const needsSuspension = ({id, request}: Option): boolean =>
 	request?.release === undefined &&
-	request?.arguments.includes('--suspend') !== true &&
+	request?.suspend !== true &&
 	(recordOptionIds.has(id) || ['upgrade', 'adopt'].includes(request?.action ?? ''));
 
 function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
@@ -122,7 +127,7 @@ function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option
 		return adaptRollback(facts, flux, cause, option);
 	}
 
-	if (option.id === 'upgrade' || option.request?.arguments.includes('--apply-crds') === true) {
+	if (option.id === 'upgrade' || appliesCrds(option.request)) {
 		return adaptUpgrade(facts, flux, cause, option);
 	}
 

@@ -1,7 +1,8 @@
 /** Turns the plan of an option into what the user must pass, accept or do before it runs. */
 import {joinWithAnd} from '../../shared/format.ts';
 import {buildTriageCommand, postpone, type OptionCommand} from '../options/options.ts';
-import type {Facts, Option, OptionRequest, Risk} from '../types.ts';
+import {formatArguments, type OptionRequest} from '../request.ts';
+import type {Facts, Option, Risk} from '../types.ts';
 
 export type PreflightBlocker = {
 	readonly code: string;
@@ -24,11 +25,11 @@ export type OptionPlan = {
 };
 
 /** The options that have been planned, by `getRequestKey`. */
-export type Preflight = ReadonlyMap<string, OptionPlan>;
+export type Preflight = ReadonlyMap<string, OptionPlan & Pick<OptionRequest, 'action'>>;
 
-/** Leaves out the flags that are added to an option after it has been assessed. */
-export const getRequestKey = ({action, arguments: given}: OptionRequest): string =>
-	[action, ...given.filter(flag => !/^--(?:acknowledge=|suspend$)/u.test(flag))].join(' ');
+/** Leaves out what is added to an option after it has been assessed. */
+export const getRequestKey = (request: OptionRequest): string =>
+	[request.action, ...formatArguments({...request, acknowledge: [], suspend: false})].join(' ');
 
 /** What one check has against an option. */
 export type Objection = {
@@ -59,7 +60,8 @@ export function checkPreflight(facts: Facts, {request, needs}: Option, preflight
 	}
 
 	const {permission = [], routine = [], harm = [], failure = []} = Object.groupBy(plan.blockers, ({kind}) => kind);
-	const built = buildTriageCommand(facts, request.action, [...new Set([...request.arguments, ...toFlags(routine)])]);
+	const acknowledge = [...(request.acknowledge ?? []), ...routine.map(({code}) => code)];
+	const built = buildTriageCommand(facts, {...request, acknowledge, isBlocked: undefined});
 	const command = {...built, needs: built.needs ?? needs};
 	const serious = [...harm, ...failure];
 	if (harm.length > 0 || (failure.length > 0 && request.action === 'rollback')) {

@@ -188,7 +188,7 @@ function offerRollback(
 		option: needsPodDeletion(workload)
 			? {
 					...option,
-					...buildTriageCommand(facts, 'rollback', [String(to)]),
+					...buildTriageCommand(facts, {action: 'rollback', to}),
 					effect: `${option.effect} Also deletes the stuck pod, which helm rollback would leave in place.`,
 				}
 			: option,

@@ -37,8 +37,8 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 	const findings = diagnoses.map(diagnosis => renderFinding(facts, diagnosis, diagnoses));
 	const [first] = findings;
 	const unknown = [
-		...[...(check ?? [])].flatMap(([key, {unchecked}]) =>
-			unchecked === null ? [] : [{what: `${key.split(' ', 1)[0]!} preflight: ${unchecked}`, verb: null}],
+		...[...(check?.values() ?? [])].flatMap(({action, unchecked}) =>
+			unchecked === null ? [] : [{what: `${action} preflight: ${unchecked}`, verb: null}],
 		),
 		...listUncheckedItems(facts),
 		...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),

@@ -17,7 +17,7 @@ const fromSuggestion = ({
 	needs,
 	command,
 	fix,
-	more,
+	choice,
 }: RepairSuggestion): RepairChoice => ({
 	title,
 	risk,
@@ -25,7 +25,7 @@ const fromSuggestion = ({
 	effect,
 	needs,
 	command: command && quoteCommand(command),
-	request: command && parseOptionRequest({action: 'repair', arguments: [`--fix=${fix}`, ...more]}),
+	request: command && parseOptionRequest({action: 'repair', fix, ...choice}),
 });
 
 const fromOptions = (options: readonly Option[]): readonly RepairChoice[] =>

@@ -26,8 +26,8 @@ function setUp() {
 		live: [{...web, metadata, rest: {spec: toSpec({url: 'http://$(host)', password: 'typed-by-hand'})}}],
 		session: {watchFor: 0},
 	});
-	const plan = async (...flags: string[]) => {
-		const request = parseOptionRequest({action: 'repair', arguments: ['--fix=drift', ...flags]})!;
+	const plan = async (...objects: string[]) => {
+		const request = parseOptionRequest({action: 'repair', fix: 'drift', objects})!;
 		const planned = await drainSteps(
 			planAction(session, request, {namespace: 'shop', name: 'web', acknowledge: []}, signal),
 		);
@@ -40,16 +40,16 @@ function setUp() {
 describe('repair --fix drift', () => {
 	it('restores changed and removed list items in their order, and journals no value', async () => {
 		const {session, memory, plan} = setUp();
-		unwrapResult(await drainSteps(executeAction(session, ...(await plan('--object=deployment/web')), signal)));
+		unwrapResult(await drainSteps(executeAction(session, ...(await plan('deployment/web')), signal)));
 		expect(memory.live.get(web)).toMatchObject({spec: stored});
 		expect(JSON.stringify(await session.files.readJournal())).not.toMatch(/typed-by-hand|from-the-chart/v);
 	});
 
 	it.each([
 		[[], 'name-one'],
-		[['--object=deployment/other'], 'nothing-to-repair'],
-	])('lists the edited resources when given %j', async (flags, code) => {
-		const [, {reasons}] = await setUp().plan(...flags);
+		[['deployment/other'], 'nothing-to-repair'],
+	])('lists the edited resources when given %j', async (objects, code) => {
+		const [, {reasons}] = await setUp().plan(...objects);
 		expect(reasons).toMatchObject([
 			{code, message: expect.stringContaining('Edited: Deployment.apps/shop/web') as string},
 		]);

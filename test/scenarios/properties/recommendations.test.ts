@@ -2,6 +2,7 @@
 import {expect, it} from 'vitest';
 import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
 import {findAction} from '../../../source/actions/registry.ts';
+import {formatArguments} from '../../../source/triage/request.ts';
 import {cli} from '../../cli/command-line.ts';
 import {valueOf} from '../value-of.ts';
 import {loadRecording, openRecording, recordings} from './recordings.ts';
@@ -36,7 +37,7 @@ it.each(recordings)('recommends only what passes its plan in %s', {timeout: 180_
 			continue;
 		}
 
-		const {action, arguments: flags, release: {namespace, name} = release} = recommended.request;
+		const {action, release: {namespace, name} = release} = recommended.request;
 		const label = `${release.name}: ${recommended.title}`;
 		const avoid = name === release.name ? findings[0]!.avoid : [];
 		expect
@@ -46,7 +47,7 @@ it.each(recordings)('recommends only what passes its plan in %s', {timeout: 180_
 			)
 			.toEqual([]);
 		const {code, stdout, stderr} = await cli(
-			[action, name, ...flags, `--namespace=${namespace}`, '--dry-run'],
+			[action, name, ...formatArguments(recommended.request), `--namespace=${namespace}`, '--dry-run'],
 			backend,
 		);
 		// Most recordings have no renders. The cluster tests run those upgrades with the real Helm.

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../../source/explain/explain-log.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
+import {formatArguments} from '../../../source/triage/request.ts';
 import {toManifestText, workload} from '../../support/builders/manifests.ts';
 import type {RecordInput} from '../../support/builders/record.ts';
 import {collectFacts, diagnose, run, type Situation} from './situation.ts';
@@ -29,7 +30,7 @@ const failedRollback = {status: 'failed', description: `Rollback "web" failed: $
 
 async function recommendFor(live: string, revisions: ReadonlyArray<Partial<RecordInput>>): Promise<string> {
 	const {recommended} = await diagnose({live: run(selecting(live)), revisions});
-	const flags = recommended?.request?.arguments.filter(flag => !flag.startsWith('--acknowledge')) ?? [];
+	const flags = formatArguments({...recommended!.request!, acknowledge: []});
 	return [recommended?.request?.action, ...flags].join(' ');
 }
 
@@ -50,7 +51,7 @@ describe('an immutable field', () => {
 			withTrack('canary', {...failedUpgrade, manifest: toManifestText([selecting('canary', true)])}),
 		];
 		const {findings, recommended} = await diagnose({live: run(selecting('stable', true)), revisions});
-		expect(recommended?.request?.arguments).toEqual(['--unset=track']);
+		expect(formatArguments(recommended!.request!)).toEqual(['--unset=track']);
 		expect(findings[0]?.options[1]).toMatchObject({title: 'Recreate StatefulSet/web and upgrade', risk: 'high'});
 	});
 

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {findValuesForField} from '../../../source/triage/blame/describe.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {offerValueEdit} from '../../../source/triage/options/upgrade-options.ts';
+import {formatArguments} from '../../../source/triage/request.ts';
 import {listChangedFields} from '../../../source/values/fields.ts';
 import {workload} from '../../support/builders/manifests.ts';
 import type {RecordInput} from '../../support/builders/record.ts';
@@ -34,7 +35,7 @@ describe('an ignored value', () => {
 			severity: 'warning',
 			title: 'Chart 2.0.0 no longer reads host: ConfigMap/web data.setting shop → default.',
 		});
-		expect(finding!.options.find(({id}) => id === finding!.recommended)?.request?.arguments).toEqual([
+		expect(formatArguments(finding!.options.find(({id}) => id === finding!.recommended)!.request!)).toEqual([
 			'--set=domain=shop',
 			'--unset=host',
 		]);
@@ -70,7 +71,7 @@ describe('an ignored value', () => {
 			}),
 		);
 		expect(findings.find(({cause}) => cause?.code === 'value-ignored')?.severity).toBe('warning');
-		expect(recommended?.request?.arguments).toEqual(['--set=image.tag=v1', '--unset=tag']);
+		expect(formatArguments(recommended!.request!)).toEqual(['--set=image.tag=v1', '--unset=tag']);
 	});
 
 	it('stays out of the command if the intended key is a secret', async () => {
@@ -124,7 +125,10 @@ describe('wrong types', () => {
 it('finds the value of a field by its render, whatever its name', async () => {
 	const facts = await collectFacts({live: [], revisions: [{template: '', chartValues: {port: 80, check: 80}}]});
 	const edit = {key: /port$/v, field: 'data.setting', from: '80', to: 81};
-	expect(offerValueEdit(facts, 'web', edit)?.candidates).toEqual(['--set=port=81', '--set=check=81']);
+	expect(offerValueEdit(facts, 'web', edit)?.candidates).toEqual([
+		{kind: 'set', path: ['port'], value: 81},
+		{kind: 'set', path: ['check'], value: 81},
+	]);
 
 	const fields = listChangedFields(configMap('80'), configMap('81'));
 	const outcome = {fields, error: null, mayHideEffect: false};
@@ -136,7 +140,7 @@ it('finds the value of a field by its render, whatever its name', async () => {
 		...facts,
 		values: {ignored: [], notChecked: [], trials, fieldsByKey: new Map([['check', fields]])},
 	};
-	expect(offerValueEdit(rendered, 'web', edit)?.request?.arguments).toEqual(['--set=check=81']);
+	expect(formatArguments(offerValueEdit(rendered, 'web', edit)!.request!)).toEqual(['--set=check=81']);
 	expect(
 		['data.setting', 'data.settings'].map(path =>
 			findValuesForField(rendered, {kind: 'ConfigMap', name: 'web'}, path),

@@ -51,7 +51,7 @@ function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: str
 	if (upstream !== null && target !== null) {
 		return buildFix(
 			`Roll back release ${formatReleaseAddress(upstream)} to revision ${target}`,
-			buildTriageCommand(facts, 'rollback', [String(target)], upstream),
+			buildTriageCommand(facts, {action: 'rollback', to: target, release: upstream}),
 			'Affects every client of that release. If its change was intended, adapt the values of this release instead.',
 			'Run another upgrade or rollback of that release.',
 		);
@@ -64,7 +64,7 @@ function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: str
 	if (upstream !== null && code !== 'dependency-missing') {
 		return buildInspection(
 			`Triage release ${formatReleaseAddress(upstream)}`,
-			buildTriageCommand(facts, 'triage', [], upstream),
+			buildTriageCommand(facts, {action: 'triage', release: upstream}),
 			'Shows what is wrong with that release, and how to fix it.',
 		);
 	}
@@ -239,7 +239,7 @@ function detectLostConnection(
 				`ready again since ${formatUtcTime(restarted)}; the client has run since ${formatUtcTime(started)}`,
 			),
 		],
-		fixes: [buildRestartFix(facts, [name], 'The new pods open new connections.')],
+		fixes: [buildRestartFix(facts, [resource], 'The new pods open new connections.')],
 		avoid: ['Do not expect a rollback to help unless it restarts the client.'],
 	});
 }

@@ -115,7 +115,7 @@ function describeFailingReference(facts: Facts, flux: FluxFacts, meaning: string
 					fixes: [
 						buildInspection(
 							`Triage ${upstream.namespace}/${upstream.name}`,
-							buildTriageCommand(facts, 'triage', [], upstream),
+							buildTriageCommand(facts, {action: 'triage', release: upstream}),
 							effect,
 						),
 					],

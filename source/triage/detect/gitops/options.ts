@@ -25,7 +25,7 @@ export const buildFluxOption = (
 	id: 'flux',
 	title: `${capitalize(operation)} ${formatHelmRelease(helmRelease)}`,
 	risk: operation === 'suspend' ? 'low' : 'medium',
-	...buildTriageCommand(facts, 'flux', [operation]),
+	...buildTriageCommand(facts, {action: 'flux', operation}),
 	effect,
 	undo: operation === 'suspend' ? 'Resume it.' : 'Roll back with --suspend.',
 	revision: null,

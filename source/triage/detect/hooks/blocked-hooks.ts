@@ -8,7 +8,7 @@ export const hasWaitTimedOut = (facts: Facts): boolean =>
 	(findOperationFailure(facts, 'wait-timed-out')?.revision ?? null) !== null;
 
 export const offerUpgradeWithoutWait = (facts: Facts, effect: string): Option =>
-	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, flags: ['--wait=hookOnly']});
+	offerUpgrade(facts, {title: 'Upgrade without waiting for resources', effect, wait: 'hookOnly'});
 
 export const listHooks = ({history}: Facts, event: RegExp): readonly Hook[] =>
 	(getLastRevision(history)?.record.decoded?.release?.hooks ?? []).filter(

@@ -125,7 +125,7 @@ export const detectHookLeftover: Detector = facts => {
 			first: [
 				buildRepairOption(facts, {
 					fix: 'hook-jobs',
-					more: [...new Set(finishedJobs)].map(address => `--object=${address}`),
+					choice: {objects: finishedJobs},
 					title: 'Delete the leftover hook Job',
 					effect: 'Saves the logs, then deletes the Job and its pods. A running Job is not deleted. The next upgrade runs the hook.',
 					revision: null,

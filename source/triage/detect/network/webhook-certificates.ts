@@ -49,7 +49,7 @@ function detectOldCertificate(facts: Facts, webhook: ReleaseResource, workload: 
 		},
 		evidence: quoteEntries(facts, match.log, [match.entry]),
 		fixes: [
-			buildRestartFix(facts, [formatResource(workload)], 'The new pods read the current certificate.'),
+			buildRestartFix(facts, [workload], 'The new pods read the current certificate.'),
 			buildChartFix(
 				'Keep the certificate across upgrades with lookup, or add a checksum annotation to the pod template',
 			),

@@ -6,6 +6,7 @@ import type {Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {asMapping} from '../../../shared/json.ts';
 import {buildFix, formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import type {ApplyOptions} from '../../request.ts';
 import {getForeignOwnedResources} from '../foreign-resources.ts';
 import {listManifestResources, listReleaseResources, listStored, type ReleaseResource} from '../../resources/lookup.ts';
 import {findRollbackSource, findUndoneUpgrade, isRollback} from '../../revisions.ts';
@@ -59,25 +60,29 @@ function planDeletion(resource: ReleaseResource): Deletion | undefined {
 	return textAt(live, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete' ? undefined : downtime;
 }
 
-const toRecreateFlags = (resources: readonly ResourceReference[]): readonly string[] =>
-	resources.map(({kind, name}) => `--recreate=${kind.toLowerCase()}/${name}`);
-
 /** Under Flux, the controller must run the upgrade. */
 const offerThroughFlux = (facts: Facts, resources: readonly ResourceReference[], effect: string): Option =>
 	buildFix(
 		`Keep the change: have Flux recreate ${formatNames(resources.map(item => formatResource(item)))}`,
-		buildTriageCommand(facts, 'flux', ['reset', ...toRecreateFlags(resources)]),
+		buildTriageCommand(facts, {
+			action: 'flux',
+			operation: 'reset',
+			recreate: resources.map(item => toReference(item)),
+		}),
 		`Suspends the HelmRelease for the deletion, then resumes and resets it. ${effect}`,
 		'Revert the change in Git, and run the same command.',
 	);
 
-type Attempt = {readonly title: string; readonly effect: string; readonly flags: readonly string[]};
+type Attempt = Pick<ApplyOptions, 'recreate' | 'acknowledge'> & {readonly effect: string};
 
-const offerAsRollback = (facts: Facts, to: number, {title, effect, flags}: Attempt, action: string): Option => ({
+const formatAttempt = ({recreate}: Attempt, action: string): string =>
+	recreate ? `Recreate ${formatNames(recreate.map(item => formatResource(item)))} and ${action}` : capitalize(action);
+
+const offerAsRollback = (facts: Facts, to: number, {effect, ...options}: Attempt, title: string): Option => ({
 	...buildRollbackOption(facts, {to, warning: effect}),
-	...buildTriageCommand(facts, 'rollback', [String(to), ...flags]),
+	...buildTriageCommand(facts, {action: 'rollback', to, ...options}),
 	id: 'fix',
-	title: capitalize(title.replace(/upgrade(?: again)?$/iu, () => action)),
+	title,
 });
 
 /**
@@ -87,17 +92,23 @@ const offerAsRollback = (facts: Facts, to: number, {title, effect, flags}: Attem
 function offerAttemptAgain(facts: Facts, failed: Revision, attempt: Attempt): Option {
 	if (isRollback(failed)) {
 		const to = findRollbackSource(facts.history, failed) ?? failed.revision!;
-		return offerAsRollback(facts, to, attempt, `roll back to revision ${to}`);
+		return offerAsRollback(facts, to, attempt, formatAttempt(attempt, `roll back to revision ${to}`));
 	}
 
+	const upgrade = {...attempt, title: formatAttempt(attempt, attempt.recreate ? 'upgrade' : 'upgrade again')};
 	if (failed.revision === facts.history.helmView.last) {
-		return offerUpgrade(facts, attempt);
+		return offerUpgrade(facts, upgrade);
 	}
 
 	const hooks = failed.record.decoded?.release?.hooks ?? [];
 	return hooks.some(({events}) => events.includes('post-upgrade'))
-		? offerUpgrade(facts, {...attempt, whyChart: 'the failed revision was rolled back (pass its values with -f)'})
-		: offerAsRollback(facts, failed.revision!, attempt, `apply revision ${failed.revision} again`);
+		? offerUpgrade(facts, {...upgrade, whyChart: 'the failed revision was rolled back (pass its values with -f)'})
+		: offerAsRollback(
+				facts,
+				failed.revision!,
+				attempt,
+				formatAttempt(attempt, `apply revision ${failed.revision} again`),
+			);
 }
 
 /** Offers to repeat the operation with the rejected resources recreated, or as it was if they are already gone. */
@@ -128,7 +139,7 @@ function offerForRevision(facts: Facts, failed: Revision): Option | null {
 		const effect = `Recreates ${formatNames(rejected.map(item => formatResource(item)))}.`;
 		return facts.gitops?.flux
 			? offerThroughFlux(facts, rejected, effect)
-			: offerAttemptAgain(facts, failed, {title: 'Upgrade again', effect, flags: []});
+			: offerAttemptAgain(facts, failed, {effect});
 	}
 
 	// After a rollback, the latest revision is no longer the one that wants the change.
@@ -145,17 +156,12 @@ function offerForRevision(facts: Facts, failed: Revision): Option | null {
 		return null;
 	}
 
-	const names = formatNames(remaining.map(item => formatResource(item)));
 	const effect = [...new Set(plans.map(plan => plan.effect))].join(' ');
 	// An upgrade that needs the chart is not planned, so the outage that the effect states is acknowledged here.
-	const accepted = plans.includes(downtime) ? ['--acknowledge=reduces-availability'] : [];
+	const acknowledge = plans.includes(downtime) ? ['reduces-availability'] : [];
 	const option = facts.gitops?.flux
 		? offerThroughFlux(facts, remaining, effect)
-		: offerAttemptAgain(facts, failed, {
-				title: `Recreate ${names} and upgrade`,
-				effect,
-				flags: [...toRecreateFlags(remaining), ...accepted],
-			});
+		: offerAttemptAgain(facts, failed, {effect, recreate: remaining.map(item => toReference(item)), acknowledge});
 	return {
 		...option,
 		id: 'fix',

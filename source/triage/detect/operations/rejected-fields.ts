@@ -164,17 +164,13 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const {manager, path} = failure.parsed;
 	const upgrade = canForce(facts, failure)
-		? offerUpgrade(facts, {
-				title: 'Upgrade with --force-conflicts',
-				effect: overwriteWarning,
-				flags: ['--force-conflicts'],
-			})
+		? offerUpgrade(facts, {title: 'Upgrade with --force-conflicts', effect: overwriteWarning, forceConflicts: true})
 		: null;
 	const canTakeOver = failure.revision !== null && manager !== null && manager !== 'helm';
 	const takeover = offerUpgrade(facts, {
 		title: `Take the field from ${manager}`,
 		effect: `Overwrites its value. ${describeRewrites([manager])}`,
-		flags: ['--force-conflicts'],
+		forceConflicts: true,
 	});
 	const forced = upgrade !== null && !canUpgradeFromRecord(facts) ? offerForcedApply(facts, failure) : [];
 	const cause = createFailureCause(facts, failure, {

@@ -124,7 +124,7 @@ export const detectRolledBackUpgrade: Detector = facts => {
 				failed,
 				buildInspection(
 					`Review what revision ${failed.revision} changed`,
-					buildTriageCommand(facts, 'diff', [String(last.revision), String(failed.revision)]),
+					buildTriageCommand(facts, {action: 'diff', from: last.revision!, to: failed.revision!}),
 					'Fix the failing change before you upgrade again.',
 				),
 			),

@@ -56,7 +56,7 @@ const offerAdoptingUpgrade = (facts: Facts, object: string, address: string | nu
 					...offerUpgrade(facts, {
 						title: `Adopt ${object} and upgrade, in one plan`,
 						effect: 'The plan shows what the chart changes in the resource, and names any other that must be adopted.',
-						flags: [`--adopt=${address}`],
+						adopt: address,
 						whyChart: whyUnrecordedChart,
 					}),
 					id: 'fix',

@@ -4,7 +4,7 @@ import {formatRevisionList} from '../../../shared/format.ts';
 import {reportState} from '../../causes/cause.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../foreign-resources.ts';
 import {createEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
-import {buildAdoptOption, buildRepairOption, buildUpgradeOption, formatAdoptSuggestion} from '../../options/options.ts';
+import {buildAdoptOption, buildRepairOption, buildUpgradeOption, formatKeepSuggestion} from '../../options/options.ts';
 import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
@@ -83,7 +83,7 @@ const buildKeepPolicyOption = (facts: Facts, foreignOwned: readonly OwnedObject[
 	const isKept = foreignOwned.every(({keep}) => keep.live === true);
 	return buildRepairOption(facts, {
 		fix: 'keep',
-		more: unprotected.map(({address}) => `--object=${address}`),
+		choice: {objects: unprotected.map(({address}) => address)},
 		title: 'Add a keep policy to the stored manifest',
 		effect:
 			`Uninstalling this release then keeps ${objects}, with any Helm version. ` +
@@ -106,7 +106,11 @@ const buildKeepPolicyOption = (facts: Facts, foreignOwned: readonly OwnedObject[
 const describeLiveKeepStep = (facts: Facts, foreignOwned: readonly OwnedObject[]): string => {
 	const [first] = foreignOwned;
 	return first?.owner.kind === 'other-release'
-		? `\`${formatAdoptSuggestion(facts, first.owner, [...foreignOwned.map(({address}) => address), '--keep'])}\``
+		? `\`${formatKeepSuggestion(
+				facts,
+				first.owner,
+				foreignOwned.map(({address}) => address),
+			)}\``
 		: 'the exact annotation helm.sh/resource-policy: keep on the live resource';
 };
 

@@ -250,7 +250,7 @@ const buildHistoryRepairOptions = (facts: Facts, {code}: Anomaly): readonly Opti
 				.map(({revision, why}) =>
 					buildRepairOption(facts, {
 						fix: 'aside',
-						more: [`--record=${revision.record.object.name}`],
+						choice: {record: revision.record.object.name},
 						title: why === 'copy' ? 'Remove the duplicate record' : 'Remove the misplaced record',
 						effect:
 							why === 'copy'

@@ -61,7 +61,7 @@ const describeApiMigration = (removed: RemovedApi): string =>
 const buildMigrateApiOption = (facts: Facts, removed: readonly RemovedApi[], records: readonly number[]): Option =>
 	buildRepairOption(facts, {
 		fix: 'apis',
-		more: canMigrateInNewRevision(facts, records) ? [] : ['--in-place'],
+		choice: {inPlace: !canMigrateInNewRevision(facts, records)},
 		title: `Migrate the API in ${formatRevisionList(records)}`,
 		effect:
 			'Rewrites the stored manifest and hooks so that Helm can build them: ' +

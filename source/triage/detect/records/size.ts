@@ -161,7 +161,7 @@ function offerHistoryLimit(facts: Facts, canPrune: boolean): Option {
 	const effect = `Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. The deployed revision is kept.`;
 	return canPrune
 		? {...buildUpgradeOption(effect), title, needs: `${flag} in your helm upgrade command, and ${needs}`}
-		: offerUpgrade(facts, {title, effect, needs, flags: [flag]});
+		: offerUpgrade(facts, {title, effect, needs, historyMax: defaultHistoryMax});
 }
 
 export const detectLargeHistory: Detector = facts => {

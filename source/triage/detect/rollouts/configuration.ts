@@ -25,7 +25,7 @@ import {
 	listRevisionsLiveAt,
 	type ReleaseResource,
 } from '../../resources/lookup.ts';
-import type {Facts, Option, Workload} from '../../types.ts';
+import type {Facts, Option, ResourceReference, Workload} from '../../types.ts';
 import {
 	buildChartFix,
 	buildFix,
@@ -34,6 +34,7 @@ import {
 	formatResource,
 	observe,
 	suspect,
+	toReference,
 } from '../../causes/cause.ts';
 import {detectPodFailures} from '../pods/pods.ts';
 import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
@@ -183,7 +184,7 @@ function detectRegeneratedSecret(
 	// The original value may be several revisions back, so the rollback goes through preflight.
 	const rollback = {
 		...buildRollbackOption(facts, {to, risk: 'medium', warning: `This restores the earlier data of ${name}.`}),
-		...buildTriageCommand(facts, 'rollback', [String(to)]),
+		...buildTriageCommand(facts, {action: 'rollback', to}),
 	};
 	const pin = buildChartFix(
 		`Pin ${formatNames(keys)} of ${name}`,
@@ -223,10 +224,10 @@ function detectRegeneratedSecret(
 const hasReloader = (pod: ApiObject): boolean =>
 	getContainers(pod).some(({name, image, args}) => /reload|watch/iu.test(JSON.stringify([name, image, args])));
 
-export const buildRestartFix = (facts: Facts, workloads: readonly string[], effect: string): Option => ({
+export const buildRestartFix = (facts: Facts, workloads: readonly ResourceReference[], effect: string): Option => ({
 	...buildFix(
-		`Restart ${formatNames(workloads)}`,
-		buildTriageCommand(facts, 'restart', workloads),
+		`Restart ${formatNames(workloads.map(workload => formatResource(workload)))}`,
+		buildTriageCommand(facts, {action: 'restart', workloads: workloads.map(workload => toReference(workload))}),
 		effect,
 		'A restart cannot be undone.',
 	),
@@ -236,9 +237,9 @@ export const buildRestartFix = (facts: Facts, workloads: readonly string[], effe
 /** OnDelete ignores a rollout restart, so those pods are replaced one at a time. */
 function buildReloadFix(facts: Facts, uses: readonly StaleUse[]): Option {
 	const restartable = uses.filter(({workload}) => textAt(workload.live, 'spec.updateStrategy.type') !== 'OnDelete');
-	const names = [...new Set(restartable.map(({workload}) => formatResource(workload)))];
-	return names.length > 0
-		? buildRestartFix(facts, names, 'A rollout restart replaces the pods, which then read the current data.')
+	const workloads = [...new Set(restartable.map(({workload}) => workload))];
+	return workloads.length > 0
+		? buildRestartFix(facts, workloads, 'A rollout restart replaces the pods, which then read the current data.')
 		: buildDeletePodFix(facts, uses.at(-1)!.pod, new Set(uses.map(({pod}) => pod)).size - 1);
 }
 

@@ -109,7 +109,12 @@ function buildApplyFix(facts: Facts, affected: readonly AffectedResource[]): Opt
 	const last = getLastRevision(facts.history);
 	const pipeTo = (verb: string): OptionCommand =>
 		joinCommands(' | ', [
-			buildTriageCommand(facts, 'show', ['crds', `--revision=${last?.revision}`, '--reveal']),
+			buildTriageCommand(facts, {
+				action: 'show',
+				part: 'crds',
+				revision: last?.revision ?? undefined,
+				reveal: true,
+			}),
 			buildKubectlCommand(facts, [verb, '--server-side', '--force-conflicts', '--filename=-'], null),
 		]);
 	const removed = (facts.related?.crds ?? []).flatMap(({live, stored}) =>

@@ -13,7 +13,7 @@ import {
 } from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {findValueKey, offerUpgrade, offerValueEdit} from '../../options/upgrade-options.ts';
+import {findValuePath, offerUpgrade, offerValueEdit} from '../../options/upgrade-options.ts';
 import {getHelmError, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../../causes/cause.ts';
@@ -136,11 +136,15 @@ function removeRollingUpdate(facts: Facts, {desired, name}: ReleaseResource): Op
 		return offerUpgrade(facts, {effect});
 	}
 
-	const key = findValueKey(facts, name, {key: /\.type$/u, from: 'Recreate'})?.replace(/type$/u, 'rollingUpdate');
+	const path = findValuePath(facts, name, {key: /\.type$/u, from: 'Recreate'});
 	const title = 'Set rollingUpdate to null';
-	return key === undefined
+	return path === null
 		? buildChartFix(title)
-		: offerUpgrade(facts, {title, effect, flags: [`--set=${key}=null`]});
+		: offerUpgrade(facts, {
+				title,
+				effect,
+				values: [{kind: 'set', path: [...path.slice(0, -1), 'rollingUpdate'], value: null}],
+			});
 }
 
 /** Switching to Recreate, the usual cure for a deadlock, is rejected while `rollingUpdate` is set. */

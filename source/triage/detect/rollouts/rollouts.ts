@@ -95,7 +95,7 @@ const describeOutdatedPods = (rollout: Rollout, pods: readonly ApiObject[]): rea
 export const buildDeletePodFix = (facts: Facts, pod: ApiObject, remaining: number): Option => ({
 	...buildFix(
 		`Delete pod ${getName(pod)}`,
-		buildTriageCommand(facts, 'delete-pod', [getName(pod)]),
+		buildTriageCommand(facts, {action: 'delete-pod', pod: getName(pod)}),
 		'The controller recreates the pod from the current template and keeps its PVCs.' +
 			(remaining === 0 ? '' : ` Once it is ready, repeat for the other ${formatCount(remaining, 'pod')}.`),
 		'A deleted pod cannot be restored, and its emptyDir volumes are lost.',

@@ -5,6 +5,7 @@ import {describeFieldChange} from '../../../values/fields.ts';
 import {describeIgnoredValue, type IgnoredValue} from '../../../values/ignored.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {findTrial} from '../../options/upgrade-options.ts';
+import {getValueChanges} from '../../request.ts';
 import type {Facts, Option} from '../../types.ts';
 import {buildChartFix, createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
@@ -29,14 +30,14 @@ export function offerMisplacedValues(
 
 /** Whether correcting a value changes a field that can cause the failure. */
 function explainsFailure(facts: Facts, ignored: IgnoredValue, failure: Cause): boolean {
-	const flags = failure.impact.level === 'info' ? undefined : offerCorrection(facts, [ignored])?.request?.arguments;
-	if (flags === undefined) {
+	const values = failure.impact.level === 'info' ? [] : getValueChanges(offerCorrection(facts, [ignored])?.request);
+	if (values.length === 0) {
 		return false;
 	}
 
-	const trial = findTrial(facts, flags);
+	const trial = findTrial(facts, values);
 	return trial === undefined
-		? failure.fixes.some(({request}) => request?.arguments.includes(flags[0]!))
+		? failure.fixes.some(({request}) => getValueChanges(request).some(change => isJsonEqual(change, values[0]!)))
 		: touchesFailure(trial.fields, failure);
 }
 

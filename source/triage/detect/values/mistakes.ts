@@ -17,7 +17,8 @@ import {
 	type ValueMistake,
 } from '../../../values/mistakes.ts';
 import {formatValuePath, listLeaves, type Assignment} from '../../../values/paths.ts';
-import {findTrial, getLatestRelease, listValueFlags, offerAssignments} from '../../options/upgrade-options.ts';
+import {findTrial, getLatestRelease, offerAssignments} from '../../options/upgrade-options.ts';
+import {getValueChanges} from '../../request.ts';
 import type {Facts, Option} from '../../types.ts';
 import {buildChartFix, createCause} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
@@ -55,7 +56,7 @@ function offerTypeFix(
 
 	// Whether a template prints quotes may not depend on the type of the value.
 	const upgrade = offerAssignments(facts, title, [{source: source.path, path: source.path, value: corrected}]);
-	return source.value === corrected || findTrial(facts, upgrade.request?.arguments ?? [])?.fields.length === 0
+	return source.value === corrected || findTrial(facts, getValueChanges(upgrade.request))?.fields.length === 0
 		? buildChartFix(
 				`${title} in the template`,
 				`Changing the type of the value does not help. ${needsQuotes ? 'Add' : 'Remove'} \`| quote\` where the template prints it.`,
@@ -168,10 +169,10 @@ function offerCorrection(facts: Facts, {path, alternative, ...preferred}: ValueM
 	const asInteger = {
 		...offer(preferred),
 		effect: 'Keeps all other values. A values file makes it a float again, so change your pipeline or the template too.',
-		candidates: listValueFlags(asString.request?.arguments ?? []),
+		candidates: getValueChanges(asString.request).filter(change => change.kind === 'set'),
 	};
 	const listFields = ({request}: Option): readonly FieldChange[] =>
-		(findTrial(facts, request?.arguments ?? [])?.fields ?? []).filter(field => !field.path.includes('annotations'));
+		(findTrial(facts, getValueChanges(request))?.fields ?? []).filter(field => !field.path.includes('annotations'));
 	const isExact = (option: Option): boolean =>
 		listFields(option).length > 0 && listFields(option).every(field => changesOnlyDigits(field));
 	return (
@@ -204,7 +205,7 @@ export function traceValueMistakes(facts: Facts, causes: readonly Cause[]): read
 	return [...new Map(mistakes.map(mistake => [formatValuePath(mistake.path), mistake])).values()].flatMap(mistake => {
 		const {code, path, message, corrections} = mistake;
 		const fix = offerCorrection(facts, mistake);
-		const trial = findTrial(facts, fix.request?.arguments ?? []);
+		const trial = findTrial(facts, getValueChanges(fix.request));
 		const fields = trial?.fields ?? [];
 		const isRejected = [
 			path,

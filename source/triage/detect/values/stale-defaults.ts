@@ -75,7 +75,7 @@ export const detectStaleDefaults: Detector = facts => {
 				offerUpgrade(facts, {
 					title: `Upgrade with the defaults of chart ${version}`,
 					effect: 'Keeps your values. In your pipeline, replace --reuse-values with --reset-then-reuse-values.',
-					flags: [`--version=${version}`],
+					version: version ?? undefined,
 					whyChart: 'the release record lacks its defaults',
 				}),
 			],

@@ -246,7 +246,7 @@ export const detectValuesLost: Detector = facts => {
 			offerUpgrade(facts, {
 				title: `Upgrade with the values of revision ${lastGoodRevision}`,
 				effect: `Restores the missing values and keeps those that revision ${revision.revision} sets.`,
-				flags: [`--values-from=${lastGoodRevision}`],
+				values: [{kind: 'restore', revision: lastGoodRevision}],
 			}),
 			buildRollbackOption(facts, {
 				to: lastGoodRevision,

@@ -55,6 +55,6 @@ export const finalizerOffers = (facts: Facts): readonly RepairSuggestion[] =>
 				`The resource is deleted. ${finalizerName} is responsible for ` +
 				`${describeFinalizerPurpose(finalizerName)}. Do this only if its controller cannot be restored.`,
 			needs: null,
-			more: [`--object=${address}`, `--finalizer=${finalizerName}`],
+			choice: {objects: [address], finalizer: finalizerName},
 		}),
 	);

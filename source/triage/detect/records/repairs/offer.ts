@@ -5,6 +5,7 @@ import {
 	type FixCode,
 } from '../../../../helm/command.ts';
 import type {History, Revision} from '../../../../release/history/types.ts';
+import {formatArguments, type RepairArguments} from '../../../request.ts';
 import type {Facts, Risk} from '../../../types.ts';
 
 /** Matches by revision number or by Secret or ConfigMap name. A duplicated revision has several matches. */
@@ -43,11 +44,8 @@ export type RepairSuggestion = {
 	/** The helm-triage command as an argument list. Null if it requires the input described in `needs`. */
 	readonly command: readonly string[] | null;
 	readonly needs: string | null;
-	/** Flags to pass in addition to `--fix`. */
-	readonly more: readonly string[];
+	readonly choice?: RepairArguments;
 };
-
-type RepairSuggestionInput = Omit<RepairSuggestion, 'command' | 'more'> & {readonly more?: readonly string[]};
 
 /** Adds the `helm-triage repair` command to a suggestion, unless it needs input from the user. */
 export const createRepairSuggestion = (
@@ -56,18 +54,18 @@ export const createRepairSuggestion = (
 		target,
 		connectionFlags,
 	}: Pick<Facts, 'release' | 'target' | 'connectionFlags'>,
-	{more: extraFlags = [], ...suggestion}: RepairSuggestionInput,
+	suggestion: Omit<RepairSuggestion, 'command'>,
 ): RepairSuggestion => {
+	const flags = formatArguments({action: 'repair', fix: suggestion.fix, ...suggestion.choice});
 	const location = {release: name, namespace: target?.namespace ?? releaseNamespace ?? '', connectionFlags};
 	const validationError =
 		validateTriageCommandTarget(location) ??
-		(extraFlags.some(flag => hasControlCharacters(flag)) ? 'an argument contains a control character' : null);
+		(flags.some(flag => hasControlCharacters(flag)) ? 'an argument contains a control character' : null);
 	return {
 		...suggestion,
-		more: extraFlags,
 		command:
 			validationError === null && suggestion.needs === null
-				? buildActionCommand('repair', {...location, more: [`--fix=${suggestion.fix}`, ...extraFlags]})
+				? buildActionCommand('repair', {...location, more: flags})
 				: null,
 		needs:
 			suggestion.needs ??

@@ -186,7 +186,7 @@ export const pruneOffers = (facts: Facts): readonly RepairSuggestion[] => {
 						`Revisions ${formatRevisionNumbers(prunable)} are backed up and deleted, so you can no ` +
 						'longer roll back to them. Live resources do not change.',
 					needs: null,
-					more: [`--keep=${defaultHistoryMax}`],
+					choice: {keep: defaultHistoryMax},
 				}),
 			];
 };
