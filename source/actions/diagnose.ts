@@ -36,7 +36,7 @@ function listOptions({recommended, findings}: Triage, scope: PlanScope): readonl
 	const options =
 		scope === 'all'
 			? [recommended, ...findings.flatMap(finding => finding.options)]
-			: [recommended?.id === 'upgrade' && recommended.needs !== null ? null : recommended];
+			: [recommended?.id === 'upgrade' && recommended.needs.length > 0 ? null : recommended];
 	return options.filter(option => option !== null);
 }
 

@@ -21,6 +21,7 @@ import type {ValuesSubjectFacts} from './facts/values.ts';
 import type {UnfinishedHelmRun} from './facts/locks/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
+import type {Prerequisite} from './prerequisites.ts';
 import type {OptionRequest, ValueSetting} from './request.ts';
 import type {RelatedResources} from './resources/types.ts';
 
@@ -109,7 +110,7 @@ export type Option = {
 	readonly title: string;
 	readonly risk: Risk;
 	readonly command: string | null;
-	readonly needs: string | null;
+	readonly needs: readonly Prerequisite[];
 	readonly effect: string;
 	readonly undo: string;
 	/** The revision that the option acts on, such as a rollback target. */

@@ -3,6 +3,7 @@ import {diagnoseRelease} from '../../source/actions/diagnose.ts';
 import type {Cluster, DryRunApplyResult} from '../../source/kubernetes/types.ts';
 import type {Session} from '../../source/session/types.ts';
 import {ok} from '../../source/shared/result.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
@@ -56,7 +57,9 @@ describe('preflight of a recommended rollback', () => {
 	it('says which permission is missing instead of printing a command that would fail halfway', async () => {
 		const {recommended} = await diagnose(broken, {code: 'forbidden', verb: 'patch deployments'});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
-		expect(recommended?.needs).toMatch(/RBAC permissions for Deployment.*then run: helm-triage rollback api/v);
+		expect(formatNeeds(recommended?.needs)).toMatch(
+			/RBAC permissions for Deployment.*then run: helm-triage rollback api/v,
+		);
 	});
 
 	it.each([

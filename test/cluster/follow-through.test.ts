@@ -5,8 +5,8 @@
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {Triage} from '../../source/triage/types.ts';
-import {followTriage, runPrinted} from './harness/follow.ts';
+
+import {followTriage, runPrinted, type PrintedTriage} from './harness/follow.ts';
 import {createCommandLine} from './harness/in-process.ts';
 import {inTrial, isFullRun, isOwnCluster} from './harness/start-trial.ts';
 import {chart, type Major, type Trial} from './harness/trial.ts';
@@ -45,7 +45,7 @@ async function reproduce(trial: Trial, major: Major, {make, release}: (typeof in
 }
 
 /** What the user reads, apart from the evidence. */
-const formatAdvice = ({findings, recommended}: Triage): string =>
+const formatAdvice = ({findings, recommended}: PrintedTriage): string =>
 	[
 		`Recommended: ${recommended?.title}, needs ${recommended?.needs}`,
 		...findings.flatMap(({title, impact, options, avoid}) => [

@@ -7,6 +7,7 @@ import {resolveAllPolicies, resolvePolicy, type PolicyRelease} from '../../sourc
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {formatGoDuration} from '../../source/shared/time.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildUpgradeOption} from '../../source/triage/options/options.ts';
 import type {UpgradeOptions} from '../../source/triage/request.ts';
@@ -165,11 +166,13 @@ describe('suggested upgrade flags', () => {
 		options: UpgradeOptions = {},
 		helm: Facts['helm'] = toKnown(helm4),
 	): string | null =>
-		assessOption(
-			buildFacts(buildHistory({revision: 1}), {policies: resolveAllPolicies(web, parsePolicies(text)), helm}),
-			{...buildUpgradeOption('It runs.'), needs, request: {action: 'upgrade', ...options}},
-			{rule: 'drift'},
-		).option.needs;
+		formatNeeds(
+			assessOption(
+				buildFacts(buildHistory({revision: 1}), {policies: resolveAllPolicies(web, parsePolicies(text)), helm}),
+				{...buildUpgradeOption('It runs.'), needs: [needs], request: {action: 'upgrade', ...options}},
+				{rule: 'drift'},
+			).option.needs,
+		);
 
 	it('adds policy flags and their sources to the upgrade option', () => {
 		expect(getRequirements('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart')).toBe(

@@ -4,6 +4,7 @@ import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {Option, OptionId, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
@@ -133,7 +134,8 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 const dangerousCommandPattern =
 	/--force|--take-ownership|--no-hooks|--reuse-values|\bdelete\b|\buninstall\b|helm rollback \S+ --|patch|label /v;
 
-const getInstructions = ({command, needs}: Option): string => [command, needs].filter(part => part !== null).join('\n');
+const getInstructions = ({command, needs}: Option): string =>
+	[command, formatNeeds(needs)].filter(part => part !== null).join('\n');
 
 describe('recommendations', () => {
 	it('defines safe options for every recorded incident', () => {

@@ -1,5 +1,6 @@
 import {expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
 
@@ -56,7 +57,7 @@ it('offers no upgrade command, which would have to be planned, for a history tha
 	const records = Array.from({length: 24}, (_, index) => ({revision: index + 1, status: 'superseded'}));
 	const [repair, upgrade] = diagnose(...records, {revision: 25}).findings[0].options;
 	expect(repair.request).toMatchObject({action: 'repair', fix: 'prune'});
-	expect(upgrade.needs).toContain('--history-max=10');
+	expect(formatNeeds(upgrade.needs)).toContain('--history-max=10');
 	expect(upgrade.request).toBeUndefined();
 });
 

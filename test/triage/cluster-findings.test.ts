@@ -2,6 +2,7 @@
 import {describe, expect, it} from 'vitest';
 import {toKnown} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {Facts, Finding, Triage} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
@@ -89,7 +90,7 @@ describe('resource owned by another release', () => {
 			),
 		);
 		const found = findings.find(({row}) => row !== 'stolen-object')!;
-		expect(findOption(found, 'upgrade')?.needs).toMatch(
+		expect(formatNeeds(findOption(found, 'upgrade')?.needs)).toMatch(
 			/^a chart without ConfigMap\/web-config, which release shop\/other now owns; then /v,
 		);
 		const [stuck] = triage(
@@ -175,7 +176,7 @@ describe('missing permissions', () => {
 
 	it('prints a minimal Role that grants them', () => {
 		const [found] = triage(withPermissions(partialPermissions)).findings;
-		expect(findOption(found!, 'wait')?.needs).toContain(
+		expect(formatNeeds(findOption(found!, 'wait')?.needs)).toContain(
 			'{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"Role","metadata":{"name":"helm-release","namespace":"shop"},"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["list"]},{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}]}',
 		);
 	});

@@ -12,6 +12,7 @@ import {rollouts} from '../../source/triage/detect/rollouts/subject.ts';
 import {storage} from '../../source/triage/detect/storage/subject.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {buildKubectlCommand} from '../../source/triage/options/options.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {
@@ -386,7 +387,7 @@ describe('detectors', () => {
 
 	it('does not offer to apply a CRD that would prune fields', async () => {
 		const [cause] = detect(await collect({...pruned, crds: [crd('size', 'shards')]}));
-		expect(cause?.fixes[0]?.needs).toContain('| kubectl diff');
+		expect(formatNeeds(cause?.fixes[0]?.needs)).toContain('| kubectl diff');
 		expect(cause?.fixes[0]?.effect).toContain('removes spec.legacy');
 	});
 

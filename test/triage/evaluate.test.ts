@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {formatLiveSummary} from '../../source/triage/render/view.ts';
 import type {Facts, Triage} from '../../source/triage/types.ts';
 import {buildFacts, helm3} from '../support/builders/facts.ts';
@@ -119,7 +120,7 @@ describe('recommended command', () => {
 	it('asks for cluster access when the records come from a file', () => {
 		const {recommended} = triageRecords(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
-		expect(recommended?.needs).toBe(
+		expect(formatNeeds(recommended?.needs)).toBe(
 			'access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s',
 		);
 	});
@@ -130,7 +131,7 @@ describe('recommended command', () => {
 			{revision: 2, name: 'x;rm', status: 'pending-upgrade'},
 		]);
 		expect(recommended?.command).toBeNull();
-		expect(recommended?.needs).toContain('the release name is not valid for Helm');
+		expect(formatNeeds(recommended?.needs)).toContain('the release name is not valid for Helm');
 	});
 });
 
@@ -149,7 +150,7 @@ describe('order of findings', () => {
 		expect(getRuleIds(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
 		expect(found.findings[1]?.options.find(({id}) => id === 'rollback')).toMatchObject({
 			command: null,
-			needs: expect.stringContaining('record 3 removed first') as string,
+			needs: [expect.stringContaining('record 3 removed first')],
 		});
 	});
 
@@ -221,7 +222,7 @@ describe('release managed by another tool', () => {
 			seen: true,
 			revision: null,
 		});
-		expect(found.findings[0]?.options[0]?.needs).toBe(
+		expect(formatNeeds(found.findings[0]?.options[0]?.needs)).toBe(
 			'Flux paused first: suspend its HelmRelease (helm-triage flux NAME suspend)',
 		);
 		expect(found.findings[0]?.avoid[0]).toContain('Do not act until Flux is paused');
@@ -229,10 +230,7 @@ describe('release managed by another tool', () => {
 
 	it('offers to wait for a running operation without pausing the tool', () => {
 		const waiting = triageRecords(lock, {now: 60, owners: [{tool: 'terraform', mark: 'm', where: 'w'}]});
-		expect(waiting.findings[0]?.options[0]).toMatchObject({
-			id: 'wait',
-			needs: expect.not.stringContaining('Terraform') as string,
-		});
+		expect(waiting.findings[0]?.options[0]).toMatchObject({id: 'wait', needs: [{kind: 'stale-lock'}]});
 	});
 });
 

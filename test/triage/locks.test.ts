@@ -7,6 +7,7 @@ import {toKnown} from '../../source/shared/result.ts';
 import {detectAbandonedOperation} from '../../source/triage/detect/locks/abandoned.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {RunnerPod} from '../../source/triage/facts/locks/types.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {Facts, Finding, LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';
@@ -277,15 +278,17 @@ describe('marking a pending revision deployed', () => {
 	});
 
 	it('asks for proof when live resources could not be checked', () => {
-		expect(getFirstFinding(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain(
-			'its resources were not checked',
-		);
-		expect(getFirstFinding(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs).toContain(
+		expect(formatNeeds(getFirstFinding(upgrade).options.find(({id}) => id === 'complete')?.needs)).toContain(
 			'its resources were not checked',
 		);
 		expect(
-			getFirstFinding(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')
-				?.needs,
+			formatNeeds(getFirstFinding(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs),
+		).toContain('its resources were not checked');
+		expect(
+			formatNeeds(
+				getFirstFinding(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')
+					?.needs,
+			),
 		).toContain('some resources could not be read');
 	});
 

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildRollbackOption} from '../../source/triage/options/options.ts';
 import type {PreflightBlocker} from '../../source/triage/recommend/preflight.ts';
@@ -134,16 +135,15 @@ describe('deleting a resource with an immutable field', () => {
 	it('is one command with the upgrade, which has the acknowledgements that it needs', async () => {
 		const result = await diagnoseWith([{...blocker, code: 'reduces-availability', kind: 'routine'}]);
 		const {command, needs} = findOption(result, 'fix')!;
-		expect(command ?? needs).toMatch(
+		expect(command ?? formatNeeds(needs)).toMatch(
 			/helm-triage upgrade \S+ --recreate=deployment\/web .*--acknowledge=reduces-availability/v,
 		);
 	});
 
 	it('has no command while the upgrade is blocked', async () => {
-		expect(findOption(await diagnoseWith([{...blocker, kind: 'failure'}]), 'fix')).toMatchObject({
-			command: null,
-			needs: expect.stringContaining('A subchart is missing') as string,
-		});
+		const {command, needs} = findOption(await diagnoseWith([{...blocker, kind: 'failure'}]), 'fix')!;
+		expect(command).toBeNull();
+		expect(formatNeeds(needs)).toContain('A subchart is missing');
 	});
 });
 

@@ -1,5 +1,6 @@
 import {expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
@@ -28,7 +29,7 @@ it.each([
 ] as const)('asks for a longer timeout if the hook is %s', (outcome, state) => {
 	const {findings, recommended} = diagnose(timeout, outcome);
 	expect(findings[0]?.title).toContain(`Helm stopped waiting for hook Job/migrate, which ${state}`);
-	expect(recommended?.needs).toContain('--timeout');
+	expect(formatNeeds(recommended?.needs)).toContain('--timeout');
 });
 
 it.each([
@@ -36,5 +37,5 @@ it.each([
 	[timeout, 'absent'],
 	['job migrate failed: BackoffLimitExceeded', 'succeeded'],
 ] as const)('asks for a fix after "%s" if the hook is %s', (error, outcome) => {
-	expect(diagnose(error, outcome).recommended?.needs).toContain('a fix for');
+	expect(formatNeeds(diagnose(error, outcome).recommended?.needs)).toContain('a fix for');
 });

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {upgradeCases} from './states/upgrade-cases.ts';
 
 const triageCase = (ruleId: string, index = 0) => triage(upgradeCases[ruleId]!.fires[index]![1]);
@@ -13,10 +14,10 @@ describe('upgrade changes', () => {
 			'replicas: 3 in revision 1; not set in revision 2, so the chart default (1) applies',
 		);
 		expect(recommended).toMatchObject({id: 'upgrade', command: null});
-		expect(recommended?.needs).toContain(
+		expect(formatNeeds(recommended?.needs)).toContain(
 			'helm-triage upgrade web --values-from=1 --chart=CHART --context=eu --namespace=shop',
 		);
-		expect(recommended?.needs).toContain('the release record has no templates');
+		expect(formatNeeds(recommended?.needs)).toContain('the release record has no templates');
 	});
 
 	it('reports that a lost value has no default', () => {

@@ -53,7 +53,7 @@ it('asks for the chart of a release with subcharts', async () => {
 		'---\n# Source: web/charts/db/templates/a.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\n';
 	expect(offerUpgrade(await collect({revisions: [{manifest}]}), {effect: ''})).toMatchObject({
 		command: null,
-		needs: `the chart, because Helm does not store subcharts; then run: ${command('--chart=CHART')}`,
+		needs: ['the chart, because Helm does not store subcharts', {kind: 'run', command: command('--chart=CHART')}],
 	});
 });
 

@@ -6,6 +6,7 @@ import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
+import {formatNeeds} from '../../triage/prerequisites.ts';
 import type {Triage} from '../../triage/types.ts';
 import {changesOnlyManagers, formatRecordAddress} from './writes.ts';
 import type {Plan} from './types.ts';
@@ -124,7 +125,7 @@ export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triag
 			: {
 					title: recommended.title,
 					command: recommended.command,
-					needs: recommended.needs,
+					needs: formatNeeds(recommended.needs),
 					effect: recommended.effect,
 				},
 	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},

@@ -2,6 +2,7 @@ import type {TeamNote, TeamNotes} from '../../config/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {formatNeeds} from '../../triage/prerequisites.ts';
 import {
 	confidenceLabels,
 	describeChecks,
@@ -193,7 +194,7 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	title: output.text(title),
 	risk: safeLiteral(risk),
 	command: output.command(command),
-	needs: output.text(needs),
+	needs: output.text(formatNeeds(needs)),
 	effect: output.text(effect),
 	undo: output.text(undo),
 });
@@ -260,7 +261,7 @@ export function formatOptions(
 }
 
 const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
-	...(needs === null ? [] : [`requires: ${needs}`]),
+	...(needs.length === 0 ? [] : [`requires: ${formatNeeds(needs)}`]),
 	effect,
 	`undo: ${undo}`,
 ];

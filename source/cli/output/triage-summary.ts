@@ -1,6 +1,7 @@
 import type {TeamNotes} from '../../config/types.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, indentLines} from '../../shared/text-layout.ts';
+import {formatNeeds} from '../../triage/prerequisites.ts';
 import {describeChanges, describeChecks, formatUnchecked, isListed, listOptions} from '../../triage/render/view.ts';
 import {listKeyEvidence} from '../../triage/render/key-evidence.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
@@ -41,7 +42,7 @@ function formatRow(label: string, items: readonly string[], maxLines: number, ou
 
 /** Explains the first option. Every command keeps its prerequisites and high-risk warning. */
 const describeBriefly = ({risk, command, needs, effect}: Option, index: number): readonly string[] => [
-	...(needs !== null && (index === 0 || command !== null) ? [`requires: ${needs}`] : []),
+	...(needs.length > 0 && (index === 0 || command !== null) ? [`requires: ${formatNeeds(needs)}`] : []),
 	...(index === 0 || (risk === 'high' && command !== null) ? [effect] : []),
 ];
 

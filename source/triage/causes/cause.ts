@@ -170,7 +170,7 @@ export function buildPatchCommand(facts: Facts, resource: ObjectName, updates: r
 			)
 		: {
 				command: null,
-				needs: `a manual edit of ${formatResource(resource)}, because the patch would contain a secret`,
+				needs: [`a manual edit of ${formatResource(resource)}, because the patch would contain a secret`],
 			};
 }
 

@@ -17,6 +17,7 @@ import {
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
+import type {Prerequisite} from '../prerequisites.ts';
 import {formatArguments, type OptionRequest, type RepairArguments} from '../request.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
@@ -32,13 +33,13 @@ function formatCommand(
 	const error =
 		invalidName ?? (parts.some(part => hasControlCharacters(part)) ? 'one contains a control character' : null);
 	if (target === null) {
-		const next = error === null ? `; then run: ${environment}${quoteCommand(parts)}` : '';
-		return {command: null, needs: `access to the cluster these records came from${next}`};
+		const next = error === null ? [{kind: 'run', command: environment + quoteCommand(parts)} as const] : [];
+		return {command: null, needs: ['access to the cluster these records came from', ...next]};
 	}
 
 	return error === null
-		? {command: environment + quoteCommand(parts), needs: null}
-		: {command: null, needs: `names that are safe to use in a command: ${error}`};
+		? {command: environment + quoteCommand(parts), needs: []}
+		: {command: null, needs: [`names that are safe to use in a command: ${error}`]};
 }
 
 /** Other connection flags differ from Helm's only by the `kube-` prefix. */
@@ -83,7 +84,7 @@ function buildRollbackCommand(facts: Facts, to: number, forceConflicts: boolean)
 	const guided = buildTriageCommand(facts, {action: 'rollback', to, forceConflicts});
 	const blockingRecord = describeBlockingRecord(facts);
 	if (blockingRecord !== null) {
-		return {...guided, command: null, needs: blockingRecord};
+		return {...guided, command: null, needs: [blockingRecord]};
 	}
 
 	if (release.targetNamespace !== undefined || getRevisionByNumber(history, to)?.record.decoded?.release?.sequenced) {
@@ -158,21 +159,22 @@ export const buildUpgradeOption = (effect: string, helmCommand = 'helm upgrade')
 	title: helmCommand === 'helm upgrade' ? 'Upgrade again' : 'Upgrade with --install',
 	risk: 'medium',
 	command: null,
-	needs:
+	needs: [
 		helmCommand === 'helm upgrade'
 			? 'the corrected values or chart: pass them to helm-triage upgrade with --set, -f or --chart'
 			: 'the chart and values to install: pass them to helm-triage upgrade --install with --chart and -f',
+	],
 	effect,
 	undo: 'Run another upgrade or rollback.',
 	revision: null,
 });
 
-export const buildWaitOption = (needs: string, effect: string): Option => ({
+export const buildWaitOption = (until: Prerequisite, effect: string): Option => ({
 	id: 'wait',
 	title: 'Wait',
 	risk: 'low',
 	command: null,
-	needs,
+	needs: [until],
 	effect,
 	undo: 'Nothing to undo.',
 	revision: null,
@@ -210,7 +212,7 @@ export function buildTriageCommand(facts: Facts, request: OptionRequest): Option
 export function postpone({command, needs, request}: OptionCommand, first: string): OptionCommand {
 	return {
 		command: null,
-		needs: (command === null ? [first, needs] : [needs, first, `then run: ${command}`]).filter(Boolean).join('; '),
+		needs: command === null ? [first, ...needs] : [...needs, first, {kind: 'run', command}],
 		...(request && {request: {...request, isBlocked: true}}),
 	};
 }
@@ -266,7 +268,9 @@ export const buildMarkDeployedOption = (
 	id: 'complete',
 	title: `Mark revision ${revision} deployed`,
 	risk: 'medium',
-	...(needs === null ? buildTriageCommand(facts, {action: 'unlock', strategy: 'deployed'}) : {command: null, needs}),
+	...(needs === null
+		? buildTriageCommand(facts, {action: 'unlock', strategy: 'deployed'})
+		: {command: null, needs: [needs]}),
 	effect:
 		`Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to ` +
 		'match what is running. Live resources do not change.',
@@ -328,7 +332,9 @@ export const buildRepairOption = (
 	id: 'repair',
 	title,
 	risk,
-	...(needs === null ? buildTriageCommand(facts, {action: 'repair', fix, ...choice}) : {command: null, needs}),
+	...(needs === null
+		? buildTriageCommand(facts, {action: 'repair', fix, ...choice})
+		: {command: null, needs: [needs]}),
 	effect,
 	undo,
 	revision,
@@ -359,7 +365,7 @@ export const buildAdoptOption = (
 	risk,
 	...(needs === null
 		? buildTriageCommand(facts, {action: 'adopt', objects, keep: holdsData(objects)})
-		: {command: null, needs}),
+		: {command: null, needs: [needs]}),
 	effect,
 	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,

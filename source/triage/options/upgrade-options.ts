@@ -5,6 +5,7 @@ import {findBlockingRecord, getLastRevision} from '../../release/history/revisio
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, type JsonValue, type Mapping} from '../../shared/json.ts';
+import type {Prerequisite} from '../prerequisites.ts';
 import {formatValueFlag, type UpgradeOptions, type ValueChange, type ValueSetting} from '../request.ts';
 import {buildTriageCommand, buildUpgradeOption} from './options.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
@@ -109,21 +110,19 @@ export function offerUpgrade(
 	if (isFailedTrial(trial)) {
 		const reason =
 			trial.error === null ? 'these do not change the manifest' : `the chart rejects these: ${trial.error}`;
-		return {...option, command: null, needs: `other values, because ${reason}`};
+		return {...option, command: null, needs: [`other values, because ${reason}`]};
 	}
 
 	const canRun = isUpgradable && missingChart === null && !isIncomplete;
-	const prerequisites = [
+	const {command} = suggested;
+	const prerequisites: ReadonlyArray<Prerequisite | null> = [
 		isUpgradable ? null : 'a readable latest revision that is deployed or failed',
 		needs ?? null,
 		missingChart === null ? null : `the chart, because ${missingChart}`,
-		suggested.needs ?? (canRun ? null : `then run: ${suggested.command}`),
-	].filter(text => text !== null);
-	return {
-		...option,
-		command: canRun ? suggested.command : null,
-		needs: prerequisites.length === 0 ? null : prerequisites.join('; '),
-	};
+		...suggested.needs,
+		canRun || command === null ? null : {kind: 'run', command},
+	];
+	return {...option, command: canRun ? command : null, needs: prerequisites.filter(item => item !== null)};
 }
 
 /** An attempt that left no record did not store its chart and values either. */

@@ -34,7 +34,7 @@ function checkOwnership(facts: Facts, {id, revision}: Option): Objection {
 		upgrade: {
 			command: {
 				command: null,
-				needs: `a chart without ${objects}, which ${owner} now owns; then helm-triage upgrade with --chart`,
+				needs: [`a chart without ${objects}, which ${owner} now owns; then helm-triage upgrade with --chart`],
 			},
 		},
 	};
@@ -44,14 +44,14 @@ function checkOwnership(facts: Facts, {id, revision}: Option): Objection {
 /** A complete command needs no note, because the upgrade action applies the team's policy itself. */
 function checkPolicy({policies, helm}: Facts, {id, command, needs, request}: Option): Objection {
 	const policy = buildUpgradePolicyFlags(policies.upgrade, helm.known ? helm.value : null);
-	if (policy === null || id !== 'upgrade' || (command !== null && needs === null)) {
+	if (policy === null || id !== 'upgrade' || (command !== null && needs.length === 0)) {
 		return {};
 	}
 
 	const given = new Set(request && listArguments(request).flags.map(([name]) => `--${name}`));
 	const flags = policy.flags.filter(flag => !given.has(flag.split('=')[0]!));
 	const added = flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`];
-	return {needs: [...added, ...policy.notes].join('; ')};
+	return {needs: [...added, ...policy.notes]};
 }
 
 const maxListedConsequences = 2;
@@ -127,14 +127,13 @@ export function assessOption(
 	const list = <Key extends keyof Objection>(key: Key) =>
 		objections.map(objection => objection[key]).filter(value => value !== undefined);
 	const {command, needs, request = proposed.request} = list('command').at(-1) ?? proposed;
-	const prerequisites = [needs, ...list('needs')].filter(Boolean);
 	const risks = new Set([proposed.risk, ...list('risk')]);
 	return {
 		option: {
 			...proposed,
 			...(request && {request}),
 			command,
-			needs: prerequisites.length === 0 ? null : prerequisites.join('; '),
+			needs: [...needs, ...list('needs').flat()],
 			risk: (['high', 'medium'] as const).find(risk => risks.has(risk)) ?? 'low',
 			effect: [list('blocker')[0] ?? proposed.effect, ...list('warning')].join(' '),
 		},

@@ -6,6 +6,7 @@ import type {FluxFacts} from '../../gitops/types.ts';
 import {formatValuePath} from '../../values/paths.ts';
 import {lockRuleIds} from '../link/rank.ts';
 import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../ownership/owner.ts';
+import {hasKind} from '../prerequisites.ts';
 import {formatSetting, getValueChanges} from '../request.ts';
 import {runsRollback} from './assess.ts';
 import {buildTriageCommand} from '../options/options.ts';
@@ -26,9 +27,9 @@ import {
 import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from '../detect/gitops/remediation.ts';
 import {checkRedeployment, describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
 
-const addPrerequisite = (option: Option, first: string): Option => ({
+const addPause = (option: Option, text: string): Option => ({
 	...option,
-	needs: option.needs === null ? first : `${first}; then ${option.needs}`,
+	needs: [{kind: 'pause', text}, ...option.needs],
 });
 
 /** Without knowing what the tool would do next, only pausing it can be recommended. */
@@ -40,7 +41,7 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 	return {
 		options: [
 			...(suspension ? [suspension] : []),
-			...options.map(option => (option.id === 'wait' ? option : addPrerequisite(option, pause))),
+			...options.map(option => (option.id === 'wait' ? option : addPause(option, pause))),
 		],
 		recommended: suspension?.id ?? null,
 		avoid: [`Do not act until ${toolDisplayNames[tool]} is paused: it can undo your changes.`, ...avoid],
@@ -51,14 +52,14 @@ function requirePause(facts: Facts, owners: readonly ExternalOwner[], {options, 
 }
 
 function addSuspendFlag(facts: Facts, option: Option): Option {
-	const {needs, ...command} = buildTriageCommand(facts, {...option.request!, suspend: true, isBlocked: undefined});
-	return {
-		...option,
-		...command,
-		// An option that cannot run yet quotes its command in `needs`.
-		...(option.command === null && {command: null}),
-		needs: needs ?? option.needs?.replace(/then run: .*/u, () => `then run: ${command.command}`) ?? null,
-	};
+	const built = buildTriageCommand(facts, {...option.request!, suspend: true, isBlocked: undefined});
+	const {command} = built;
+	if (command === null) {
+		return {...option, ...built};
+	}
+
+	const needs = option.needs.map(item => (hasKind(item, 'run') ? {...item, command} : item));
+	return {...option, ...built, command: option.command === null ? null : command, needs};
 }
 
 function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Option): Option {
@@ -141,7 +142,7 @@ function adaptOption(facts: Facts, flux: FluxFacts, cause: Cause, option: Option
 		return {...addSuspendFlag(facts, option), effect};
 	}
 
-	return needsSuspension(option) ? addPrerequisite(option, 'the HelmRelease suspended first') : option;
+	return needsSuspension(option) ? addPause(option, 'the HelmRelease suspended first') : option;
 }
 
 /** Returns a step that takes precedence over the one that would be recommended without Flux. */

@@ -37,7 +37,7 @@ export type Objection = {
 	readonly warning?: string;
 	/** Replaces the effect, which the option would not have. */
 	readonly blocker?: string;
-	readonly needs?: string;
+	readonly needs?: Option['needs'];
 	readonly command?: OptionCommand;
 	/** The option stays listed, but is not recommended. */
 	readonly isUnsafe?: boolean;
@@ -62,7 +62,7 @@ export function checkPreflight(facts: Facts, {request, needs}: Option, preflight
 	const {permission = [], routine = [], harm = [], failure = []} = Object.groupBy(plan.blockers, ({kind}) => kind);
 	const acknowledge = [...(request.acknowledge ?? []), ...routine.map(({code}) => code)];
 	const built = buildTriageCommand(facts, {...request, acknowledge, isBlocked: undefined});
-	const command = {...built, needs: built.needs ?? needs};
+	const command = built.command === null ? built : {...built, needs};
 	const serious = [...harm, ...failure];
 	if (harm.length > 0 || (failure.length > 0 && request.action === 'rollback')) {
 		const canAccept = serious.every(({canAcknowledge}) => canAcknowledge);
@@ -71,7 +71,7 @@ export function checkPreflight(facts: Facts, {request, needs}: Option, preflight
 			risk: 'high',
 			isUnsafe: true,
 			blocker: `Blocked by preflight: ${formatBlockers(serious)}`,
-			...(canAccept && {needs: `${toFlags(serious).join(' ')}, if you accept that`}),
+			...(canAccept && {needs: [`${toFlags(serious).join(' ')}, if you accept that`]}),
 		};
 	}
 

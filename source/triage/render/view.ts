@@ -1,5 +1,6 @@
 /** What the CLI and the terminal UI show of a diagnosis. They only lay it out. */
 import {supportingRuleIds} from '../link/rank.ts';
+import {formatNeeds} from '../prerequisites.ts';
 import type {Finding, Option, Triage} from '../types.ts';
 
 type Section = {readonly label: string; readonly lines: readonly string[]};
@@ -103,7 +104,7 @@ export function listOptions({options, recommended}: Pick<Finding, 'options' | 'r
 }
 
 export const describeOption = ({needs, effect, undo}: Option): readonly string[] => [
-	...(needs === null ? [] : [`Requires ${needs}.`]),
+	...(needs.length === 0 ? [] : [`Requires ${formatNeeds(needs)}.`]),
 	effect,
 	`Undo: ${undo}`,
 ];

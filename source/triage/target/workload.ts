@@ -133,7 +133,7 @@ const withoutRelease = (finding: Finding, resource: string): Finding => {
 			option.command === null
 				? {
 						...option,
-						needs: null,
+						needs: [],
 						effect: `Make the change where ${resource} is defined.`,
 						undo: 'Revert that change.',
 					}

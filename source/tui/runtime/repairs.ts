@@ -6,6 +6,7 @@ import type {Session} from '../../session/types.ts';
 import {forwardProgress, mapPartials, type AsyncTask} from '../../shared/progress.ts';
 import {ok} from '../../shared/result.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import {formatNeeds} from '../../triage/prerequisites.ts';
 import type {Option} from '../../triage/types.ts';
 import type {EffectSignatures, RepairChoice} from '../state/effect.ts';
 
@@ -31,7 +32,15 @@ const fromSuggestion = ({
 const fromOptions = (options: readonly Option[]): readonly RepairChoice[] =>
 	options.map(option => {
 		const {title, risk, effect, needs, command} = option;
-		return {title, risk, evidence: [], effect, needs, command, request: optionToActionRequest(option)};
+		return {
+			title,
+			risk,
+			evidence: [],
+			effect,
+			needs: formatNeeds(needs),
+			command,
+			request: optionToActionRequest(option),
+		};
 	});
 
 export async function* loadRepairChoices(

@@ -1,7 +1,7 @@
 /** Plays a user who runs only the commands that triage prints. */
 import path from 'node:path';
 import {expect} from 'vitest';
-import type {Option, Triage} from '../../../source/triage/types.ts';
+import type {Finding, Option, Triage} from '../../../source/triage/types.ts';
 import type {createCommandLine} from './in-process.ts';
 import type {Major, Trial} from './trial.ts';
 
@@ -30,11 +30,19 @@ export async function runPrinted(trial: Trial, major: Major, cli: CommandLine, c
 	return stdout;
 }
 
-const isReady = ({command, needs, effect}: Option): boolean =>
+type PrintedOption = Omit<Option, 'needs'> & {readonly needs: string | null};
+
+/** The output of `triage -o json`, where prerequisites are text. */
+export type PrintedTriage = Omit<Triage, 'findings' | 'recommended'> & {
+	readonly findings: ReadonlyArray<Omit<Finding, 'options'> & {readonly options: readonly PrintedOption[]}>;
+	readonly recommended: PrintedOption | null;
+};
+
+const isReady = ({command, needs, effect}: PrintedOption): boolean =>
 	command !== null && needs === null && !effect.startsWith('Blocked by preflight');
 
 /** Whether recommended or not, a command without a stated obstacle must have a plan that passes. */
-export async function expectOptionsToPass(cli: CommandLine, {findings}: Triage): Promise<void> {
+export async function expectOptionsToPass(cli: CommandLine, {findings}: PrintedTriage): Promise<void> {
 	const commands = findings.flatMap(({options}) =>
 		options.filter(option => isReady(option)).map(({command}) => command!),
 	);
@@ -55,12 +63,12 @@ export async function followTriage(
 	major: Major,
 	cli: CommandLine,
 	{line, prefers}: {readonly line: readonly string[]; readonly prefers?: RegExp | undefined},
-): Promise<readonly Triage[]> {
-	const diagnoses: Triage[] = [];
+): Promise<readonly PrintedTriage[]> {
+	const diagnoses: PrintedTriage[] = [];
 	const done = new Set<string>();
 	while (done.size < maxSteps) {
 		// A log is evidence only until something has been done about it.
-		const triage = await cli.json<Triage>(
+		const triage = await cli.json<PrintedTriage>(
 			'triage',
 			...line.filter(word => done.size === 0 || !word.startsWith('--log=')),
 		);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {triageRelease} from '../../../source/triage/pipeline.ts';
+import {formatNeeds} from '../../../source/triage/prerequisites.ts';
 import type {Finding} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, workload, type Manifest} from '../../support/builders/manifests.ts';
@@ -76,7 +77,7 @@ describe('a rolling update that waits for its own old pod', () => {
 		const finding = await diagnose(workload(), oldPod, ...related);
 		expect(finding).toMatchObject({cause: {code: 'rollout-deadlock'}, recommended: 'fix'});
 		expect(finding?.title).toContain(conflict);
-		expect(finding?.options[0]?.needs).toContain('maxUnavailable","value":1');
+		expect(formatNeeds(finding?.options[0]?.needs)).toContain('maxUnavailable","value":1');
 	});
 
 	it.each([

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../../source/explain/explain-log.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
+import {formatNeeds} from '../../../source/triage/prerequisites.ts';
 import {formatArguments} from '../../../source/triage/request.ts';
 import {toManifestText, workload} from '../../support/builders/manifests.ts';
 import type {RecordInput} from '../../support/builders/record.ts';
@@ -97,7 +98,7 @@ describe('hooks that block an upgrade', () => {
 			revisions: [{status: 'deployed'}, {status: 'failed', description, hooks}],
 		});
 		expect(findings[0]?.title).toContain(title);
-		expect(recommended?.needs).toContain(needs);
+		expect(formatNeeds(recommended?.needs)).toContain(needs);
 	});
 
 	it.each([

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {detectOutdatedCrds} from '../../../source/triage/detect/rollouts/crds.ts';
 import {detectRolledBackUpgrade} from '../../../source/triage/detect/operations/rolled-back.ts';
+import {formatNeeds} from '../../../source/triage/prerequisites.ts';
 import type {Option} from '../../../source/triage/types.ts';
 import {resource, widgetCrd, workload} from '../../support/builders/manifests.ts';
 import {collectFacts, run} from './situation.ts';
@@ -42,7 +43,7 @@ describe('the command that updates a CRD', () => {
 
 	it('names the context when the CRD comes from another chart', async () => {
 		const {needs} = await findFix({shards: 3}, false);
-		expect(needs).toMatch(/helm show crds CHART \| kubectl apply .*--context=staging/v);
+		expect(formatNeeds(needs)).toMatch(/helm show crds CHART \| kubectl apply .*--context=staging/v);
 	});
 
 	it('restores a pruned field', async () => {

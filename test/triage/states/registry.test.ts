@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {runbookRules} from '../../../source/explain/catalog/runbook.ts';
+import {formatNeeds} from '../../../source/triage/prerequisites.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {
@@ -796,7 +797,9 @@ describe.each(runbookRules)('$id', rule => {
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(
 				true,
 			);
-			expect(finding.options.filter(({command, needs}) => command === null && (needs ?? '') === '')).toEqual([]);
+			expect(
+				finding.options.filter(({command, needs}) => command === null && formatNeeds(needs) === null),
+			).toEqual([]);
 			expect(finding.evidence.filter(({seen}) => seen).length).toBeGreaterThan(0);
 			expect(finding.avoid.length).toBeGreaterThan(0);
 		}

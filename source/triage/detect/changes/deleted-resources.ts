@@ -115,9 +115,10 @@ export const detectObjectsDeletedByUpgrade: Detector = facts => {
 									`the other changes in revision ${revision.revision}.`,
 							),
 							title: 'Upgrade with the resources restored',
-							needs:
+							needs: [
 								'confirmation that the removal was unintended; ' +
-								`then a chart and values that render ${formatNameOrCount(deleted)}`,
+									`then a chart and values that render ${formatNameOrCount(deleted)}`,
+							],
 						},
 						buildRollbackOption(facts, {
 							to: lastGoodRevision,

@@ -65,7 +65,7 @@ const checkTerminatingNamespace = (facts: Facts): readonly Cause[] => {
 			),
 			{
 				...buildUpgradeOption('Reinstalls the release in a new namespace.', 'helm upgrade --install'),
-				needs: 'a recreated or different namespace',
+				needs: ['a recreated or different namespace'],
 			},
 		],
 		recommended: hasFinalizers ? 'wait' : null,

@@ -20,9 +20,10 @@ const buildGrantRoleOption = (permissions: readonly Permission[], subject: strin
 	title: 'Grant a minimal Role',
 	risk: 'low',
 	command: null,
-	needs:
+	needs: [
 		`an RBAC administrator to apply this with kubectl apply -f - and bind it to ${subject}: ` +
-		buildMinimalRoles(permissions, suggestedRoleName).join(' '),
+			buildMinimalRoles(permissions, suggestedRoleName).join(' '),
+	],
 	effect: 'Grants only the missing permissions.',
 	undo: 'Delete the Role and its binding.',
 	revision: null,

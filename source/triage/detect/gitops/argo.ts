@@ -47,7 +47,7 @@ export const detectArgoApplications: Detector = facts =>
 							...facts.connectionFlags,
 							`--namespace=${namespace}`,
 						]),
-						needs: null,
+						needs: [],
 					},
 					'Reads its pods, events and logs.',
 				),

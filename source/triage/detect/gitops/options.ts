@@ -36,7 +36,7 @@ export const buildGitOption = (flux: FluxFacts, title: string, instruction: stri
 	title,
 	risk: 'low',
 	command: null,
-	needs: 'a commit to the source that Flux deploys from',
+	needs: ['a commit to the source that Flux deploys from'],
 	effect: [instruction, ...describeKustomization(flux)].join(' '),
 	undo: 'Revert the commit.',
 	revision: null,

@@ -100,9 +100,10 @@ function describeDuplicateHook(hooks: readonly [Hook, Hook]): Partial<FailureDet
 		recommended: 'upgrade',
 		upgrade: {
 			...buildUpgradeOption('Runs each hook once, or replaces the first with the second.'),
-			needs:
+			needs: [
 				`a unique name, or the before-hook-creation delete policy, for the hook in ${templates}; ` +
-				'then helm-triage upgrade with --chart',
+					'then helm-triage upgrade with --chart',
+			],
 		},
 	};
 }

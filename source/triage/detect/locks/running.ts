@@ -99,10 +99,7 @@ const buildInProgressFinding = (facts: Facts, operation: RunningOperation): read
 		],
 		fixes: [
 			buildWaitOption(
-				activity === null
-					? `${formatShortDuration(secondsUntilStale, 'sentence')} more, or --client-dead REASON if ` +
-							'you know that the client has exited'
-					: 'the operation to finish',
+				activity === null ? {kind: 'stale-lock', seconds: secondsUntilStale} : 'the operation to finish',
 				'Either the Helm client finishes, or the operation becomes stale.',
 			),
 		],

@@ -243,11 +243,11 @@ function offerUpgradeAfterFailure(
 ): Option {
 	// Without a record of the attempt, the stored chart and values are not the ones that failed.
 	if (revision === null) {
-		return {...buildUpgradeOption(effect), needs: `${needs}; then run the failed command again`};
+		return {...buildUpgradeOption(effect), needs: [`${needs}; then run the failed command again`]};
 	}
 
 	return row === 'immutable-field' || row === 'object-invalid'
-		? {...buildUpgradeOption(effect), needs: `${needs}; then helm-triage upgrade with --set, -f or --chart`}
+		? {...buildUpgradeOption(effect), needs: [`${needs}; then helm-triage upgrade with --set, -f or --chart`]}
 		: offerUpgrade(facts, {effect, needs});
 }
 

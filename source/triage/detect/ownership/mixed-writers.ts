@@ -298,7 +298,7 @@ export const detectMixedWriters: Detector = facts => {
 						'server-side apply.',
 				),
 				title: 'Choose one tool, then upgrade',
-				needs: 'a single tool and Helm major version for the release',
+				needs: ['a single tool and Helm major version for the release'],
 			},
 		],
 		avoid: [

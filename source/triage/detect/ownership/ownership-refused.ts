@@ -33,7 +33,9 @@ const describeSecondInstallation = (object: string): Partial<FailureDetails> => 
 	upgrade: {
 		...buildUpgradeOption('The other release keeps its resource. If you meant that release, correct --namespace.'),
 		title: `Rename or disable ${object} in this release`,
-		needs: 'another release name, a fullnameOverride or a value that disables it; then run the failed command again',
+		needs: [
+			'another release name, a fullnameOverride or a value that disables it; then run the failed command again',
+		],
 	},
 });
 

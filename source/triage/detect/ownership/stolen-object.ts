@@ -124,9 +124,10 @@ const buildRemoveFromChartOption = (
 		`Removes ${objects} from this release. The live keep policy prevents deletion, and ${ownerLabel} remains the owner.`,
 	),
 	title: 'Remove the resource from this chart',
-	needs:
+	needs: [
 		`${foreignOwned.every(({keep}) => keep.live === true) ? '' : `first ${describeLiveKeepStep(facts, foreignOwned)}; then `}your ` +
-		`chart and values without ${objects}. Otherwise an upgrade takes ownership back`,
+			`chart and values without ${objects}. Otherwise an upgrade takes ownership back`,
+	],
 });
 
 const isOwnerGone = ({owner}: OwnedObject): boolean => owner.kind === 'other-release' && owner.lists === 'no-release';

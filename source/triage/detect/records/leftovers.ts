@@ -47,7 +47,7 @@ const buildNoRecordEvidence = ({release}: Facts): Evidence =>
 const buildReinstallOption = (title: string, needs: string, effect: string): ReturnType<typeof buildUpgradeOption> => ({
 	...buildUpgradeOption(effect, 'helm upgrade --install'),
 	title,
-	needs,
+	needs: [needs],
 });
 
 /**
@@ -91,7 +91,7 @@ export const checkMissingRecords = (facts: Facts): readonly Cause[] => {
 				title: 'Restore the release records',
 				risk: 'medium',
 				command: null,
-				needs: 'a backup of the records, including the latest, with their original type, labels and names',
+				needs: ['a backup of the records, including the latest, with their original type, labels and names'],
 				effect: 'Restores the release history. Live resources do not change.',
 				undo: 'Delete the restored records, unless a newer revision exists.',
 				revision: null,

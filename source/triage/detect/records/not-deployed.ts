@@ -73,13 +73,14 @@ const checkReleaseNotFound = (facts: Facts): readonly Cause[] => {
 				? {
 						...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
 						title: 'Upgrade the existing release',
-						needs: "the release's namespace, context and storage driver",
+						needs: ["the release's namespace, context and storage driver"],
 					}
 				: {
 						...buildUpgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
-						needs:
+						needs: [
 							'confirmation that the namespace, context and HELM_DRIVER are correct; ' +
-							'then run helm upgrade --install',
+								'then run helm upgrade --install',
+						],
 					},
 		],
 		avoid: [
@@ -119,9 +120,10 @@ const checkWrongLocation = (facts: Facts): readonly Cause[] => {
 			{
 				...buildUpgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
 				title: 'Rerun against the right release',
-				needs:
+				needs: [
 					'the same command with the namespace, context and HELM_DRIVER of the intended ' +
-					`release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
+						`release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
+				],
 			},
 		],
 		avoid: [
@@ -275,7 +277,7 @@ export const detectNameInUse: Detector = facts => {
 								`${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`,
 								'helm upgrade --install',
 							),
-							...(isBusy && {needs: 'the unfinished operation resolved first (see its finding)'}),
+							...(isBusy && {needs: ['the unfinished operation resolved first (see its finding)']}),
 						},
 					],
 		recommended: isBusy ? null : 'upgrade',

@@ -71,13 +71,14 @@ const buildMigrateApiOption = (facts: Facts, removed: readonly RemovedApi[], rec
 
 const buildApiUpgradeOption = (removed: readonly RemovedApi[]): Option => ({
 	...buildUpgradeOption('The next revision uses only APIs that the cluster serves.'),
-	needs:
+	needs: [
 		'a chart with ' +
-		joinWithAnd(
-			removed.map(api =>
-				api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`,
+			joinWithAnd(
+				removed.map(api =>
+					api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`,
+				),
 			),
-		),
+	],
 });
 
 const buildReinstallCrdOptions = (removed: readonly RemovedApi[]): readonly Option[] => {
@@ -92,7 +93,9 @@ const buildReinstallCrdOptions = (removed: readonly RemovedApi[]): readonly Opti
 					title: 'Reinstall the CRD',
 					risk: 'medium',
 					command: null,
-					needs: `the CRD for ${joinWithAnd(absent.map(api => formatApiKind(api)))}, from its chart or operator`,
+					needs: [
+						`the CRD for ${joinWithAnd(absent.map(api => formatApiKind(api)))}, from its chart or operator`,
+					],
 					effect: 'Helm can build the stored manifest again. Resources that were deleted with the CRD are not restored.',
 					undo: 'Delete the CRD, which also deletes all resources of that kind.',
 					revision: null,

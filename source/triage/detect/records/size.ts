@@ -129,11 +129,12 @@ export const detectRecordTooLarge: Detector = facts => {
 					'The smaller record fits within the limit. Running resources are not affected until then.',
 				),
 				title: 'Make the chart smaller, then upgrade',
-				needs:
+				needs: [
 					'a smaller ' +
-					`chart${parts.length === 0 ? '' : ` (largest part of the latest record: ${parts[0]})`}: ` +
-					'exclude files with .helmignore, move out dashboards and CRDs, or split the chart; ' +
-					'then helm-triage upgrade with --chart',
+						`chart${parts.length === 0 ? '' : ` (largest part of the latest record: ${parts[0]})`}: ` +
+						'exclude files with .helmignore, move out dashboards and CRDs, or split the chart; ' +
+						'then helm-triage upgrade with --chart',
+				],
 			},
 		],
 		recommended: summary.severity === 'info' || summary.confidence === 'cannot-tell' ? null : 'upgrade',
@@ -160,7 +161,7 @@ function offerHistoryLimit(facts: Facts, canPrune: boolean): Option {
 	const needs = 'a backup of any old revisions you may need';
 	const effect = `Helm prunes the oldest records, whatever their status, until ${defaultHistoryMax} remain. The deployed revision is kept.`;
 	return canPrune
-		? {...buildUpgradeOption(effect), title, needs: `${flag} in your helm upgrade command, and ${needs}`}
+		? {...buildUpgradeOption(effect), title, needs: [`${flag} in your helm upgrade command, and ${needs}`]}
 		: offerUpgrade(facts, {title, effect, needs, historyMax: defaultHistoryMax});
 }
 

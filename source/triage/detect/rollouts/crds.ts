@@ -8,6 +8,7 @@ import {getWorkloads} from '../../facts/workloads.ts';
 import {buildKubectlCommand, type OptionCommand, buildTriageCommand} from '../../options/options.ts';
 import {canUpgradeFromRecord, offerCrdUpgrade} from '../../options/upgrade-options.ts';
 import {listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {hasKind} from '../../prerequisites.ts';
 import {listManifestResources} from '../../resources/lookup.ts';
 import type {CrdPair} from '../../resources/types.ts';
 import type {Facts, Option} from '../../types.ts';
@@ -90,17 +91,18 @@ function listAdditions(crd: ApiObject | null, base: ApiObject | null): readonly 
 	);
 }
 
-/** For offline input, each command is at the end of `needs`. */
+const getDeferredCommand = ({needs}: OptionCommand): string | undefined =>
+	needs.find(item => hasKind(item, 'run'))?.command;
+
 function joinCommands(separator: string, commands: readonly OptionCommand[]): OptionCommand {
-	if (commands.every(({command}) => command !== null)) {
-		return {command: commands.map(({command}) => command).join(separator), needs: null};
+	const lines = commands.map(item => item.command ?? getDeferredCommand(item));
+	const command = lines.join(separator);
+	const needs = [...new Set(commands.flatMap(item => item.needs).filter(item => !hasKind(item, 'run')))];
+	if (needs.length === 0) {
+		return {command, needs};
 	}
 
-	const needs = commands.flatMap(item => item.needs ?? []);
-	return {
-		command: null,
-		needs: needs.map((text, index) => (index === 0 ? text : text.split('then run: ').at(-1))).join(separator),
-	};
+	return {command: null, needs: lines.includes(undefined) ? needs : [...needs, {kind: 'run', command}]};
 }
 
 type AffectedResource = {readonly resource: ObjectDrift; readonly fields: readonly FieldUpdate[]};
@@ -227,9 +229,10 @@ function detectUnsupportedFields(facts: Facts, crd: CrdPair): Cause | null {
 		`Update CRD ${crd.name}`,
 		{
 			command: null,
-			needs:
+			needs: [
 				'the chart that ships the CRD, which is not in the release record: ' +
-				`helm show crds CHART | ${apply}`,
+					`helm show crds CHART | ${apply}`,
+			],
 		},
 		'Helm never upgrades crds/, including those of subcharts. Apply the resource again afterwards.',
 		'Apply the earlier CRD, which prunes the new fields.',

@@ -101,9 +101,7 @@ function offerExistingClass(
 	const replacement = classes.length === 1 ? classes[0] : findDefaultClass(classes);
 	const to = replacement === undefined ? null : getName(replacement);
 	const option = offerValueEdit(facts, claim.name, {key: /class(?:Name)?$/iu, from, to});
-	return option === null
-		? []
-		: [{...option, needs: `the unbound claim deleted first${option.needs === null ? '' : `; ${option.needs}`}`}];
+	return option === null ? [] : [{...option, needs: ['the unbound claim deleted first', ...option.needs]}];
 }
 
 function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosis | null {

@@ -182,7 +182,7 @@ function offerCorrection(facts: Facts, {path, alternative, ...preferred}: ValueM
 			: {
 					...asInteger,
 					command: null,
-					needs: 'a change to the template: each value that was rendered changes more than the digits',
+					needs: ['a change to the template: each value that was rendered changes more than the digits'],
 				})
 	);
 }

@@ -1,5 +1,6 @@
 import {optionToActionRequest} from '../../../actions/arguments.ts';
 import {listActions} from '../../../actions/registry.ts';
+import {formatNeeds} from '../../../triage/prerequisites.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
@@ -93,9 +94,9 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 		case 'option': {
 			const hasPlan = optionToActionRequest(line.option) !== null;
 			const unavailable =
-				line.option.needs === null
+				line.option.needs.length === 0
 					? 'this option is manual; press y to copy its command, if any'
-					: `this option requires ${nameKeys(line.option.needs)}`;
+					: `this option requires ${nameKeys(formatNeeds(line.option.needs)!)}`;
 			return bind('open', {
 				hint: hasPlan ? 'preview' : false,
 				label: 'preview the plan for this option',
@@ -122,7 +123,8 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		bindSkipWatch(state),
 		bind('copy', {
 			hint: command !== null,
-			unavailable: command === null ? nameKeys(option?.needs ?? 'there is no command to copy') : null,
+			unavailable:
+				command === null ? nameKeys(formatNeeds(option?.needs) ?? 'there is no command to copy') : null,
 		}),
 		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),

@@ -1,5 +1,6 @@
 import type {ActionRequest} from '../../../../actions/action.ts';
 import {optionToActionRequest} from '../../../../actions/arguments.ts';
+import {hasKind} from '../../../../triage/prerequisites.ts';
 import {listKeyEvidence} from '../../../../triage/render/key-evidence.ts';
 import {isListed, listOptions} from '../../../../triage/render/view.ts';
 import type {Evidence, Option} from '../../../../triage/types.ts';
@@ -41,7 +42,7 @@ export function isLockQuestion(state: ReleaseState): boolean {
 		finding?.row === 'operation-in-progress' &&
 		state.opened.value?.triage.verdict === 'held' &&
 		state.clientDeadOverride === null &&
-		finding.options.some(({needs}) => needs?.includes('--client-dead') === true)
+		finding.options.some(({needs}) => needs.some(item => hasKind(item, 'stale-lock')))
 	);
 }
 

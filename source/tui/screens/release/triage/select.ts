@@ -187,7 +187,7 @@ function selectOptions(state: ReleaseState): Pick<TriageModel, 'options' | 'deta
 		detail:
 			option === null
 				? []
-				: describeOption(isQuestion ? {...option, needs: null} : option).map(text => nameKeys(text)),
+				: describeOption(isQuestion ? {...option, needs: []} : option).map(text => nameKeys(text)),
 		command: option?.command ?? null,
 	};
 }
