@@ -93,3 +93,12 @@ export const listHookChanges = (hooks: readonly ManifestObject[], lookup: Relate
 			? []
 			: (lookup(hook) ?? [stored]).map(before => ({before, after: null, isHook: true}));
 	});
+
+/** With server-side apply, a hook overwrites an existing CRD. With client-side apply, Helm cannot create it and fails. */
+export const listCrdHookChanges = (
+	hooks: readonly ManifestObject[],
+	lookup: RelatedLookup,
+): readonly ResourceChange[] =>
+	hooks
+		.filter(({kind}) => kind === 'CustomResourceDefinition')
+		.flatMap(hook => (lookup(hook) ?? []).map(before => ({before, after: toStoredResource(hook), isHook: true})));

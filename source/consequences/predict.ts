@@ -4,6 +4,7 @@ import type {History} from '../release/history/types.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {describeOverwrittenData, describeUnrecordedKeys, listUnrecordedKeys} from './config-data.ts';
+import {describeCrdChanges} from './crds/predict.ts';
 import {
 	crdGroupKind,
 	isCustomResource,
@@ -207,6 +208,7 @@ export const predictConsequences = (
 	return [
 		...describeDeletions(deletions, {changes, lookup, history}),
 		...changes.flatMap(change => describeOverwrittenData(change, history)),
+		...describeCrdChanges(writes, lookup),
 		...owners.flatMap(object => (isCustomResource(object) ? describeUnknownDependents(object, lookup) : [])),
 		...describeUnsearchedNamespaces(owners, lookup),
 		...describeOutages(writes, deletions, lookup),

@@ -37,7 +37,12 @@ export type Consequence = {
 		| 'serving-workload'
 		| 'scale-to-zero'
 		| 'address'
-		| 'downgrade';
+		| 'downgrade'
+		| 'pruned-fields'
+		| 'new-defaults'
+		| 'invalid-values'
+		| 'unserved-version'
+		| 'conversion';
 	/** `unknown` means that something could not be checked. */
 	readonly impact: 'data-loss' | 'outage' | 'note' | 'unknown';
 	/** The address of the affected resource. */
@@ -48,6 +53,8 @@ export type Consequence = {
 	readonly message: string;
 	/** The keys of a Secret or ConfigMap whose values are lost and in no release record. */
 	readonly keys?: readonly string[];
+	/** The custom resources that a changed CRD affects, by address. */
+	readonly affected?: ReadonlyArray<{readonly object: string; readonly fields: readonly string[]}>;
 	/** The resource to back up. Unredacted, so it must never be printed. */
 	readonly live?: ApiObject;
 };

@@ -40,7 +40,6 @@ import {detectSequencing} from '../preflight/sequencing.ts';
 import {readUserIdentity} from '../preflight/user.ts';
 import {dryRunRecreation} from '../writes/recreate.ts';
 import {predictApplyConsequences} from './consequences.ts';
-import {checkCrdPruning} from './crd-pruning.ts';
 import {compareRollbackManifests, planRollbackResources} from './objects.ts';
 import {checkRecreations} from './recreate.ts';
 import {adaptWaitStrategy} from './wait.ts';
@@ -183,7 +182,6 @@ export async function* runPreflight<P extends Plan>(
 			related => [
 				checkRecreations({...known, related}, changes, objects),
 				predictApplyConsequences({...facts, related}, changes, objects),
-				checkCrdPruning({...facts, related}, changes, objects),
 			],
 			signal,
 		);

@@ -1,4 +1,9 @@
-import {listHookChanges, listManifestChanges, toStoredResource} from '../../consequences/changes.ts';
+import {
+	listCrdHookChanges,
+	listHookChanges,
+	listManifestChanges,
+	toStoredResource,
+} from '../../consequences/changes.ts';
 import {getAddress} from '../../consequences/lookup.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {Consequence, ResourceChange} from '../../consequences/types.ts';
@@ -11,7 +16,7 @@ import type {PlannedObject} from '../plan/types.ts';
 import {resolveResources} from '../plan/context.ts';
 import {listWriteChanges} from '../writes/consequences.ts';
 import {listRecreationChanges} from '../writes/recreate.ts';
-import type {ApplyFacts} from '../preflight/apply-facts.ts';
+import {getApplyMethod, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {planRollbackPods} from './pods.ts';
 import {listRecreations} from './recreate.ts';
 
@@ -37,13 +42,14 @@ export const predictApplyConsequences = (
 	{changed, same, dropped, before}: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): readonly Consequence[] => {
-	const {live, policy, hooks, related} = facts;
+	const {live, policy, hooks, related, crds = []} = facts;
 	const isUnread = ({address}: {readonly address: string}): boolean => live.get(address)?.known !== true;
 	const pods = planRollbackPods(facts, objects);
 	const kept = [...changed, ...same].filter(object => isUnread(object));
+	const runHooks = policy.noHooks.value ? [] : resolveResources(facts, hooks);
 	return predictConsequences(
 		[
-			...objects.flatMap(object => toResourceChanges(object, pods)),
+			...[...crds, ...objects].flatMap(object => toResourceChanges(object, pods)),
 			// Only the live resource shows a keep policy, so one that was not read counts as deleted.
 			...dropped
 				.filter(object => isUnread(object))
@@ -52,7 +58,8 @@ export const predictApplyConsequences = (
 				kept.map(({address}) => before.get(address)!),
 				kept,
 			),
-			...(policy.noHooks.value ? [] : listHookChanges(resolveResources(facts, hooks), related)),
+			...listHookChanges(runHooks, related),
+			...(getApplyMethod(facts) === 'ssa' ? listCrdHookChanges(runHooks, related) : []),
 			...listRecreationChanges(listRecreations(facts, objects)),
 			...listWriteChanges(pods.steps, related),
 		],

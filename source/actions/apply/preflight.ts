@@ -15,7 +15,6 @@ import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
 import {checkForceConflictsSupported, checkWaitForJobs} from '../preflight/environment.ts';
 import {checkRecordPermission, checkUnownedDeletions} from '../preflight/resources.ts';
 import {predictApplyConsequences} from './consequences.ts';
-import {checkCrdPruning} from './crd-pruning.ts';
 import {checkRecreations} from './recreate.ts';
 import {checkWaitStrategy} from './wait.ts';
 
@@ -247,7 +246,6 @@ export const resourceChecks: readonly ApplyCheck[] = [
 	checkRecreationWrites,
 	checkConsequences,
 	checkAbsentData,
-	checkCrdPruning,
 	(facts, _changes, objects) => checkUnownedDeletions(facts, objects, liveKeepPolicyHint),
 	checkForceConflictsSupported,
 	checkWaitForJobs,

@@ -18,7 +18,7 @@ import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/own
 import {validateHelmArguments, type HelmContext} from './context.ts';
 import {listConfigBackups} from './backup.ts';
 import {completeCommands} from './commands.ts';
-import {listLostData} from './consequences.ts';
+import {listAffectedFields, listLostData} from './consequences.ts';
 import {
 	getPlanVerdict,
 	type PinnedRecord,
@@ -142,6 +142,7 @@ const computePlanDigest = ({
 				steps.map(step => serializeStep(step)),
 				...Object.entries(checksums),
 				...listLostData(consequences),
+				...listAffectedFields(consequences),
 			]),
 		)
 		.digest('hex');

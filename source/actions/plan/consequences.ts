@@ -6,11 +6,16 @@ const blockerCodesByKind: Partial<Record<Consequence['kind'], BlockerCode>> = {
 	'custom-resources': 'loses-kind',
 	availability: 'reduces-availability',
 	values: 'loses-values',
+	'pruned-fields': 'prunes-fields',
+	'unserved-version': 'still-needed',
 };
 
 /** The other outages are what the manifest or the user asks for, so they are warnings. */
 const isBlocking = ({kind, impact}: Consequence): boolean =>
-	impact === 'data-loss' || (impact === 'outage' && kind === 'availability');
+	impact === 'data-loss' ||
+	kind === 'pruned-fields' ||
+	kind === 'unserved-version' ||
+	(impact === 'outage' && kind === 'availability');
 
 /** `adaptDirect` adds what the action knows about a resource that it deletes itself, such as how to keep it. */
 export const toConsequenceBlockers = (
@@ -40,6 +45,15 @@ export const toConsequenceNotes = (consequences: readonly Consequence[]): readon
 /** The data that the user agreed to lose. The digest covers it, so that an acknowledgement cannot extend to more. */
 export const listLostData = (consequences: readonly Consequence[] = []): readonly string[] =>
 	consequences
-		.filter(({impact}) => impact === 'data-loss')
+		.filter(({impact, affected}) => impact === 'data-loss' && affected === undefined)
 		.flatMap(({object, keys}) => keys?.map(key => `The value of ${key} in ${object}`) ?? object)
+		.toSorted();
+
+/** The fields of existing objects that a changed CRD is known to affect. The digest covers them too. */
+export const listAffectedFields = (consequences: readonly Consequence[] = []): readonly string[] =>
+	consequences
+		.filter(({impact}) => impact !== 'unknown')
+		.flatMap(({kind, affected = []}) =>
+			affected.flatMap(({object, fields}) => fields.map(field => `${field} in ${object} (${kind})`)),
+		)
 		.toSorted();

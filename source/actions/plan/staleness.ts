@@ -2,7 +2,7 @@ import {quoteCommand} from '../../helm/command.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual} from '../../shared/json.ts';
-import {listLostData} from './consequences.ts';
+import {listAffectedFields, listLostData} from './consequences.ts';
 import type {PinnedRecord, Plan, PlannedObject} from './types.ts';
 
 type RecordIdentity = Pick<PinnedRecord, 'name' | 'uid' | 'resourceVersion'>;
@@ -96,6 +96,13 @@ const diffLostData = (planned: Plan, latest: Plan): readonly string[] => {
 	);
 };
 
+const diffAffectedFields = (planned: Plan, latest: Plan): readonly string[] => {
+	const after = new Set(listAffectedFields(latest.consequences));
+	return [...after.symmetricDifference(new Set(listAffectedFields(planned.consequences)))].map(
+		field => `The CRD change ${after.has(field) ? 'now' : 'no longer'} affects ${field}.`,
+	);
+};
+
 const formatPlanCommand = ({steps}: Plan): string => quoteCommand(steps.find(({id}) => id === 'run')?.command ?? []);
 
 /** Compares the planned patches to live resources. `diffPinnedRecords` covers release records. */
@@ -131,6 +138,7 @@ export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
 					.map(([name]) => `The ${name} changed.`),
 				...diffPlannedResources(planned, latest),
 				...diffLostData(planned, latest),
+				...diffAffectedFields(planned, latest),
 				...(planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : []),
 				...(formatPlanCommand(planned) === formatPlanCommand(latest)
 					? []

@@ -59,6 +59,8 @@ export type ApplyFacts = HelmFacts & {
 	readonly target: readonly ManifestDocument[];
 	/** The manifests of the target revision's rollback hooks. */
 	readonly hooks: readonly ManifestDocument[];
+	/** The CRDs in the chart's `crds/`, if `--apply-crds` or an install applies them. */
+	readonly crds?: readonly PlannedObject[];
 	/** Server-side dry-run results, keyed by address. Empty if no dry run was made. */
 	readonly dryRunResult: ReadonlyMap<string, DryRunResult>;
 	/** Hook resources that an earlier run may have left behind, keyed by address. Empty if not checked. */

@@ -79,7 +79,9 @@ export const inferRejectionFromDryRun = (
 		}
 
 		case 'invalid': {
+			// A CRD cannot drop a version in which objects may be stored, however it is written.
 			return method === 'ssa' ||
+				message.includes('status.storedVersions') ||
 				(exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: '))
 				? toServerRejection(dryRunResult)
 				: null;

@@ -124,7 +124,7 @@ export async function* planUpgrade(
 	return finishPlanning(
 		yield* runPreflight(
 			{...prepared, cluster},
-			{...facts, live},
+			{...facts, live, crds: crds.objects},
 			(...parts) => assembleUpgradePlan(context, ...parts),
 			signal,
 		),

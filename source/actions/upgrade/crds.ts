@@ -1,33 +1,51 @@
-/** Plans `--apply-crds`. Helm applies the CRDs in `crds/` only on an install, and never updates them. */
-import {collectRelated} from '../../consequences/collect.ts';
+/** Plans the writes to the CRDs in a chart's `crds/`: those of `--apply-crds`, or Helm's own during an install. */
 import {compareValues} from '../../diff/values.ts';
 import type {ChartFiles, HelmInputs} from '../../helm/types.ts';
 import {listServedKinds} from '../../kubernetes/crds.ts';
-import {getName} from '../../kubernetes/fields.ts';
+import {getAnnotations, getLabels, getName} from '../../kubernetes/fields.ts';
 import type {ObjectChange} from '../../kubernetes/object-patch.ts';
 import {getApiGroup, getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import type {Cluster, ServedKind} from '../../kubernetes/types.ts';
+import type {Cluster, DryRunApplyResult, ServedKind} from '../../kubernetes/types.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {asMapping, isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {asMapping, isJsonEqual, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {prepareForTemplate} from '../../values/chart.ts';
 import {replaceValue} from '../../values/paths.ts';
 import type {Subchart} from '../../values/subcharts.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
-import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
+import type {PlannedField, PlannedObject, PlanStep, ResourceRejection} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
 import {getOwnerName} from '../plan/context.ts';
-import {findPruningBlockers} from '../apply/crd-pruning.ts';
+import {getApplyMethod, getOperation} from '../preflight/apply-facts.ts';
+import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
-import {noPreparation, type Preparation, type RenderContext} from './types.ts';
+import {noPreparation, type Preparation, type RenderContext, type UpgradeRequest} from './types.ts';
 
 const isTemplate = (name: string): boolean => /^(?:charts\/[^/]+\/)*templates\//u.test(name);
 
+/**
+ * Who writes the CRDs. During an install, Helm 3 creates those that are missing, and Helm 4 applies all of them on the
+ * server, which overwrites those that exist. An upgrade leaves them alone.
+ */
+type CrdWriter = 'helm-triage' | 'helm-create' | 'helm-apply';
+
+function getHelmWriter({facts}: RenderContext): CrdWriter | null {
+	if (getOperation(facts) !== 'install' || facts.policy.skipCrds.value) {
+		return null;
+	}
+
+	return getApplyMethod(facts) === 'ssa' ? 'helm-apply' : 'helm-create';
+}
+
+/** A packaged subchart may have a `crds/` too. */
+const mayHaveCrds = (chart: ChartFiles): boolean =>
+	Object.keys(chart).some(name => /^(?:charts\/[^/]+\/)*(?:crds\/|charts\/[^/]+\.tgz$)/u.test(name));
+
 /** Helm decides which subcharts are enabled. Without templates, it prints only their CRDs. */
-async function readChartCrds(
+async function readCrdDirectories(
 	{session, facts, signal}: RenderContext,
 	{chart, values}: HelmInputs,
 ): Promise<Result<readonly ManifestObject[]>> {
@@ -41,11 +59,21 @@ async function readChartCrds(
 		return text;
 	}
 
-	const crds = resolveManifestObjects(await session.documents(text.value, signal), namespace, null).filter(
-		({kind}) => kind === 'CustomResourceDefinition',
+	// A subchart that is still packaged has kept its templates.
+	const documents = await session.documents(text.value, signal);
+	const fromCrds = documents.filter(({source}) => !isTemplate(source?.slice(source.indexOf('/') + 1) ?? ''));
+	return ok(resolveManifestObjects(fromCrds, namespace, null));
+}
+
+const isCrd = ({kind}: ManifestObject): boolean => kind === 'CustomResourceDefinition';
+
+/** Of several copies of a CRD, the first is created, but the last is applied. */
+function selectCrds(context: RenderContext, objects: readonly ManifestObject[]): readonly ManifestObject[] {
+	const copies = Map.groupBy(
+		objects.filter(object => isCrd(object)),
+		({name}) => name,
 	);
-	// As in Helm, the first of several copies counts.
-	return ok([...Map.groupBy(crds, ({name}) => name).values()].map(([first]) => first!));
+	return [...copies.values()].map(group => group.at(getHelmWriter(context) === 'helm-apply' ? -1 : 0)!);
 }
 
 const caBundlePath = ['spec', 'conversion', 'webhook', 'clientConfig', 'caBundle'];
@@ -58,54 +86,95 @@ function keepCaBundle(crd: JsonValue, live: JsonValue): JsonValue {
 		: replaceValue(crd, caBundlePath, injected.value);
 }
 
+const pickWrittenParts = (crd: JsonValue): Mapping => ({
+	metadata: {labels: getLabels(crd), annotations: getAnnotations(crd)},
+	spec: asMapping(crd)['spec'] ?? null,
+});
+
 const listChangedFields = (live: JsonValue, wanted: JsonValue): readonly PlannedField[] =>
-	Array.from(
-		compareValues({spec: asMapping(live)['spec'] ?? null}, {spec: asMapping(wanted)['spec'] ?? null}, null),
-		({path, before, after}) => ({
-			path,
-			live: before,
-			wanted: after,
-			outcome: 'restored',
-			reason: '',
-			owner: null,
-			taken: false,
-		}),
-	);
+	Array.from(compareValues(pickWrittenParts(live), pickWrittenParts(wanted), null), ({path, before, after}) => ({
+		path,
+		live: before,
+		wanted: after,
+		outcome: 'restored',
+		reason: '',
+		owner: null,
+		taken: false,
+	}));
+
+/** Returns null if the write may succeed although the dry run did not. */
+function findRejection(result: Result<DryRunApplyResult>, writer: CrdWriter): ResourceRejection | null {
+	const answer = result.ok ? result.value : result.problem;
+	const message = `The dry run of this CRD failed: ${'message' in answer ? answer.message : ''}`;
+	if (result.ok && result.value.kind === 'conflict') {
+		const nextStep = 'Add --skip-crds to leave it as it is, or --force-conflicts to overwrite it.';
+		return {code: 'conflict', message: `${message}. Helm would stop before it installs anything. ${nextStep}`};
+	}
+
+	if (writer === 'helm-create') {
+		return result.ok && result.value.kind === 'refused'
+			? inferRejectionFromDryRun(result.value, 'csa', false)
+			: null;
+	}
+
+	return {code: 'verb' in answer && answer.verb !== null ? 'may-not-write' : 'refused', message};
+}
 
 /** The dry run validates the CRD, and adds the defaults without which every CRD would appear changed. */
 async function planCrd(
 	{session, facts, signal}: RenderContext,
+	writer: CrdWriter,
 	crd: ManifestObject,
 	live: JsonValue,
 ): Promise<PlannedObject> {
-	const object = keepCaBundle(crd.document.value, live);
-	const result = await session.cluster!.dryRunApply({object, force: true, manager: 'helm'}, signal);
 	const summary = summarizeLiveResource(live, facts.cluster);
-	if (!result.ok || result.value.kind !== 'applied') {
-		const answer = result.ok ? result.value : result.problem;
-		const isDenied = 'verb' in answer && answer.verb !== null;
-		const message = `The dry run of this CRD failed: ${'message' in answer ? answer.message : ''}`;
+	if (writer === 'helm-create' && live !== null) {
 		return createPlannedResource(crd, {
 			...summary,
-			change: 'unknown',
-			why: 'in crds/',
-			refusal: {code: isDenied ? 'may-not-write' : 'refused', message},
+			change: 'same',
+			why: 'in crds/; Helm 3 skips a CRD that exists',
 		});
 	}
 
-	if (live === null) {
-		return createPlannedResource(crd, {change: 'create', why: 'in crds/, but not installed', wanted: object});
+	const object = writer === 'helm-triage' ? keepCaBundle(crd.document.value, live) : crd.document.value;
+	const force = writer !== 'helm-apply' || facts.policy.forceConflicts.value;
+	const result = await session.cluster!.dryRunApply({object, force, manager: 'helm'}, signal);
+	const wanted = result.ok && result.value.kind === 'applied' ? result.value.value : null;
+	const refusal = wanted === null ? findRejection(result, writer) : null;
+	if (refusal !== null) {
+		return createPlannedResource(crd, {...summary, change: 'unknown', why: 'in crds/', refusal});
 	}
 
-	const wanted = result.value.value;
-	const isCurrent = isJsonEqual(asMapping(live)['spec'] ?? null, asMapping(wanted)['spec'] ?? null);
+	if (live === null) {
+		const why = 'in crds/, but not installed';
+		return createPlannedResource(crd, {change: 'create', why, wanted: object, predicted: asMapping(object)});
+	}
+
+	// `--apply-crds` does not write a CRD for its labels and annotations alone.
+	const fields = listChangedFields(live, wanted);
+	const isWritten = fields.some(({path}) => writer === 'helm-apply' || path[0] === 'spec');
+	const why = writer === 'helm-apply' ? 'differs from crds/; Helm 4 overwrites it' : 'differs from crds/';
 	return createPlannedResource(crd, {
 		...summary,
 		wanted,
-		change: isCurrent ? 'same' : 'patch',
-		why: isCurrent ? 'in crds/, and already up to date' : 'differs from crds/',
-		fields: listChangedFields(live, wanted),
+		...(isWritten
+			? {change: 'patch', why, fields, predicted: asMapping(wanted)}
+			: {change: 'same', why: 'in crds/, and already up to date'}),
 	});
+}
+
+/** Helm 3 never changes an existing CRD, so not knowing it is harmless. */
+function planUnreadCrd(writer: CrdWriter, crd: ManifestObject): PlannedObject {
+	const refusals: Readonly<Record<CrdWriter, ResourceRejection | null>> = {
+		'helm-triage': {code: 'refused', message: 'This CRD could not be read.'},
+		'helm-apply': {
+			code: 'may-be-refused',
+			message:
+				'This CRD could not be read, and Helm 4 overwrites it if it exists. Add --skip-crds to prevent that.',
+		},
+		'helm-create': null,
+	};
+	return createPlannedResource(crd, {change: 'unknown', why: 'in crds/', refusal: refusals[writer]});
 }
 
 const listPatchedParts = (live: JsonValue, wanted: JsonValue): readonly ObjectChange[] =>
@@ -137,30 +206,23 @@ function createCrdStep({live, wanted}: PlannedObject): PlanStep {
 			);
 }
 
+/** What the change does to existing objects is among the plan's consequences. */
 function checkCrd(
 	{facts}: RenderContext,
-	{address: object, refusal, owner, change, live, wanted}: PlannedObject,
+	{address: object, refusal, owner, change}: PlannedObject,
 ): readonly Blocker[] {
-	if (change !== 'patch') {
-		return refusal === null ? [] : [{...refusal, object}];
+	if (refusal !== null) {
+		return [{...refusal, object}];
 	}
 
-	const kept = new Set(listServedKinds(wanted).map(({apiVersion}) => apiVersion));
-	const dropped = listServedKinds(live).flatMap(({apiVersion}) => (kept.has(apiVersion) ? [] : [apiVersion]));
-	const blockers: ReadonlyArray<Blocker | false> = [
-		dropped.length > 0 && {
-			code: 'still-needed',
-			message: `The chart's CRD does not serve ${joinWithAnd(dropped)}. Clients and releases that use it will fail.`,
-			object,
-		},
-		owner !== null &&
-			owner !== getOwnerName(facts) && {
-				code: 'takes-over',
-				message: `This CRD belongs to release ${owner}, whose next upgrade may revert the change.`,
-				object,
-			},
-	];
-	return blockers.filter(blocker => blocker !== false);
+	const message = `This CRD belongs to release ${owner}, whose next upgrade may revert the change.`;
+	const isForeign = owner !== null && owner !== getOwnerName(facts);
+	return change === 'patch' && isForeign ? [{code: 'takes-over', message, object}] : [];
+}
+
+function warnAboutOtherKinds(objects: readonly ManifestObject[]): readonly string[] {
+	const others = objects.filter(object => !isCrd(object)).map(({kind, name}) => `${kind}/${name}`);
+	return others.length === 0 ? [] : [`Not checked: ${joinWithAnd(others, 3)} in crds/, which Helm also installs.`];
 }
 
 function warnAboutCapabilities(chart: ChartFiles, changed: readonly PlannedObject[]): readonly string[] {
@@ -181,47 +243,48 @@ function warnAboutCapabilities(chart: ChartFiles, changed: readonly PlannedObjec
 
 export async function planCrds(
 	context: RenderContext,
+	{applyCrds = false}: UpgradeRequest,
 	inputs: HelmInputs,
 	stubs: readonly Subchart[],
 ): Promise<Result<Preparation>> {
 	const {session, signal} = context;
-	const crds = await readChartCrds(context, inputs);
-	if (!crds.ok) {
-		return crds;
+	const helmWriter = mayHaveCrds(inputs.chart) ? getHelmWriter(context) : null;
+	const writer = applyCrds ? 'helm-triage' : helmWriter;
+	if (writer === null) {
+		return ok(noPreparation);
 	}
 
-	if (crds.value.length === 0) {
+	const contents = await readCrdDirectories(context, inputs);
+	if (!contents.ok) {
+		return contents;
+	}
+
+	const crds = selectCrds(context, contents.value);
+	if (applyCrds && crds.length === 0) {
 		const message =
 			'This chart has no CRD in crds/. Pass the chart that ships it with --chart, or install its own chart first.';
 		return ok({...noPreparation, blockers: [{code: 'object-missing', message, object: null}]});
 	}
 
-	const live = await readResourcesByAddress(crds.value, session.cluster!, session.redactor, signal);
+	const live = await readResourcesByAddress(crds, session.cluster!, session.redactor, signal);
 	const objects = await Promise.all(
-		crds.value.map(async crd => {
+		crds.map(async crd => {
 			const found = live.get(crd.address)!;
-			const refusal = {code: 'refused', message: 'This CRD could not be read.'} as const;
-			return found.known
-				? planCrd(context, crd, found.value)
-				: createPlannedResource(crd, {change: 'unknown', why: 'in crds/', refusal});
+			return found.known ? planCrd(context, writer, crd, found.value) : planUnreadCrd(writer, crd);
 		}),
 	);
 	const changed = objects.filter(({change}) => change === 'create' || change === 'patch');
-	const checkPruning = (related: Parameters<typeof findPruningBlockers>[0]): readonly Blocker[] =>
-		findPruningBlockers(related, 'The chart', changed);
 	return ok({
 		objects,
-		steps: changed.map(object => ({...createCrdStep(object), isPrerequisite: true})),
+		steps: applyCrds ? changed.map(object => ({...createCrdStep(object), isPrerequisite: true})) : [],
 		notes: [],
-		blockers: [
-			...objects.flatMap(object => checkCrd(context, object)),
-			...checkPruning(await collectRelated(session.cluster, checkPruning, signal)),
-		],
+		blockers: objects.flatMap(object => checkCrd(context, object)),
 		warnings: [
 			...warnAboutCapabilities(inputs.chart, changed),
+			...(helmWriter === null ? [] : warnAboutOtherKinds(contents.value)),
 			...stubs.map(({key}) => `The release record lacks subchart ${key}. To apply its CRDs too, pass --chart.`),
 		],
-		kinds: crds.value.flatMap((crd, index) =>
+		kinds: crds.flatMap((crd, index) =>
 			objects[index]!.change === 'same' ? [] : listServedKinds(crd.document.value),
 		),
 	});

@@ -119,16 +119,12 @@ const listWarnings = (
 	{release, changes, inputs, ignored, crds: applied}: UpgradePreview,
 	objects: readonly PlannedObject[],
 ): readonly string[] => {
-	const {history, policy} = facts;
+	const {history} = facts;
 	const stored = findStoredRelease(history, history.helmView.last);
 	const warn = (text: string, items: readonly string[]): readonly string[] =>
 		items.length === 0 ? [] : [`${text}: ${limitItems(items, 4).join(', ')}.`];
 	if (release === null || stored === null || getOperation(facts) === 'install') {
-		const crds = Object.keys(inputs.chart).filter(name => /^(?:charts\/[^/]+\/)*crds\//u.test(name));
-		return warn(
-			'Helm first applies these CRD files, which are not previewed',
-			policy.skipCrds.value || applied.objects.length > 0 ? [] : crds,
-		);
+		return [];
 	}
 
 	const orphans = changes.filter(

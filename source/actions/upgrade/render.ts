@@ -331,7 +331,7 @@ export const previewUpgrade = async (
 	}
 
 	const inputs = {chart: chart.value, values};
-	const crds = request.applyCrds === true ? await planCrds(context, inputs, missing) : ok(noPreparation);
+	const crds = await planCrds(context, request, inputs, missing);
 	if (!crds.ok || (crds.value.objects.length === 0 && crds.value.blockers.length > 0)) {
 		return crds.ok ? createBlockedPreview(stored, crds.value.blockers) : crds;
 	}
