@@ -4,6 +4,7 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
 import type {PodProgress, Recheck, Symptoms, Uptime} from '../recovery/types.ts';
+import type {PlanComparison} from './compare.ts';
 import type {ConcurrentWrite} from './concurrent-writes.ts';
 
 /** In order. An action either runs Helm or writes to the API itself. `watch` runs only if the release was locked. */
@@ -36,6 +37,10 @@ export type BaseOutcome<P extends Plan = Plan> = {
 	readonly watch: {readonly passed: number; readonly total: number; readonly skipped: boolean} | null;
 	/** The resulting state, one sentence per item. */
 	readonly facts: readonly string[];
+	/** Titles of the write steps that the API server confirmed, in order. */
+	readonly written: readonly string[];
+	/** Whether the resources ended as predicted. Set once the action has succeeded. */
+	readonly comparison?: PlanComparison;
 	readonly symptoms: Symptoms;
 	/** In the `observe` phase: its limit in seconds, and why recovery is not confirmed yet. */
 	readonly observing?: {readonly limit: number; readonly reason: string; readonly uptime: Uptime | undefined};
@@ -80,6 +85,19 @@ export const describeHelmFailure = (outcome: HelmOutcome, subject: string, uncon
 		? [unconfirmed]
 		: [`${subject} failed: ${describeHelmExit(outcome)}`, ...(timeout === null ? [] : [timeout])];
 };
+
+/** Lists the steps that changed something, and those that were not reached. Empty if none was done. */
+export function describeSteps({plan, written}: BaseOutcome, hasRunHelm = false): readonly string[] {
+	const remaining = plan.steps
+		.filter(({id, title}) => (id === 'write' && !written.includes(title)) || (id === 'run' && !hasRunHelm))
+		.map(({title}) => title);
+	return written.length === 0
+		? []
+		: [
+				`Completed steps: ${written.join('; ')}.`,
+				...(remaining.length === 0 ? [] : [`Not done: ${remaining.join('; ')}.`]),
+			];
+}
 
 /** Describes the release after an action, including the writes of other clients. */
 export const describeFinalState = ({after, concurrentWrites}: BaseOutcome): readonly string[] => [

@@ -1,49 +1,42 @@
 import {notConfirmed} from '../../audit/entries.ts';
-import type {HelmExit, HelmInputs, HelmRunner} from '../../helm/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {fail, type AppError} from '../../shared/result.ts';
 import {describeLostValues} from '../plan/backup.ts';
-import {formatHelmCommand} from '../plan/commands.ts';
-import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan} from '../plan/types.ts';
-import {createPodStepRunner, hasControllers, readPodProgress, type PodStepRunner} from './pods.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
 import {
 	findConcurrentlyCompletedOperations,
 	findConcurrentStatusChanges,
-	findWritesBeforeHelm,
 	findWritesDuringHelm,
 } from './concurrent-writes.ts';
-import {describeUnconfirmedRun, type HelmOutcome, type HelmResultEvaluator} from './helm-outcome.ts';
+import {compareWithPlan, describeDifferences} from './compare.ts';
+import {describeSteps, describeUnconfirmedRun, type HelmOutcome, type HelmResultEvaluator} from './helm-outcome.ts';
 import {abandonRun, createInitialOutcome, finishRun, startRun, verifyRun} from './lifecycle.ts';
-import {prepareForHelm} from './prepare.ts';
-import {readCurrentRecordStates, type ConfirmedPlan} from './verify.ts';
+import type {HelmInvocation} from './running-helm.ts';
+import {runSteps, type StepResults} from './steps.ts';
+import {type ConfirmedPlan} from './verify.ts';
 import {createLateWriteError, watchForLateWrites} from './watch.ts';
+import {verifyWriteTargets} from './write.ts';
 
 /** One phase of a Helm run. Yields progress and partial outcomes, and returns `T`. */
 export type HelmRunSteps<P extends Plan, T> = AsyncGenerator<TaskUpdate<HelmOutcome<P>>, T, void>;
 
 /** A confirmed plan that runs Helm, with functions to rebuild it and to evaluate the result. */
-type HelmExecution<P extends Plan> = ConfirmedPlan<P> & {
-	readonly evaluator: HelmResultEvaluator<P>;
-	readonly inputs?: HelmInputs;
-	/**
-	 * Interval for polling for Helm's first write, in milliseconds. It must be short for an uninstall, which can delete
-	 * the records within a second.
-	 */
-	readonly pollIntervalMs?: number;
-	/**
-	 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
-	 * remaining resources are always reported.
-	 */
-	readonly inspectResult?: (
-		session: Session,
-		checked: HelmOutcome<P>,
-		signal: AbortSignal,
-	) => HelmRunSteps<P, HelmOutcome<P>>;
-};
+type HelmExecution<P extends Plan> = ConfirmedPlan<P> &
+	Omit<HelmInvocation, 'helm'> & {
+		readonly evaluator: HelmResultEvaluator<P>;
+		/**
+		 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
+		 * remaining resources are always reported.
+		 */
+		readonly inspectResult?: (
+			session: Session,
+			checked: HelmOutcome<P>,
+			signal: AbortSignal,
+		) => HelmRunSteps<P, HelmOutcome<P>>;
+	};
 
 /** Reloads the history after Helm exits, even on failure, and separates Helm's revision from concurrent writes. */
 async function* readStateAfterHelm<P extends Plan>(
@@ -84,78 +77,6 @@ async function* readStateAfterHelm<P extends Plan>(
 	return postCheck === undefined ? checked : yield* postCheck(session, checked, waitSignal);
 }
 
-const maxHelmOutputLines = 200;
-
-type HelmInvocation = {
-	readonly helm: HelmRunner;
-	readonly arguments_: readonly string[];
-	readonly signal: AbortSignal;
-	readonly podSteps: PodStepRunner;
-};
-
-/**
- * Runs Helm and polls the release records until its first write appears. Any other change up to that point is a
- * concurrent write. After that, runs the plan's pod steps and counts ready pods. Aborting interrupts Helm.
- * @yields The partial outcome after each line of output.
- */
-async function* runAndMonitorHelm<P extends Plan>(
-	session: Session,
-	{pollIntervalMs = 1000, inputs}: HelmExecution<P>,
-	start: HelmOutcome<P>,
-	{helm, arguments_, signal, podSteps}: HelmInvocation,
-): HelmRunSteps<P, Result<HelmOutcome<P>>> {
-	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
-	yield {kind: 'partial', value: outcome};
-	const helmEnded = new AbortController();
-	let firstWriteSeen = false;
-	const hasRollouts = (await hasControllers(session)) && (start.plan.rollouts ?? []).length > 0;
-	const poll = async (): Promise<Partial<HelmOutcome<P>>> => {
-		if (firstWriteSeen) {
-			await podSteps.advance(signal);
-			return {pods: await readPodProgress(session, start.plan, signal)};
-		}
-
-		const records = await readCurrentRecordStates(session, start.plan, helmEnded.signal);
-		firstWriteSeen = records.ok && diffPinnedRecords(start.plan.records, records.value).length > 0;
-		return records.ok && firstWriteSeen ? {concurrentWrites: findWritesBeforeHelm(start.plan, records.value)} : {};
-	};
-
-	const run = helm.run(arguments_, signal, inputs);
-	let nextLine = run.next();
-	let tick: Promise<void> | null = null;
-	try {
-		for (;;) {
-			if (!firstWriteSeen || hasRollouts || podSteps.isWaiting()) {
-				tick ??= session.clock.sleep(pollIntervalMs, helmEnded.signal);
-			}
-
-			const event = await Promise.race([nextLine, tick ?? nextLine]);
-			if (event === undefined) {
-				tick = null;
-				outcome = {...outcome, ...(await poll())};
-			} else if (event.done) {
-				return event.value.ok ? ok(applyExit(outcome, event.value.value)) : event.value;
-			} else {
-				nextLine = run.next();
-				const {lines, total} = outcome.output;
-				outcome = {
-					...outcome,
-					output: {lines: [...lines, event.value].slice(-maxHelmOutputLines), total: total + 1},
-				};
-			}
-
-			yield {kind: 'partial', value: outcome};
-		}
-	} finally {
-		helmEnded.abort();
-	}
-}
-
-const applyExit = <P extends Plan>(
-	outcome: HelmOutcome<P>,
-	{exitCode, signal, outputFile}: HelmExit,
-): HelmOutcome<P> => ({...outcome, exitCode, signal, outputFile});
-
 const formatExitForJournal = ({exitCode, signal}: HelmOutcome): string =>
 	exitCode === null ? `ended by ${signal ?? 'a signal'}` : `exit ${exitCode}`;
 
@@ -168,21 +89,41 @@ const helmNotStarted = {
 	left: null,
 };
 
+/** Lists the steps that were done, and the resources that a failure has left missing or unchanged. */
+async function describeUnfinishedPlan(
+	session: Session,
+	outcome: HelmOutcome,
+	hasRunHelm: boolean,
+): Promise<readonly string[]> {
+	const {plan} = outcome;
+	// An uninstall reports its remaining resources itself.
+	const differences = plan.action === 'uninstall' ? [] : await compareWithPlan(session, plan);
+	const recreated = new Set(plan.objects.filter(({change}) => change === 'recreate').map(({address}) => address));
+	const deleted = differences.filter(({address, state}) => state === 'missing' && recreated.has(address));
+	const others = differences.filter(difference => difference.state !== 'unread' && !deleted.includes(difference));
+	return [
+		...describeSteps(outcome, hasRunHelm),
+		...deleted.map(({address}) => `${address} was deleted and has not been created again.`),
+		...(hasRunHelm && others.length > 0 ? [`Not as planned: ${describeDifferences(others)}.`] : []),
+	];
+}
+
 /** Checks the result after Helm has exited, and closes the journal entry. */
 async function* concludeRun<P extends Plan>(
 	session: Session,
 	execution: HelmExecution<P>,
-	{outcome, podSteps}: {readonly outcome: HelmOutcome<P>; readonly podSteps: PodStepRunner},
+	{outcome, podSteps}: StepResults<HelmOutcome<P>>,
 	signal: AbortSignal,
 ): AsyncTask<HelmOutcome<P>> {
 	const {plan, evaluator} = execution;
 	const {exitCode} = outcome;
 	const interrupted = signal.aborted;
+	const podFacts = podSteps.map(({message}) => message);
 	const checked = yield* readStateAfterHelm(session, execution, outcome, signal);
 	// A read that fails says nothing about the release, so Helm's own result stands.
 	const isUnconfirmed = exitCode === 0 && (checked.after === null || evaluator.isUnconfirmed?.(checked) === true);
 	const hasHelmSucceeded = isUnconfirmed || (exitCode === 0 && evaluator.hasSucceeded(checked));
-	const hasSucceeded = hasHelmSucceeded && podSteps.hasSucceeded();
+	const hasSucceeded = hasHelmSucceeded && podSteps.every(({isDone}) => isDone);
 	await writeJournal(session, plan, {
 		step: 'check',
 		result: hasSucceeded ? (isUnconfirmed ? notConfirmed : 'done') : 'failed',
@@ -195,7 +136,12 @@ async function* concludeRun<P extends Plan>(
 		const failure = hasHelmSucceeded
 			? `${evaluator.wasDone(checked)}, but some pods were not replaced.`
 			: evaluator.describeFailure(checked);
-		const facts = [...failure.split('\n'), ...podSteps.describe(), ...describeLostValues(plan, checked.backupId)];
+		const facts = [
+			...failure.split('\n'),
+			...(await describeUnfinishedPlan(session, checked, true)),
+			...podFacts,
+			...describeLostValues(plan, checked.backupId),
+		];
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
 		const error: AppError = {
 			code: interrupted ? 'interrupted' : 'action-failed',
@@ -215,7 +161,7 @@ async function* concludeRun<P extends Plan>(
 
 	yield {kind: 'partial', value: checked};
 	if (isUnconfirmed) {
-		const facts = [...describeUnconfirmedRun(checked), ...podSteps.describe()];
+		const facts = [...describeUnconfirmedRun(checked), ...podFacts];
 		return yield* finishRun(session, {...checked, facts, isUnconfirmed}, null);
 	}
 
@@ -227,7 +173,7 @@ async function* concludeRun<P extends Plan>(
 		activeClientWrites.length > 0
 			? {outcome: checked, late: activeClientWrites}
 			: yield* watchForLateWrites(session, checked, signal);
-	const facts = [...evaluator.describeSuccess(watched), ...podSteps.describe()];
+	const facts = [...evaluator.describeSuccess(watched), ...podFacts];
 	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(checked), lateWrites);
 	return yield* finishRun(session, {...watched, facts}, error);
 }
@@ -259,28 +205,38 @@ export async function* executeHelm<P extends Plan>(
 	}
 
 	const initial: HelmOutcome<P> = {...createInitialOutcome(plan, verified.value), ...helmNotStarted};
-	const prepared = yield* startRun(session, initial, verified.value, signal);
+	const {rebuilt, targets} = verified.value;
+	// The steps after Helm check their targets when they are due.
+	const earlySteps = rebuilt.steps.slice(
+		0,
+		rebuilt.steps.findIndex(({id}) => id === 'run'),
+	);
+	const unchanged = verifyWriteTargets({steps: earlySteps}, targets);
+	const prepared = unchanged.ok ? yield* startRun(session, initial, verified.value, signal) : unchanged;
 	if (!prepared.ok) {
 		return prepared;
 	}
 
-	const current = await prepareForHelm(session, plan, verified.value.targets, signal);
-	// Helm's arguments never contain tokens, so they are safe to journal.
-	const started = current.ok
-		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatHelmCommand(plan, command)})
-		: current;
-	const podSteps = createPodStepRunner(session, plan);
-	const invocation = {helm, arguments_: command.slice(1), signal, podSteps};
-	const runResult = started.ok ? yield* runAndMonitorHelm(session, execution, prepared.value, invocation) : started;
-	if (!runResult.ok) {
-		return abandonRun(session, plan, runResult.problem);
+	const invocation = {helm, inputs: execution.inputs, pollIntervalMs: execution.pollIntervalMs};
+	const results = yield* runSteps(session, prepared.value, {targets, invocation}, signal);
+	const {outcome, problem} = results;
+	if (problem === null) {
+		await writeJournal(session, plan, {
+			step: 'run',
+			result: formatExitForJournal(outcome),
+			reason: outcome.outputFile,
+		});
+		return yield* concludeRun(session, execution, results, signal);
 	}
 
-	const {exitCode, outputFile} = runResult.value;
-	if (exitCode === 0) {
-		await podSteps.finish(signal);
+	if (outcome.written.length === 0) {
+		return abandonRun(session, plan, problem);
 	}
 
-	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
-	return yield* concludeRun(session, execution, {outcome: runResult.value, podSteps}, signal);
+	const facts = [`Helm was not run. ${problem.message}`, ...(await describeUnfinishedPlan(session, outcome, false))];
+	return abandonRun(session, plan, {
+		code: 'action-failed',
+		message: facts.join('\n'),
+		hint: 'The completed steps stay in effect. Run the same command again to finish, or run triage.',
+	});
 }

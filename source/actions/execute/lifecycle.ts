@@ -21,6 +21,7 @@ import {captureSymptoms} from '../recovery/evaluate.ts';
 import {rememberDiagnosis} from '../recovery/remember.ts';
 import {readWriteTargets} from './write.ts';
 import {backUpRelease, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
+import {compareWithPlan, describeComparison, summarizeDifferences, type PlanComparison} from './compare.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 import {failStalePlan, revalidatePlan, type ConfirmedPlan} from './verify.ts';
 import {summarizeWatch} from './watch.ts';
@@ -105,6 +106,7 @@ export const createInitialOutcome = <P extends Plan>(plan: P, {history, diagnosi
 	concurrentWrites: [],
 	watch: null,
 	facts: [],
+	written: [],
 });
 
 /** Closes the journal entry of an action that stopped before its main step, and returns the error. */
@@ -157,6 +159,14 @@ export async function* startRun<T extends BaseOutcome>(
 	return ready.ok ? ok({...outcome, backup: folder, backupId: id}) : abandonRun(session, plan, ready.problem);
 }
 
+async function compareResult(session: Session, outcome: BaseOutcome): Promise<PlanComparison> {
+	const isUnread = outcome.after === null || ('targetsAfter' in outcome && outcome.targetsAfter === null);
+	// Flux has yet to create what the plan deleted, so those resources are compared after the wait for it.
+	const differences = outcome.plan.action === 'flux' ? [] : await compareWithPlan(session, outcome.plan);
+	const release = {address: `Release ${outcome.plan.release.name}`, state: 'unread', fields: []} as const;
+	return summarizeDifferences(isUnread ? [...differences, release] : differences);
+}
+
 /** Journals a completed action. `conflict` is the error for writes that another client made meanwhile. */
 export async function* finishRun<T extends BaseOutcome>(
 	session: Session,
@@ -167,15 +177,18 @@ export async function* finishRun<T extends BaseOutcome>(
 	const facts = [...completed.facts, ...describeLostValues(plan, completed.backupId)].map(fact =>
 		completeCommands(plan, fact),
 	);
+	const comparison = await compareResult(session, completed);
+	const details = comparison.status === 'as-planned' ? facts : [describeComparison(comparison), ...facts];
 	const journaled = await writeJournal(session, plan, {
 		step: null,
 		result: conflict === null ? (completed.isUnconfirmed === true ? notConfirmed : 'succeeded') : 'late write',
 		reason: summarizeWatch(completed, session),
-		details: conflict === null ? facts : [...formatErrorDetails(conflict), ...facts],
+		details: conflict === null ? details : [...formatErrorDetails(conflict), ...details],
 	});
 	const outcome: T = {
 		...completed,
 		phase: 'done',
+		...(conflict === null && {comparison}),
 		facts: journaled.ok
 			? facts
 			: [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`],

@@ -3,10 +3,11 @@ import {getUid, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {countRolledOutPods, getDesiredPods, isObserved, isPodOutdated} from '../../kubernetes/workloads.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {writeWithJournal} from './audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {PodProgress} from '../recovery/types.ts';
@@ -82,98 +83,55 @@ const readRestoredWorkload = async (
 	return !inputs.includes(null) && isObserved(inputs[0]!) ? inputs[0]! : null;
 };
 
-/** Returns what was done, or null if the step has to wait for Helm. */
-const attemptStep = async (
+type PodStepResult = {readonly isWritten: boolean; readonly message: string};
+
+/** Deletes a stuck pod or restarts a workload. Returns null if the step has to wait for Helm. */
+export async function attemptPodStep(
 	session: Session,
 	plan: Plan,
 	patch: ObjectPatch,
 	signal: AbortSignal,
-): Promise<Result<string | null>> => {
+): Promise<Result<PodStepResult> | null> {
 	const label = `${patch.target.kind}/${patch.target.name}`;
 	const read = await readLive(session, patch.target, signal);
 	if (!read.ok) {
-		return ok(null);
+		return null;
 	}
 
 	const live = read.value;
 	if (live === null || getUid(live) !== patch.target.uid || isTerminating(live)) {
-		return ok(`${label} was already deleted or replaced.`);
+		return ok({isWritten: false, message: `${label} was already deleted or replaced.`});
 	}
 
 	const isDeletion = isPodDeletion(patch);
-	const workloadUid = isDeletion ? findOwner(live)?.source['uid'] : patch.target.uid;
-	const planned = plan.objects.find(({uid}) => uid === workloadUid);
+	// A recreated workload has another UID than in the plan.
+	const owner = isDeletion ? findOwner(live)?.to : patch.target;
+	const address = owner && formatResourceAddress(owner);
+	const planned = plan.objects.find(object => object.address === address);
 	const workload = planned === undefined ? null : await readRestoredWorkload(session, plan, planned, signal);
 	if (workload === null) {
-		return ok(null);
+		return null;
 	}
 
 	const hasRecovered = isDeletion && !isPodStuck(live, {now: session.clock.now()});
 	if (isDeletion && (hasRecovered || !isPodOutdated(live, workload))) {
-		return ok(
-			`${label} was not deleted: it ${hasRecovered ? 'became ready' : 'already has the restored template'}.`,
-		);
+		const reason = hasRecovered ? 'became ready' : 'already has the restored template';
+		return ok({isWritten: false, message: `${label} was not deleted: it ${reason}.`});
 	}
 
 	const written = await writeWithJournal(session, plan, {object: patch.object, reason: patch.operation}, async () =>
 		writeResource(session, patch, isDeletion ? live : workload),
 	);
 	if (!written.ok) {
-		return written.problem.code === 'moved' ? ok(null) : written;
+		return written.problem.code === 'moved' ? null : written;
 	}
 
-	return ok(`${isDeletion ? 'Deleted' : 'Restarted'} ${label}.`);
-};
+	return ok({isWritten: true, message: `${isDeletion ? 'Deleted' : 'Restarted'} ${label}.`});
+}
 
-const controllerWaitSeconds = 30;
-
-export type PodStepRunner = {
-	/** Runs the steps that are due, in order. */
-	readonly advance: (signal: AbortSignal) => Promise<void>;
-	/** Waits for the remaining steps. Without `--wait`, Helm exits before controllers have seen its changes. */
-	readonly finish: (signal: AbortSignal) => Promise<void>;
-	readonly isWaiting: () => boolean;
-	readonly hasSucceeded: () => boolean;
-	/** One sentence per step. */
-	readonly describe: () => readonly string[];
-};
-
-/** Runs the pod deletions and restarts of a Helm plan. They run alongside Helm, which waits for those very pods. */
-export const createPodStepRunner = (session: Session, plan: Plan): PodStepRunner => {
-	const patches = plan.steps
-		.slice(plan.steps.findIndex(({id}) => id === 'run'))
-		.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
-	const results: Array<Result<string | null>> = [];
-	const isWaiting = (): boolean => results.length < patches.length;
-	const advance = async (signal: AbortSignal): Promise<void> => {
-		for (const patch of patches.slice(results.length)) {
-			const result = signal.aborted ? ok(null) : await attemptStep(session, plan, patch, signal);
-			if (result.ok && result.value === null) {
-				return;
-			}
-
-			results.push(result);
-		}
-	};
-
-	return {
-		advance,
-		isWaiting,
-		async finish(signal) {
-			await advance(signal);
-			for (let second = 0; second < controllerWaitSeconds && isWaiting() && !signal.aborted; second++) {
-				await session.clock.sleep(1000, signal);
-				await advance(signal);
-			}
-		},
-		hasSucceeded: () => results.filter(result => result.ok).length === patches.length,
-		describe: () =>
-			patches.map(({operation, target: {kind, name}}, index) => {
-				const result = results[index];
-				return result?.ok === true
-					? result.value!
-					: `${kind}/${name} was not ${operation === 'delete' ? 'deleted' : 'restarted'}: ` +
-							(result?.problem.message ?? "Helm's change to the workload could not be confirmed.");
-			}),
-	};
-};
+export const describeSkippedPodStep = (
+	{operation, target: {kind, name}}: ObjectPatch,
+	problem: AppError | null,
+): string =>
+	`${kind}/${name} was not ${operation === 'delete' ? 'deleted' : 'restarted'}: ` +
+	(problem?.message ?? "Helm's change to the workload could not be confirmed.");

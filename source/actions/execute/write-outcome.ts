@@ -8,15 +8,13 @@ import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import type {BaseOutcome} from './helm-outcome.ts';
+import {describeSteps, type BaseOutcome} from './helm-outcome.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from '../plan/writes.ts';
 
 /** The state of a plan that writes directly to the Kubernetes API. */
 export type WriteOutcome = BaseOutcome & {
-	/** Titles of the write steps that the API server confirmed, in order. */
-	readonly written: readonly string[];
 	/** The target resources at backup time, keyed by address. Null means that the resource did not exist. */
 	readonly targets: ReadonlyMap<string, JsonValue>;
 	/** The target resources after the writes. Null until then, or if they could not be read. */
@@ -145,9 +143,8 @@ export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[
 export const describeInterruptedWrites = (outcome: WriteOutcome): readonly string[] => {
 	const {plan, written, after} = outcome;
 	return [
-		written.length === 0
-			? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.`
-			: `Completed steps: ${written.join('; ')}.`,
+		...(written.length === 0 ? [`No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.`] : []),
+		...describeSteps(outcome),
 		...(after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after)),
 		...describeBackup(outcome, 'reverts the completed steps'),
 	];

@@ -7,17 +7,13 @@ import type {PlannedPatch, RecordContent, RecordPatch, ReleaseRecordWriter} from
 import type {Session} from '../../session/types.ts';
 import {resolveJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
-import type {TaskUpdate} from '../../shared/progress.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {writeWithJournal} from './audit.ts';
-import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from './verify.ts';
-import {summarizePlannedChange} from '../plan/format.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {failStalePlan, readCurrentRecordStates} from './verify.ts';
 import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
-import type {PinnedRecord, Plan} from '../plan/types.ts';
+import type {PinnedRecord, Plan, PlanStep} from '../plan/types.ts';
 import {isPodDeletion} from '../plan/pod-steps.ts';
-import type {WriteOutcome} from './write-outcome.ts';
+import type {BaseOutcome} from './helm-outcome.ts';
 import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from '../plan/writes.ts';
-import {waitForPrerequisite} from './wait.ts';
 
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
@@ -60,7 +56,7 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
 	const {object, operation, target} = patch;
 	const live = parseLiveObjectMetadata(current);
 	if (operation === 'create' || target.uid === '') {
-		return live === null ? [] : [`${object} was created.`];
+		return live === null || !isFirst ? [] : [`${object} was created.`];
 	}
 
 	if (live === null) {
@@ -89,13 +85,13 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
  */
 export const verifyWriteTargets = (plan: Pick<Plan, 'steps'>, targets: WriteTargets): Result<null> => {
 	const patches = listPlannedResourcePatches(plan);
-	const changes = patches.flatMap((patch, index) =>
-		describeTargetChanges(
-			patch,
-			targets.get(patch.object) ?? null,
-			patches.findIndex(({object}) => object === patch.object) === index,
-		),
-	);
+	const recreated = new Set(plan.steps.filter(({isPrerequisite}) => isPrerequisite === true).map(({patch}) => patch));
+	const changes = patches.flatMap(patch => {
+		const isFirst = patches.find(({object}) => object === patch.object) === patch;
+		// The digest covers the spec of a resource that is recreated, and its status may change.
+		const isExact = isFirst && !(patch.operation === 'delete' && recreated.has(patch));
+		return describeTargetChanges(patch, targets.get(patch.object) ?? null, isExact);
+	});
 	return changes.length === 0 ? ok(null) : failStalePlan(changes);
 };
 
@@ -150,7 +146,7 @@ const toExpectedRecordVersion = (
 const writeRecord = async (
 	{session: {store}, writer, source}: RecordWriteContext,
 	patch: RecordPatch,
-	{plan: {release, cluster}, before}: WriteOutcome,
+	{plan: {release, cluster}, before}: BaseOutcome,
 	pinned: ExpectedRecordVersions,
 ): Promise<Result<ExpectedRecordVersions>> => {
 	const name = getPatchRecordName(patch);
@@ -203,13 +199,15 @@ const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promi
 /**
  * Creates, patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
  * backup or from our previous write.
- * Patches and pod deletions tolerate status updates and retry on a conflict. Other deletions require that exact state.
+ * Patches, pod deletions and deletions for a recreation tolerate status updates and retry on a conflict. Other
+ * deletions require that exact state.
  * Errors: `moved` and API errors.
  */
 export const writeResource = async (
 	session: Session,
 	patch: ObjectPatch,
 	expected: JsonValue,
+	isRecreation = false,
 ): Promise<Result<JsonValue>> => {
 	const {objects} = session;
 	if (objects === null) {
@@ -217,10 +215,10 @@ export const writeResource = async (
 	}
 
 	if (patch.content !== undefined) {
-		return objects.create(patch.content);
+		return objects.create(patch.content, patch.helmMethod);
 	}
 
-	if (patch.operation === 'delete' && !isPodDeletion(patch)) {
+	if (patch.operation === 'delete' && !isPodDeletion(patch) && !isRecreation) {
 		const removed = await objects.remove(expected, patch.propagation ?? 'Background');
 		return removed.ok ? ok(null) : removed;
 	}
@@ -243,7 +241,7 @@ export const writeResource = async (
 		}
 
 		written = await (patch.operation === 'delete'
-			? objects.remove(current.value, 'Background')
+			? objects.remove(current.value, patch.propagation ?? 'Background')
 			: objects.patch(current.value, {...patch, changes: listAllChanges(patch)}));
 		if (written.ok || written.problem.code !== 'moved') {
 			return written;
@@ -254,82 +252,34 @@ export const writeResource = async (
 };
 
 /** The expected state of release records and resources after the last write. */
-type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
+export type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
 
-const applyPlannedWrite = async (
-	context: RecordWriteContext,
-	patch: PlannedPatch,
-	outcome: WriteOutcome,
+export async function applyPlannedWrite(
+	{
+		session,
+		source,
+		outcome,
+	}: {readonly session: Session; readonly source: WriteSource | undefined; readonly outcome: BaseOutcome},
+	{patch, isPrerequisite = false}: PlanStep & {readonly patch: PlannedPatch},
 	{pinned, targets}: ExpectedWriteState,
-): Promise<Result<ExpectedWriteState>> => {
-	if (patch.subject === 'record') {
-		const written = await writeRecord(context, patch, outcome, pinned);
-		return written.ok ? ok({pinned: written.value, targets}) : written;
+): Promise<Result<ExpectedWriteState>> {
+	if (patch.subject === 'object') {
+		const written = await writeResource(session, patch, targets.get(patch.object) ?? null, isPrerequisite);
+		return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
 	}
 
-	const written = await writeResource(context.session, patch, targets.get(patch.object) ?? null);
-	return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
-};
-
-const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: Session): string =>
-	operation === 'patch' && changes.length > 0
-		? changes.map(change => summarizePlannedChange(change, redactor)).join('; ')
-		: operation;
-
-/** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
-const verifyAndWrite: typeof applyPlannedWrite = async (context, patch, outcome, state) => {
-	const {session} = context;
-	const verified = await verifyPlanIsCurrent(session, {...outcome.plan, records: state.pinned}, neverAborted);
-	const entry = {object: patch.object, reason: formatPatchForJournal(patch, session)};
-	return verified.ok
-		? writeWithJournal(session, outcome.plan, entry, async () => applyPlannedWrite(context, patch, outcome, state))
-		: verified;
-};
-
-export type WriteRunResult = {
-	readonly outcome: WriteOutcome;
-	readonly pinned: ExpectedRecordVersions;
-	readonly problem: AppError | null;
-};
-
-/**
- * Applies a plan's writes in order, verifying the cluster and release records before each one and stopping at the first
- * failure. It cannot be interrupted, because a half-applied plan is worse than a completed one.
- */
-export async function* runWrites(
-	context: RecordWriteContext,
-	initialOutcome: WriteOutcome,
-): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteRunResult, void> {
-	const {plan} = initialOutcome;
-	let outcome: WriteOutcome = {...initialOutcome, phase: 'write'};
-	let state: ExpectedWriteState = {pinned: plan.records, targets: initialOutcome.targets};
-	for (const step of plan.steps) {
-		const {patch, title} = step;
-		if (patch === null) {
-			continue;
-		}
-
-		yield {kind: 'partial', value: outcome};
-		const written = await verifyAndWrite(context, patch, outcome, state);
-		if (!written.ok) {
-			return {outcome, pinned: state.pinned, problem: written.problem};
-		}
-
-		state = written.value;
-		outcome = {...outcome, written: [...outcome.written, title]};
-		const ready = await waitForPrerequisite(context.session, step);
-		if (!ready.ok) {
-			return {outcome, pinned: state.pinned, problem: ready.problem};
-		}
-	}
-
-	return {outcome, pinned: state.pinned, problem: null};
+	const {writer} = session;
+	const written =
+		writer === null || source === undefined
+			? fail('read-only', 'Cannot apply the plan in read-only mode.')
+			: await writeRecord({session, writer, source}, patch, outcome, pinned);
+	return written.ok ? ok({pinned: written.value, targets}) : written;
 }
 
 /** Compares record metadata and the cluster identity to find changes that other clients made during our writes. */
 export const findChangesDuringWrites = async (
 	session: Session,
-	{plan}: WriteOutcome,
+	{plan}: BaseOutcome,
 	pinned: ExpectedRecordVersions,
 ): Promise<Result<readonly string[]>> => {
 	const identity =

@@ -8,6 +8,7 @@ import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan, PlanTarget} from '../plan/types.ts';
 import {formatErrorDetails, writeJournal} from './audit.ts';
 import {createInitialOutcome, finishRun, startRun, verifyRun, type ExtraBackupFiles} from './lifecycle.ts';
+import {runSteps, type StepResults} from './steps.ts';
 import type {ConfirmedPlan, Replan} from './verify.ts';
 import {createLateWriteError, watchForLateWrites} from './watch.ts';
 import {
@@ -22,9 +23,7 @@ import {
 	createPatchWriteSource,
 	findChangesDuringWrites,
 	readWriteTargets,
-	runWrites,
 	verifyWriteTargets,
-	type WriteRunResult,
 	type WriteSource,
 } from './write.ts';
 
@@ -82,7 +81,7 @@ const createWriteFailure = (
 		: addPartialWriteDetails(error, {plan, ...outcome});
 
 /** The record of an upgrade that began between our last write and the check, if nothing else changed. */
-const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: WriteRunResult['pinned']): string | null => {
+const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: StepResults['pinned']): string | null => {
 	const newest = after?.revisions[0];
 	if (
 		after === null ||
@@ -110,7 +109,7 @@ const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: WriteRunResult['pin
 /** Checks that every write took effect, detects concurrent writes, and records any failure in the journal. */
 async function* verifyWriteResults(
 	session: Session,
-	{outcome: writeOutcome, pinned, problem: error}: WriteRunResult,
+	{outcome: writeOutcome, pinned, problem: error}: StepResults<WriteOutcome>,
 ): AsyncGenerator<TaskUpdate<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = writeOutcome;
 	const additional = await findChangesDuringWrites(session, writeOutcome, pinned);
@@ -187,19 +186,14 @@ export async function* executeWrites(
 	const {rebuilt, targets} = verified.value;
 	// Use the rebuilt steps, because controllers may have updated resource status since the plan was confirmed.
 	const plan: Plan = {...input.plan, steps: rebuilt.steps, objects: rebuilt.objects};
-	const initial: WriteOutcome = {
-		...createInitialOutcome(plan, verified.value),
-		written: [],
-		targets,
-		targetsAfter: null,
-	};
+	const initial: WriteOutcome = {...createInitialOutcome(plan, verified.value), targets, targetsAfter: null};
 	const unchanged = verifyWriteTargets(plan, targets);
 	const started = unchanged.ok ? yield* startRun(session, initial, {...verified.value, beside}, signal) : unchanged;
 	if (!started.ok) {
 		return started;
 	}
 
-	const writeResult = yield* runWrites({session, writer, source}, started.value);
+	const writeResult = yield* runSteps(session, started.value, {targets, source}, signal);
 	const checked = yield* verifyWriteResults(session, writeResult);
 	return checked.ok
 		? yield* watchAndFinishWrites(session, checked.value, findNewUpgrade(checked.value, writeResult.pinned), signal)

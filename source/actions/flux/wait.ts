@@ -4,6 +4,8 @@ import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {Session} from '../../session/types.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {ok} from '../../shared/result.ts';
+import {compareWithPlan, summarizeDifferences} from '../execute/compare.ts';
 import {readWriteTargets} from '../execute/write.ts';
 import type {WriteOutcome} from '../execute/write-outcome.ts';
 
@@ -40,5 +42,11 @@ export async function* thenWaitForFlux(
 		await clock.sleep(1000, signal);
 	}
 
-	return result;
+	if (!result.ok || result.value.plan.action !== 'flux') {
+		return result;
+	}
+
+	const {plan, comparison} = result.value;
+	const differences = [...(await compareWithPlan(session, plan)), ...(comparison?.differences ?? [])];
+	return ok({...result.value, comparison: summarizeDifferences(differences)});
 }

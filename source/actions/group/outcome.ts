@@ -1,5 +1,6 @@
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import type {AppError, AppErrorCode} from '../../shared/result.ts';
+import {describeComparison} from '../execute/compare.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import {getAction, getGroupSupport} from '../registry.ts';
 import type {GroupAction, GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
@@ -35,7 +36,11 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 		case 'done': {
 			const revision = outcome?.revision ?? null;
 			const done = `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
-			return outcome?.recheck === undefined ? done : `${done}. ${outcome.recheck.summary}`;
+			const {comparison, recheck} = outcome ?? {};
+			const deviation =
+				comparison === undefined || comparison.status === 'as-planned' ? [] : [describeComparison(comparison)];
+			const sentences = [...deviation, ...(recheck === undefined ? [] : [recheck.summary])];
+			return sentences.length === 0 ? done : `${done}. ${sentences.join(' ')}`;
 		}
 
 		case 'skipped': {

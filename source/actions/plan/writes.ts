@@ -81,6 +81,14 @@ export const stripVolatileFields = (live: JsonValue): JsonValue => {
 	return {...rest, metadata: kept};
 };
 
+/** Owners and finalizers are left out: the garbage collector would at once delete a copy whose owner is gone. */
+export function toNewResource(saved: Mapping): Mapping {
+	const metadata = Object.entries(asMapping(saved['metadata'])).filter(([key]) =>
+		['name', 'namespace', 'labels', 'annotations'].includes(key),
+	);
+	return {...saved, metadata: Object.fromEntries(metadata)};
+}
+
 export type WritePlanContext = PlanContext & {
 	/** Blocker codes that the user has acknowledged. */
 	readonly acknowledge: readonly string[];

@@ -13,18 +13,11 @@ import {
 	createOwnershipStep,
 	createWriteStep,
 	pinResource,
+	toNewResource,
 } from '../plan/writes.ts';
 import {createUnreadReversal, type WriteReversal} from './writes.ts';
 
 export type ConfigReversal = WriteReversal & {readonly object?: PlannedObject};
-
-/** Owners and finalizers are left out: the garbage collector would at once delete a copy whose owner is gone. */
-function toNewResource(saved: Mapping): Mapping {
-	const metadata = Object.entries(getChildMapping(saved, 'metadata')).filter(([key]) =>
-		['name', 'namespace', 'labels', 'annotations'].includes(key),
-	);
-	return {...saved, metadata: Object.fromEntries(metadata)};
-}
 
 /** Keys that were added since the backup are kept. */
 function listChangedFields(saved: Mapping, live: Mapping): readonly PlannedField[] {

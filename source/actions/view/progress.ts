@@ -5,6 +5,7 @@ import {capitalize} from '../../shared/format.ts';
 import {createProgressStep, type ProgressStep} from '../../shared/progress.ts';
 import {formatDuration} from '../../shared/time.ts';
 import type {ActionOutcome} from '../action.ts';
+import {describeComparison} from '../execute/compare.ts';
 import type {BaseOutcome} from '../execute/helm-outcome.ts';
 import type {GroupOutcome, MemberOutcome} from '../group/types.ts';
 
@@ -52,3 +53,7 @@ export function describeWatch(outcome: ActionOutcome): string {
 		(isUnlocked ? ' The release is no longer locked; you can deploy now.' : '')
 	);
 }
+
+/** Says first whether the action did what it planned. */
+export const listResultSentences = ({comparison, facts}: BaseOutcome): readonly string[] =>
+	comparison === undefined ? facts : [describeComparison(comparison), ...facts];

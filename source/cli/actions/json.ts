@@ -189,9 +189,9 @@ const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJso
 		...(isHelm && {revision: outcome.revision, exitCode: outcome.exitCode, signal: output.text(outcome.signal)}),
 		backup: output.command(backup),
 		backupId: output.command(backupId),
-		...(isHelm
-			? {output: outcome.output.lines.map(output.text), outputFile: output.command(outcome.outputFile)}
-			: {written: outcome.written.map(output.text)}),
+		...(isHelm && {output: outcome.output.lines.map(output.text), outputFile: output.command(outcome.outputFile)}),
+		written: outcome.written.map(output.text),
+		comparison: toSafeJson(outcome.comparison ?? null, output.text),
 		before: serializeHistory(before, null, output),
 		after: after === null ? null : serializeHistory(after, null, output),
 		strangers: concurrentWrites.map(write => ({revision: write.revision, what: output.text(write.what)})),

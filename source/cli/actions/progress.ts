@@ -8,6 +8,7 @@ import {
 	findRunningMember,
 	isGroupOutcome,
 	isWatching,
+	listResultSentences,
 	measureProgress,
 } from '../../actions/view/progress.ts';
 import type {History, Revision} from '../../release/history/types.ts';
@@ -170,11 +171,14 @@ function formatResult(outcome: Outcome, output: Output): SafeText {
 		return safeText`\n${joinBlocks(wrap(describeGroupOutcome(outcome)))}`;
 	}
 
-	const {facts, recheck} = outcome;
+	const {recheck} = outcome;
 	const file = 'outputFile' in outcome ? outcome.outputFile : null;
 	const next = typeof recheck?.next === 'string' ? [output.command(`Next: ${recheck.next}`)] : [];
 	return joinBlocks(
-		[...wrap(facts), ...(file === null ? [] : [output.command(`Helm's output is saved in ${file}.`)])],
+		[
+			...wrap(listResultSentences(outcome)),
+			...(file === null ? [] : [output.command(`Helm's output is saved in ${file}.`)]),
+		],
 		recheck === undefined ? [] : [...wrap([recheck.summary, ...recheck.observations]), ...next],
 	);
 }

@@ -9,6 +9,7 @@ import {
 	findRunningMember,
 	isGroupOutcome,
 	isWatching,
+	listResultSentences,
 	measureProgress,
 } from '../../../actions/view/progress.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
@@ -212,7 +213,7 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 	const neverStarted = problem !== null && (outcome === null || outcome.phase === 'backup');
 	const {running, done} = describeRequest(state.actionRequest, state.release.name, plan);
 	const phases = selectPhases(plan, outcome, status);
-	const facts = status === 'running' ? [] : (outcome?.facts ?? []);
+	const facts = status === 'running' || outcome === null ? [] : listResultSentences(outcome);
 	const warning =
 		isHelmRunning(outcome) && runsHelm(plan)
 			? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`

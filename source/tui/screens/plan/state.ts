@@ -185,7 +185,7 @@ export function getUndoBackupId(state: FlowState): string | null {
 	// Release records deleted by `helm uninstall` can also be restored.
 	const {plan, after, backupId} = outcome;
 	const isUndoable =
-		'written' in outcome
+		'targets' in outcome
 			? outcome.written.length > 0 && canUndo(listCompletedSteps(outcome))
 			: after !== null &&
 				((plan.action === 'uninstall' && plan.prunes.length > 0) ||
