@@ -13,16 +13,8 @@ import {resumesFlux} from './plan/flux-steps.ts';
 import {completeCommands} from './plan/commands.ts';
 import type {Plan} from './plan/types.ts';
 import {hasControllers, readPodProgress} from './execute/pods.ts';
-import {
-	assessRecovery,
-	describeWorkloads,
-	findRevisionFailure,
-	listProblems,
-	type Assessment,
-	type Expectation,
-	type Sample,
-} from './recovery/evaluate.ts';
-import type {Recheck} from './recovery/types.ts';
+import {assessRecovery, describeWorkloads, findRevisionFailure, listProblems} from './recovery/evaluate.ts';
+import type {Assessment, Expectation, Recheck, Sample} from './recovery/types.ts';
 import {getAction} from './registry.ts';
 import {writeJournal} from './execute/audit.ts';
 import type {BaseOutcome} from './execute/helm-outcome.ts';
@@ -41,7 +33,10 @@ async function observeOnce(session: Session, plan: Plan, expectation: Expectatio
 	const {signal} = new AbortController();
 	const {namespace, name} = plan.release;
 	const pods = (await hasControllers(session)) ? await readPodProgress(session, plan, signal) : null;
-	const read = await drainSteps(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+	// --client-dead was about the old lock, not about a deploy that has started since.
+	const read = await drainSteps(
+		collectReleaseFacts({...session, clientDead: null}, {namespace, name, live: true}, signal),
+	);
 	if (!read.ok) {
 		const reason = `the release could not be read. ${read.problem.message}`;
 		return {sample: null, assessment: {verdict: 'not-confirmed', status: 'unknown', outlook: 'failing', reason}};
@@ -57,18 +52,26 @@ async function findNextCommand(
 	{release: {namespace, name}}: Plan,
 	{sample, assessment}: Observation,
 ): Promise<string | null> {
+	const release = `${namespace ?? session.location.namespace}/${name}`;
+	if (assessment.next !== undefined) {
+		const {action, positionals} = assessment.next;
+		// The action has just written to the record, so the uninstall would look active again.
+		const reason = action === 'uninstall' ? session.clientDead?.replaceAll(/\p{Control}+/gu, ' ') : undefined;
+		const flags = [...(reason === undefined ? [] : [`--client-dead=${reason}`]), ...session.connectionFlags];
+		return quoteCommand(['helm-triage', action, release, ...positionals, ...flags]);
+	}
+
 	const hasProblems = sample !== null && listProblems(sample.triage).length > 0;
 	// The read-only session keeps this diagnosis from recording old pods as a failure of the new revision.
 	const diagnosis = hasProblems
 		? await drainSteps(
 				diagnoseRelease(
-					{...session, readOnly: true},
+					{...session, readOnly: true, clientDead: null},
 					{namespace, name, live: true, plans: 'recommended'},
 					new AbortController().signal,
 				),
 			)
 		: null;
-	const release = `${namespace ?? session.location.namespace}/${name}`;
 	return (
 		(diagnosis?.ok ? diagnosis.value.triage.recommended?.command : null) ??
 		(assessment.verdict === 'recovered'
@@ -77,10 +80,11 @@ async function findNextCommand(
 	);
 }
 
-function formatSummary({verdict, reason}: Assessment, {symptoms}: Expectation): string {
+function formatSummary({verdict, reason}: Assessment, {symptoms, action}: Expectation): string {
 	const wasHealthy = symptoms.findings.length === 0;
 	const label = {
 		recovered: wasHealthy ? 'Healthy.' : 'Recovered.',
+		'as-planned': action === 'undo' ? 'Restored. Needs attention:' : 'Reverted. Other edits remain:',
 		'not-recovered': wasHealthy ? 'Not healthy:' : 'Not recovered:',
 		'not-confirmed': 'Not confirmed:',
 	}[verdict];
@@ -112,21 +116,30 @@ async function journalRecheck(
 	return written.ok ? recheck : {...recheck, observations: [...observations, written.problem.message]};
 }
 
-async function* observeRecovery<T extends BaseOutcome>(
-	session: Session,
-	outcome: T,
-	signal: AbortSignal,
-): AsyncTask<T> {
-	const {plan, symptoms, after} = outcome;
-	const {clock, backend, watchFor} = session;
-	const limit = (await hasControllers(session)) ? (watchFor ?? defaultLimitSeconds) : 0;
-	const expectation: Expectation = {
+function buildExpectation({backend}: Session, {plan, symptoms, after}: BaseOutcome, limit: number): Expectation {
+	return {
 		symptoms,
 		action: plan.action,
 		from: plan.from,
 		revision: plan.action === 'flux' || resumesFlux(plan) ? null : (after?.helmView.last ?? null),
 		settleSeconds: backend === 'cluster' ? Math.min(settleSeconds, Math.floor(limit / 2)) : null,
+		skippedRestarts: plan.skippedRestarts ?? [],
+		reverted:
+			plan.action === 'repair'
+				? plan.objects.flatMap(({address, change}) => (change === 'patch' ? [address] : []))
+				: [],
 	};
+}
+
+async function* observeRecovery<T extends BaseOutcome>(
+	session: Session,
+	outcome: T,
+	signal: AbortSignal,
+): AsyncTask<T> {
+	const {plan} = outcome;
+	const {clock, watchFor} = session;
+	const limit = (await hasControllers(session)) ? (watchFor ?? defaultLimitSeconds) : 0;
+	const expectation = buildExpectation(session, outcome, limit);
 	// Edits of records and metadata cannot heal a workload, so they only wait to confirm one that looks healthy.
 	const changesWorkloads = plan.rollouts !== undefined || plan.policy !== null;
 	const start = clock.now();
@@ -209,8 +222,7 @@ export async function* executeAndRecheck<T extends BaseOutcome>(
 		return result.value.isUnconfirmed === true ? ok({...result.value, recheck: unconfirmedRemoval}) : result;
 	}
 
-	// --client-dead was about the old lock, not about a deploy that has started since.
-	return yield* observeRecovery({...session, clientDead: null}, result.value, signal);
+	return yield* observeRecovery(session, result.value, signal);
 }
 
 export const executeAction = (

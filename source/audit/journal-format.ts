@@ -14,7 +14,7 @@ export type JournalEntry = {
 	readonly reason: string | null;
 	/** On an action's last entry: everything the user was told about its outcome, redacted. */
 	readonly details?: readonly string[];
-	/** On a `recheck` entry: `recovered`, `not-recovered` or `not-confirmed`. */
+	/** On a `recheck` entry: `recovered`, `as-planned`, `not-recovered` or `not-confirmed`. */
 	readonly verdict?: string;
 	/** The machine and helm-triage process that wrote the entry. Missing in unversioned entries. */
 	readonly host?: string;

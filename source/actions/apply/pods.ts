@@ -121,6 +121,8 @@ const planTemplateRollout = (
 		warnings: [
 			`${formatWorkload(workload)} ${obstacle}, so its running pods${names} are not replaced. ${nextStep}`,
 		],
+		// A partition holds pods back on purpose.
+		skippedRestarts: getPartition(workload) > 0 ? [] : [{workload: formatWorkload(workload), stale: 'template'}],
 	};
 };
 
@@ -146,7 +148,10 @@ const planConfigRestart = (
 					...listRolloutWarnings(workload),
 				],
 			}
-		: {warnings: [`${label} keeps the current values of ${sources} until its pods are replaced.`]};
+		: {
+				warnings: [`${label} keeps the current values of ${sources} until its pods are replaced.`],
+				skippedRestarts: [{workload: label, stale: 'configuration'}],
+			};
 };
 
 const planWorkloadPods = (
@@ -216,7 +221,7 @@ const planWorkloadPods = (
 };
 
 /** Predicts which pods a rollback replaces, and adds the deletions and restarts that Kubernetes will not do itself. */
-export const planRollbackPods = (facts: ApplyFacts, objects: readonly PlannedObject[]): PodChanges =>
+export const planRollbackPods = (facts: ApplyFacts, objects: readonly PlannedObject[]): Required<PodChanges> =>
 	mergePodChanges(
 		objects
 			.filter(object => isRolloutKind(object) && object.wanted !== null && object.refusal === null)

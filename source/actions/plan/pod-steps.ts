@@ -7,7 +7,7 @@ import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
 import type {Blocker} from './blocker.ts';
 import {restartAnnotation} from './build.ts';
-import type {PlannedRollout, PlanStep} from './types.ts';
+import type {PlannedRollout, PlanStep, SkippedRestart} from './types.ts';
 import {buildFieldChange, buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from './writes.ts';
 
 export const isPodDeletion = (patch: PlannedPatch | null): patch is ObjectPatch & {readonly operation: 'delete'} =>
@@ -64,13 +64,15 @@ export type PodChanges = {
 	readonly blockers: readonly Blocker[];
 	readonly warnings: readonly string[];
 	readonly rollouts: readonly PlannedRollout[];
+	readonly skippedRestarts?: readonly SkippedRestart[];
 };
 
-export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): PodChanges => ({
+export const mergePodChanges = (changes: ReadonlyArray<Partial<PodChanges>>): Required<PodChanges> => ({
 	steps: changes.flatMap(({steps = []}) => steps),
 	blockers: changes.flatMap(({blockers = []}) => blockers),
 	warnings: changes.flatMap(({warnings = []}) => warnings),
 	rollouts: changes.flatMap(({rollouts = []}) => rollouts),
+	skippedRestarts: changes.flatMap(({skippedRestarts = []}) => skippedRestarts),
 });
 
 /** The next step for a workload that has a rollout obstacle. */

@@ -113,6 +113,9 @@ export type PlannedRollout = {
 	readonly strategy: 'rolling' | 'recreate' | 'delete';
 };
 
+/** A workload, as `Kind/name`, whose pods must be replaced to get what is `stale`, but which the plan leaves running. */
+export type SkippedRestart = {readonly workload: string; readonly stale: 'configuration' | 'template'};
+
 /** A changed value or hook field, already redacted. */
 export type PlannedValue = {
 	readonly path: string;
@@ -152,6 +155,7 @@ export type Plan = {
 	/** What the plan destroys, including through controllers. Each is also a blocker or a warning. */
 	readonly consequences?: readonly Consequence[];
 	readonly rollouts?: readonly PlannedRollout[];
+	readonly skippedRestarts?: readonly SkippedRestart[];
 	/** The chart's name and version before and after. */
 	readonly chart?: {readonly from: string; readonly to: string};
 	readonly values?: readonly PlannedValue[];

@@ -14,8 +14,9 @@ import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
 import {doubtLabels, findDoubt} from '../../triage/facts/doubts.ts';
 import {getWorkloadReadErrors, getWorkloads, isSameResource, listLiveResources} from '../../triage/facts/workloads.ts';
 import {affectsUsers, isFailure, isOnlyFailedStatus} from '../../triage/render/verdict.ts';
-import type {Facts, Finding, ResourceReference, Triage} from '../../triage/types.ts';
-import type {PodProgress, Recheck, Symptoms, Uptime} from './types.ts';
+import type {Finding, ResourceReference} from '../../triage/types.ts';
+import {findOutstandingRestart, findUnfinishedUninstall} from './outstanding.ts';
+import type {Assessment, Expectation, Sample, Symptoms} from './types.ts';
 import {
 	countRestarts,
 	getPodUid,
@@ -24,29 +25,6 @@ import {
 	measureSurvival,
 	measureWorkloads,
 } from './uptime.ts';
-
-export type Sample = {
-	readonly facts: Pick<Facts, 'history' | 'drift' | 'health' | 'now' | 'redactor'>;
-	readonly triage: Pick<Triage, 'findings'>;
-	readonly pods: PodProgress | null;
-};
-
-export type Expectation = {
-	readonly symptoms: Symptoms;
-	readonly action: string;
-	/** The latest revision before and after the action. `revision` is null if a controller may deploy next. */
-	readonly from: number | null;
-	readonly revision: number | null;
-	/** How long new containers must run if none crashed before. Null if the containers are simulated. */
-	readonly settleSeconds: number | null;
-};
-
-export type Assessment = Pick<Recheck, 'verdict' | 'status'> & {
-	readonly reason: string;
-	/** `unsettled` may still improve. `failing` may too, but the action has had its effect. */
-	readonly outlook: 'final' | 'unsettled' | 'failing';
-	readonly uptime?: Uptime;
-};
 
 const fadedErrorMs = 12_000;
 
@@ -322,7 +300,7 @@ function findMissingBaseline({symptoms, action}: Expectation): Assessment | null
 		: notConfirmed('unknown', 'final', `the pods of ${name} could not be read before the ${action}.`);
 }
 
-export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {
+function assessSymptoms(sample: Sample, expectation: Expectation): Assessment {
 	const {last} = sample.facts.history.helmView;
 	if (expectation.revision !== null && last !== expectation.revision) {
 		return notConfirmed('unknown', 'final', `another client has since deployed revision ${last}.`);
@@ -335,8 +313,10 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 			? ''
 			: `The ${expectation.action === 'unlock' ? 'lock' : 'problem'} is gone. `;
 	return (
+		findUnfinishedUninstall(sample) ??
 		findRemainingProblem(sample, expectation) ??
 		findMissingEvidence(sample, expectation) ??
+		findOutstandingRestart(sample, expectation) ??
 		findMissingBaseline(expectation) ?? {
 			verdict: 'recovered',
 			status: other === undefined ? 'resolved' : 'changed',
@@ -344,6 +324,63 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 			reason: `${gone}${note === undefined ? 'Nothing needs attention.' : `Triage also reports: ${note.title}`}`,
 		}
 	);
+}
+
+/** An undo returns to an earlier state, including its findings. Only a new failure of a workload counts against it. */
+function assessUndo(sample: Sample, {symptoms}: Expectation, assessment: Assessment): Assessment {
+	const problems = listProblems(sample.triage);
+	const isKnown = ({cause}: Finding): boolean =>
+		cause === undefined ||
+		symptoms.findings.some(
+			known => known.cause !== undefined && isSameResource(known.cause.resource, cause.resource),
+		);
+	const latest = getLastRevision(sample.facts.history);
+	const isLocked = assessment.status === 'pending' && latest !== null && isPending(latest.status);
+	if (
+		(assessment.verdict !== 'not-recovered' && !isLocked) ||
+		problems.some(finding => affectsUsers(finding) && !isKnown(finding))
+	) {
+		return assessment;
+	}
+
+	return {
+		...assessment,
+		verdict: 'as-planned',
+		status: assessment.status === 'remains' ? 'remains' : 'changed',
+		outlook: 'final',
+		reason: isLocked ? `revision ${latest.revision} is ${latest.status} again.` : assessment.reason,
+	};
+}
+
+/** Judges a revert without the edits of the resources that the user left out. */
+function assessRevert(sample: Sample, expectation: Expectation, assessment: Assessment): Assessment {
+	const resources = listLiveResources(sample.facts).filter(({address}) => expectation.reverted?.includes(address));
+	const isReverted = (resource: ResourceReference): boolean => resources.some(item => isSameResource(item, resource));
+	const isOtherEdit = ({row, cause, changes = []}: Finding): boolean =>
+		row === 'drift' &&
+		(cause === undefined || !isReverted(cause.resource)) &&
+		!changes.some(({resource}) => isReverted(resource));
+	const left = listProblems(sample.triage).find(finding => isOtherEdit(finding));
+	if (left === undefined || resources.length === 0 || resources.some(({state}) => state !== 'equal')) {
+		return assessment;
+	}
+
+	const findings = sample.triage.findings.filter(finding => !isOtherEdit(finding));
+	const rest = assessSymptoms({...sample, triage: {findings}}, expectation);
+	return rest.verdict === 'recovered'
+		? {...rest, verdict: 'as-planned', status: 'remains', reason: left.title}
+		: rest;
+}
+
+export function assessRecovery(sample: Sample, expectation: Expectation): Assessment {
+	const assessment = assessSymptoms(sample, expectation);
+	if (assessment.verdict === 'recovered') {
+		return assessment;
+	}
+
+	return expectation.action === 'undo'
+		? assessUndo(sample, expectation, assessment)
+		: assessRevert(sample, expectation, assessment);
 }
 
 /** Whether the revision fails, even if older pods still serve. Manual edits and dependencies do not count. */

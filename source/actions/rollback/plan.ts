@@ -189,6 +189,7 @@ export function assembleRollbackPlan(
 			...toConsequenceWarnings(consequences),
 		],
 		rollouts: pods.rollouts,
+		skippedRestarts: pods.skippedRestarts,
 		resolvedRequest: {...facts.request, to, flags: getPolicyFlags(policy)},
 		chart: {from: formatChart(facts, history.helmView.last), to: formatChart(facts, to)},
 		from: history.helmView.last,

@@ -277,6 +277,7 @@ export const assembleUpgradePlan = (
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
 		method: getApplyMethod(facts),
 		rollouts: pods.rollouts,
+		skippedRestarts: pods.skippedRestarts,
 		warnings: [
 			...preview.warnings,
 			...preparations.flatMap(({warnings}) => warnings),

@@ -62,7 +62,12 @@ type RunContext = Pick<ScreenContext, 'now' | 'height'>;
 type RunStatus = 'running' | 'failed' | 'done';
 
 const statusGlyphs = {running: 'progress', failed: 'broken', done: 'fine'} as const;
-const verdictGlyphs = {recovered: 'fine', 'not-recovered': 'broken', 'not-confirmed': 'attention'} as const;
+const verdictGlyphs = {
+	recovered: 'fine',
+	'as-planned': 'attention',
+	'not-recovered': 'broken',
+	'not-confirmed': 'attention',
+} as const;
 const memberGlyphs: Readonly<Record<MemberState, Glyph | null>> = {
 	...statusGlyphs,
 	waiting: null,

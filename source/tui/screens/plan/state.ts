@@ -171,7 +171,7 @@ export function isRunSuccessful({run: {value, problem}, endedAt}: FlowState): bo
 	return (
 		endedAt !== null &&
 		problem === null &&
-		outcomes.every(outcome => (outcome?.recheck?.verdict ?? 'recovered') === 'recovered')
+		outcomes.every(outcome => ['recovered', 'as-planned'].includes(outcome?.recheck?.verdict ?? 'recovered'))
 	);
 }
 
