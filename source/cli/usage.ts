@@ -7,7 +7,7 @@ export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 	[0, 'Success (list and history: whatever state the releases are in)'],
 	[1, 'Internal error in helm-triage'],
 	[2, 'Invalid arguments or config file, or Helm is required but not installed'],
-	[3, 'Attention needed: a finding, a difference or a blocked plan'],
+	[3, 'Attention needed: a finding, a difference, a blocked plan or --require-recovery not met'],
 	[4, 'Not found'],
 	[5, 'Forbidden by the cluster or by --read-only'],
 	[6, 'Cluster unreachable'],

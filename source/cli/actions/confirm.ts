@@ -98,6 +98,7 @@ export const planFlags: readonly Flag[] = [
 	defineValueFlag('digest DIGEST', 'text', 'Digest of the plan you reviewed (at least 16 characters)'),
 	defineValueFlag('confirm-context NAME', 'text', 'Confirm the kube context; required if it looks like production'),
 	defineValueFlag('acknowledge CODE', 'list', 'Override one blocker (repeatable)'),
+	defineBooleanFlag('require-recovery', 'Exit 3 unless the release is seen to recover after the action'),
 ];
 
 /** Errors: `usage` (wrong name or context), `moved` (digest mismatch) and read errors. */

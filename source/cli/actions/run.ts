@@ -3,6 +3,7 @@ import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import {summarizePlan} from '../../actions/view/summary.ts';
 import type {Session} from '../../session/types.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, type ExitCode} from '../../shared/result.ts';
 import {unwrap} from '../command-error.ts';
@@ -11,6 +12,7 @@ import {confirmPlan, type ConfirmationOptions} from './confirm.ts';
 import {serializeRun} from './json.ts';
 import {formatPlanText} from './plan-text.ts';
 import {runWithProgress} from './progress.ts';
+import {listUnrecoveredReleases} from './require-recovery.ts';
 
 type PlanRun<P> = Pick<ConfirmationOptions, 'confirmation' | 'dryRun'> & {
 	readonly action: string;
@@ -53,6 +55,13 @@ export async function planAndRun<P extends Plan | GroupPlan>(
 
 	if (result?.ok === false) {
 		return output.problem(result.problem);
+	}
+
+	const unrecovered =
+		flags.isSet('require-recovery') && !dryRun ? listUnrecoveredReleases(plan, result?.value ?? null) : [];
+	if (unrecovered.length > 0) {
+		output.remark(output.line(`--require-recovery: recovery was not observed for ${joinWithAnd(unrecovered)}.`));
+		return 3;
 	}
 
 	return plan.verdict === 'go' ? 0 : 3;
