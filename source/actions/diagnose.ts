@@ -116,13 +116,13 @@ export async function* diagnoseFacts(
 	const planUpgrades = async (): Promise<readonly [DiagnosedSession, CheckedOptions]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
-		const diagnosed = {...session, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
+		const diagnosed = {...session, unplanned: first, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
 		const check = {...scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
 		return [diagnosed, await checkOptions(diagnosed, new Map(), check, signal)];
 	};
 
 	const quick = checkOptions(
-		{...session, diagnosed: read},
+		{...session, unplanned: first, diagnosed: read},
 		new Map(),
 		{...scope, isWanted: isQuick, known: first},
 		signal,

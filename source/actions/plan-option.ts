@@ -8,7 +8,7 @@ import {parseOptionRequest} from './arguments.ts';
 import {getBlockerKind} from './plan/blocker.ts';
 import type {DiagnosedSession} from './plan/facts.ts';
 import {getUnacknowledgedBlockers, type Plan, type PlanBlocker, type RollbackPlan} from './plan/types.ts';
-import {getAction} from './registry.ts';
+import {planAction} from './registry.ts';
 
 function classifyBlocker(blocker: PlanBlocker, {id}: Option): PreflightBlocker['kind'] | 'inconclusive' {
 	const {code, object, subcode} = blocker;
@@ -37,6 +37,7 @@ function describePlan(
 		blockers.find(({kind}) => kind === 'inconclusive')?.message ??
 		(backend === 'cluster' ? plan.skippedDryRuns?.[0] : null);
 	return {
+		risk: plan.risk!,
 		blockers: blockers.flatMap(({kind, ...blocker}) => (kind === 'inconclusive' ? [] : [{...blocker, kind}])),
 		unchecked: backend === 'folder' ? 'dry runs need a cluster' : (gap ?? null),
 		goesBeyondHelm:
@@ -70,6 +71,6 @@ export async function planOption(
 	const {namespace, name} = session.diagnosed.history.release;
 	// Triage says itself how to pause a GitOps owner.
 	const target = {namespace, name, acknowledge: ['owned-elsewhere']};
-	const plan = await drainSteps(getAction(request.kind).plan(session, {...request, ...target}, signal));
+	const plan = await drainSteps(planAction(session, request, target, signal));
 	return plan.ok ? describePlan(session, option, plan.value) : describeError(session, plan.problem);
 }

@@ -1,14 +1,19 @@
 import type {Session} from '../session/types.ts';
 import type {AsyncTask} from '../shared/progress.ts';
-import {ok} from '../shared/result.ts';
+import {ok, type Result} from '../shared/result.ts';
+import {triage} from '../triage/evaluate.ts';
+import type {ReleaseFacts} from '../triage/pipeline.ts';
 import type {Action, ActionRequest, GroupSupport, HelmText, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
 import {flux} from './flux/action.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
+import {collectFactsForPlan, isDiagnosed, openPlanningSession, type FactListener} from './plan/facts.ts';
 import {planAndRecordReadErrors} from './plan/read-errors.ts';
 import type {Plan, PlanTarget} from './plan/types.ts';
 import {deletePod, restart} from './pods/action.ts';
 import {repair} from './repair/action.ts';
+import {listRequestArguments} from './request-arguments.ts';
+import {assessRisk, findMatchingOption} from './risk.ts';
 import {rollback} from './rollback/action.ts';
 import {undo} from './undo/action.ts';
 import {uninstall} from './uninstall/action.ts';
@@ -67,19 +72,42 @@ export const getGroupSupport = (name: string): GroupSupport => {
 	return group;
 };
 
+/** Plans an action for any front end, group or option of triage, and rates the plan with what triage knows. */
 export async function* planAction(
 	session: Session,
 	request: ActionRequest,
 	target: PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<Plan> {
-	const plan = yield* planAndRecordReadErrors(session, observed =>
-		getAction(request.kind).plan(observed, {...request, ...target}, signal),
+	const action = getAction(request.kind);
+	let collected = null as Result<ReleaseFacts> | null;
+	const listener: FactListener = {
+		onFacts(read) {
+			collected = read;
+		},
+	};
+	const planned = yield* planAndRecordReadErrors({...session, ...listener}, observed =>
+		action.plan(observed, {...request, ...target}, signal),
 	);
+	if (!planned.ok) {
+		return planned;
+	}
+
+	const plan = planned.value;
+	const {namespace, name} = plan.release;
+	const read = collected ?? (yield* collectFactsForPlan(openPlanningSession(session), {namespace, name}, signal));
+	const known = isDiagnosed(session) ? session.unplanned : undefined;
+	const knowledge = read.ok
+		? {history: read.value.history, triage: known ?? triage(read.value.facts)}
+		: null;
+	const given = listRequestArguments(action, request, plan);
+	const option = knowledge === null ? undefined : findMatchingOption(knowledge.triage, action.name, given);
 	const title = formatWatchTitle(getWatchSeconds(session));
-	return plan.ok
-		? ok({...plan.value, steps: plan.value.steps.map(step => (step.id === 'watch' ? {...step, title} : step))})
-		: plan;
+	return ok({
+		...plan,
+		risk: assessRisk(plan, knowledge, option),
+		steps: plan.steps.map(step => (step.id === 'watch' ? {...step, title} : step)),
+	});
 }
 
 export const describeHelmRun = (plan: Plan): HelmText =>

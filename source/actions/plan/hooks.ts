@@ -1,6 +1,5 @@
 import type {Hook, Release} from '../../helm/types.ts';
 import {compareText} from '../../shared/format.ts';
-import {hasHookStarted} from '../../triage/facts/hook-runs.ts';
 
 const compareHookOrder = (a: Hook, b: Hook): number =>
 	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
@@ -23,15 +22,6 @@ export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boole
 
 /** Example: `pre-rollback Job/migrate`. */
 export const formatHookLabel = (event: string, {kind, name}: Hook): string => `${event} ${kind}/${name}`;
-
-/**
- * Lists install and upgrade hooks that may have run. A rollback does not revert their effects, such as data migrations.
- * Helm stores a hook's success only with its next write, so any sign of a run counts.
- */
-export const listStartedHooks = (release: Release | null, operation: 'install' | 'upgrade'): readonly string[] =>
-	listHooksForEvents(release, [`pre-${operation}`, `post-${operation}`])
-		.filter(({hook}) => hasHookStarted(hook))
-		.map(({event, hook}) => formatHookLabel(event, hook));
 
 /** Jobs and Pods do a hook's work; its other resources only support them. */
 export const sortJobsFirst = (labels: readonly string[]): readonly string[] => {

@@ -76,6 +76,16 @@ const describeRollouts = (rollouts: readonly PlannedRollout[]): readonly string[
 		return [`${kind}/${name} (${formatCount(pods, 'pod')}, ${strategy}${keptPods === 0 ? '' : `; ${kept}`})`];
 	});
 
+/** The level, then each reason. */
+function describeRisk({risk}: Plan): readonly string[] {
+	if (risk === undefined) {
+		return [];
+	}
+
+	const [first, ...others] = risk.reasons.map(({message}) => message);
+	return [first === undefined ? risk.level : `${risk.level}: ${first}`, ...others];
+}
+
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
 	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = [], consequences = []} = plan;
@@ -86,7 +96,9 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	];
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
 		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
-	const warningRows = limit(warnings).map(text => ({label: 'Warning', text}));
+	const warningRows = [
+...toOverviewRows('Risk', describeRisk(plan)),
+...limit(warnings).map(text => ({label: 'Warning', text}))];
 	const restartRows = toOverviewRows('Restarts', join(describeRollouts(rollouts)));
 	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
 		return objects.length === 0 ? warningRows : [...warningRows, ...restartRows];

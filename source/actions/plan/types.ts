@@ -11,6 +11,7 @@ import type {FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
 import type {DiffChangeType} from '../../diff/types.ts';
 import type {AppError} from '../../shared/result.ts';
+import type {Risk} from '../../triage/types.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {
@@ -126,6 +127,25 @@ export type PlannedValue = {
 	readonly hasEffect?: boolean;
 };
 
+export type RiskReason = {
+	readonly code:
+		| 'target-seen-failing'
+		| 'target-never-worked'
+		| 'target-skipped'
+		| 'hooks-ran'
+		| 'removes-release'
+		| 'data-loss'
+		| 'outage'
+		| 'not-checked'
+		| 'harmful'
+		| 'diagnosis';
+	readonly level: Exclude<Risk, 'low'>;
+	readonly message: string;
+};
+
+/** The reasons are in order, worst first. */
+export type PlanRisk = {readonly level: Risk; readonly reasons: readonly RiskReason[]};
+
 /** A complete description of an action. The same value is previewed, executed and reported. */
 export type Plan = {
 	readonly action: PlanAction;
@@ -138,6 +158,8 @@ export type Plan = {
 	readonly digest: string;
 	readonly verdict: 'go' | 'stop';
 	readonly reasons: readonly PlanBlocker[];
+	/** Added by `planAction`. The digest does not cover it. */
+	readonly risk?: PlanRisk;
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
 	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */

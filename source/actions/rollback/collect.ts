@@ -36,7 +36,7 @@ export async function* planRollback(
 
 	const read = yield* collectFactsForPlan(
 		cachedSession,
-		{namespace: input.namespace, name: input.name, sampleLogs: false},
+		{namespace: input.namespace, name: input.name},
 		signal,
 	);
 	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;

@@ -1,7 +1,7 @@
 import {getPolicyFlags} from '../../config/policy.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
-import {getRollbackTarget, predictPrunedRecords} from '../../release/history/revisions.ts';
+import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {predictApplyConsequences} from '../apply/consequences.ts';
 import {
 	buildApplyNotes,
@@ -16,24 +16,9 @@ import {planRecreationSteps} from '../apply/recreate.ts';
 import {toPlanBlocker} from '../plan/blocker.ts';
 import {buildBasePlan, buildClientDeadNotes, buildHelmSteps, formatTruncatedList} from '../plan/build.ts';
 import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
-import {listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
 import {findImageUsage, findStoredRevision, getApplyMethod, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {findRollbackBlockers} from './preflight.ts';
-
-/** Rollback revisions are skipped, because they copy the hook results of their target. */
-const listHooksSinceTarget = ({history, to}: ApplyFacts): readonly string[] =>
-	sortJobsFirst(
-		history.revisions
-			.filter(entry => (entry.revision ?? 0) > to && getRollbackTarget(entry) === null)
-			.flatMap(({revision, record, status, description}) => {
-				const operation =
-					status === 'pending-install' || description === 'Install complete' ? 'install' : 'upgrade';
-				return listStartedHooks(record.decoded?.release ?? null, operation).map(
-					label => `${label} in revision ${revision}`,
-				);
-			}),
-	);
 
 const formatChart = ({history}: ApplyFacts, revision: number | null): string => {
 	const chart = findStoredRevision(history, revision)?.record.decoded?.release?.chart;
@@ -78,7 +63,6 @@ const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: Rollb
 	const skipped = history.revisions.filter(({record}) => record.decoded !== null && !record.decoded.ok);
 	const deployed = history.anomalies.find(({code}) => code === 'several-deployed');
 	const last = findStoredRevision(history, history.helmView.last);
-	const startedHooks = listHooksSinceTarget(facts);
 	const generated = facts.target.filter(({name, generateName}) => name === null && generateName !== null);
 	const {recommendation} = facts;
 	return [
@@ -98,12 +82,6 @@ const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: Rollb
 		...(lock !== null && lock.revision === history.helmView.last
 			? [`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`]
 			: []),
-		...(startedHooks.length === 0
-			? []
-			: [
-					`Hooks that may have run since revision ${to}: ${formatTruncatedList(startedHooks)}. ` +
-						'A rollback does not revert their effects.',
-				]),
 		...(deployed === undefined
 			? []
 			: [
@@ -178,13 +156,11 @@ export function assembleRollbackPlan(
 		step => (step.id === 'run' ? [...planRecreationSteps(facts, objects), step] : [step]),
 	);
 	const consequences = predictApplyConsequences(facts, changes, objects);
-	const seenFailing = findStoredRevision(history, to)?.seenFailing;
 	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects, consequences});
 	return {
 		...basePlan,
 		skippedDryRuns: describeSkippedDryRuns(facts),
 		warnings: [
-			...(seenFailing === undefined ? [] : [`Revision ${to} may not work: ${seenFailing.replace(/\.$/u, '')}.`]),
 			...pods.warnings,
 			...toConsequenceWarnings(consequences),
 		],

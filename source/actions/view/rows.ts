@@ -149,7 +149,7 @@ const listOverviewRows = (plan: Plan, isFull: boolean): readonly PlanRow[] =>
 		section: 'overview',
 		cells: [label],
 		text,
-		style: label === 'Warning' ? 'attention' : 'strong',
+		style: label === 'Warning' || (label === 'Risk' && plan.risk?.level === 'high') ? 'attention' : 'strong',
 	}));
 
 const listSettings = (plan: Plan): readonly string[] =>
@@ -164,7 +164,7 @@ function describeMember({release, skip, plan, named}: GroupMember): readonly str
 	].flat();
 }
 
-/** A group is confirmed as a whole, so each release also shows its warnings and deletions. */
+/** A group is confirmed as a whole, so each release also shows its risks, warnings and deletions. */
 function listMemberRows(member: GroupMember, index: number, group: GroupPlan): readonly PlanRow[] {
 	const {release, skip, reasons, after, plan} = member;
 	const verdict = skip === null ? getPlanVerdict(reasons) : 'skipped';
@@ -191,7 +191,9 @@ function listMemberRows(member: GroupMember, index: number, group: GroupPlan): r
 			...sortBlockers(reasons).map(reason => toBlockerRow(reason, release)),
 			...toTextRows(
 				'overview',
-				risks.map(({label, text}) => `${label}: ${text}`),
+				[
+...(plan?.risk?.reasons ?? []).map(({level, message}) => `Risk ${level}: ${message}`),
+...risks.map(({label, text}) => `${label}: ${text}`)],
 			),
 		].map(row => ({...row, member, isNested: true})),
 	];

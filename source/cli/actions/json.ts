@@ -138,6 +138,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		},
 		digest: output.name(plan.digest),
 		verdict: safeLiteral(plan.verdict),
+		risk: toSafeJson(plan.risk ?? null, output.text),
 		reasons: plan.reasons.map(reason => serializeBlocker(reason, output)),
 		unavailable: unavailable === null ? null : serializeBlocker(unavailable, output),
 		steps: plan.steps.map(step => serializePlanStep(step, plan, context)),

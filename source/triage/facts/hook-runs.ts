@@ -6,7 +6,7 @@ import {getNonEmptyStringField, isApiObject, type JsonValue} from '../../shared/
 import {parseTimestamp} from '../../shared/time.ts';
 import type {LiveHook} from '../types.ts';
 
-export const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
+const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
 	startedAt !== null || (phase !== '' && phase !== 'Unknown');
 
 /**

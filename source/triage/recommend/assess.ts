@@ -7,7 +7,7 @@ import type {Facts, Option, OptionId} from '../types.ts';
 import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
 import {buildTriageCommand} from '../options/options.ts';
 import {findTrial, isFailedTrial} from '../options/upgrade-options.ts';
-import {checkPreflight, type Objection, type Preflight} from './preflight.ts';
+import {checkPlanRisk, checkPreflight, type Objection, type Preflight} from './preflight.ts';
 
 export const runsRollback = ({request, revision}: Option): boolean =>
 	request?.action === 'rollback' && request.release === undefined && revision !== null;
@@ -117,6 +117,7 @@ export function assessOption(
 		? []
 		: [
 				preflight,
+				checkPlanRisk(proposed, check),
 				// A blocked plan has named the loss more precisely.
 				preflight.isUnsafe ? {} : checkDamage(facts, proposed, preflight),
 				checkRollbackHelps(facts, proposed, survivesRollback),

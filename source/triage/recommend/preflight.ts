@@ -17,6 +17,8 @@ export type PreflightBlocker = {
 };
 
 export type OptionPlan = {
+	/** Absent if no plan could be made. */
+	readonly risk?: {readonly level: Risk; readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>};
 	readonly blockers: readonly PreflightBlocker[];
 	/** Why the preflight is incomplete, or null if it is complete. */
 	readonly unchecked: string | null;
@@ -52,6 +54,18 @@ const formatBlockers = ([first, ...others]: readonly PreflightBlocker[]): string
 const toFlags = (blockers: readonly PreflightBlocker[]): readonly string[] => [
 	...new Set(blockers.map(({code}) => `--acknowledge=${code}`)),
 ];
+
+/** The plan may know of a risk that the detector did not. */
+export function checkPlanRisk({request, risk}: Option, preflight?: Preflight): Objection {
+	const planned = request && preflight?.get(getRequestKey(request))?.risk;
+	if (planned === undefined || planned.level === risk) {
+		return {};
+	}
+
+	// The other checks describe the remaining reasons in more detail.
+	const reason = planned.reasons.find(({code}) => ['hooks-ran', 'target-never-worked', 'target-skipped'].includes(code));
+	return {risk: planned.level, ...(risk !== 'high' && reason !== undefined && {warning: reason.message})};
+}
 
 export function checkPreflight(facts: Facts, {request, needs}: Option, preflight?: Preflight): Objection {
 	const plan = request && preflight?.get(getRequestKey(request));

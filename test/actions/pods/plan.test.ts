@@ -97,6 +97,7 @@ describe('pods in a rollback plan', () => {
 	it('deletes only the unready pod and says so first', async () => {
 		const rows = buildPlanOverview(await plan(createStuckSession()));
 		expect(rows.map(({label, text}) => `${label}: ${text}`)).toEqual([
+			'Risk: medium',
 			'Warning: StatefulSet/db does not replace unready pods (db-0), so this plan deletes them.',
 			'Deletes: Pod/db-0',
 			'Chart: web 1.0.2 → web 1.0.1',
@@ -288,20 +289,19 @@ describe('plan text', () => {
 		expect(steps.at(-1)?.title).toBe('watch the release records for 10 s');
 	});
 
-	it('names the Job first among the hooks that ran, with the event of the upgrade', async () => {
+	it('names only the Job among the hooks that ran', async () => {
 		const hooks = ['ServiceAccount', 'Role', 'RoleBinding', 'Job'].map(kind => ({
 			kind,
 			name: 'migrate',
 			events: ['pre-install', 'pre-upgrade'],
 			last_run: {phase: 'Succeeded'},
 		}));
-		const {notes} = await plan(
+		const {risk} = await plan(
 			createActionFixture([
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'deployed', hooks},
 			]).session,
 		);
-		expect(notes.join(' ')).toContain('since revision 1: pre-upgrade Job/migrate');
-		expect(notes.join(' ')).not.toContain('pre-install');
+		expect(risk?.reasons.find(({code}) => code === 'hooks-ran')?.message).toMatch(/^Job\/migrate \(revision 2\) may/v);
 	});
 });

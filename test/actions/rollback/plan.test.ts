@@ -112,20 +112,6 @@ describe('planned hooks', () => {
 			buildPlan(2, {}, [defaultRevisions[0]!, {...defaultRevisions[1]!, hooks}, defaultRevisions[2]!]).hooks,
 		).toEqual(['pre-rollback Job/first', 'pre-rollback Job/a', 'pre-rollback Job/b', 'post-rollback Job/zebra']);
 	});
-
-	it('warns about hooks that ran after the target revision', () => {
-		const hooks = [
-			buildStoredHook('migrate', 'pre-upgrade', {
-				lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'},
-			}),
-			buildStoredHook('idle', 'pre-upgrade'),
-		];
-		expect(
-			buildPlan(2, {}, [defaultRevisions[0]!, defaultRevisions[1]!, {...defaultRevisions[2]!, hooks}]).notes.join(
-				'\n',
-			),
-		).toMatch(/since revision 2: pre-upgrade Job\/migrate in revision 3\. /v);
-	});
 });
 
 describe('plan steps', () => {

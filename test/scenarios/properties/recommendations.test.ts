@@ -1,4 +1,4 @@
-/** What triage recommends must run as printed, and must not be listed under "Avoid". */
+/** What triage recommends must run as printed, have the risk of its plan, and must not be listed under "Avoid". */
 import {expect, it} from 'vitest';
 import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
 import {findAction} from '../../../source/actions/registry.ts';
@@ -21,7 +21,7 @@ function contradicts(advice: string, action: string, revision: number | null): b
 	return prohibitions[action]?.test(instruction) === true && !isQualified;
 }
 
-it.each(recordings)('recommends only what passes its plan in %s', {timeout: 180_000}, async folder => {
+it.each(recordings)('recommends only what passes its plan, at the same risk, in %s', {timeout: 180_000}, async folder => {
 	const {scenario, releases} = await loadRecording(folder);
 	const backend = await openRecording(folder, scenario);
 	for (const release of releases) {
@@ -47,12 +47,13 @@ it.each(recordings)('recommends only what passes its plan in %s', {timeout: 180_
 			)
 			.toEqual([]);
 		const {code, stdout, stderr} = await cli(
-			[action, name, ...formatArguments(recommended.request), `--namespace=${namespace}`, '--dry-run'],
+			[action, name, ...formatArguments(recommended.request), `--namespace=${namespace}`, '--dry-run', '--output=json'],
 			backend,
 		);
 		// Most recordings have no renders. The cluster tests run those upgrades with the real Helm.
 		if (!stderr.includes('The demo replays recorded renders')) {
 			expect.soft(code, `${label}\n${stderr}${stdout}`).toBe(0);
+			expect.soft(stdout === '' ? null : JSON.parse(stdout), label).toMatchObject({plan: {risk: {level: recommended.risk}}});
 		}
 	}
 });
