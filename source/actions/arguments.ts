@@ -1,7 +1,7 @@
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseDuration} from '../shared/time.ts';
-import {listArguments, type OptionRequest} from '../triage/request.ts';
+import {getCommandName, listArguments, type OptionRequest} from '../triage/request.ts';
 import type {Option} from '../triage/types.ts';
 import type {Action, ActionRequest} from './action.ts';
 import {findAction} from './registry.ts';
@@ -11,7 +11,13 @@ const readFlags = (flags: ReturnType<typeof listArguments>['flags']): FlagValues
 		flags.filter(([flag]) => flag === name).map(([, value]) => String(value));
 	const text = (name: string): string | null => list(name).at(-1) ?? null;
 	const given = (name: string): boolean => text(name) !== null;
-	return {list, text, given, isSet: given, number: name => parseDuration(text(name) ?? '')};
+	return {
+		list,
+		text,
+		given,
+		isSet: name => given(name) && text(name) !== 'false',
+		number: name => parseDuration(text(name) ?? ''),
+	};
 };
 
 const noFlags = readFlags([]);
@@ -47,7 +53,7 @@ export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): 
 /** Turns a triage option into the request that its command would make. Null if it plans nothing. */
 export const parseOptionRequest = (option: OptionRequest): ActionRequest | null => {
 	const {positionals, flags} = listArguments(option);
-	const request = findAction(option.action)?.parse({positionals, revision: null, flags: readFlags(flags)});
+	const request = findAction(getCommandName(option))?.parse({positionals, revision: null, flags: readFlags(flags)});
 	return request?.ok === true ? request.value : null;
 };
 

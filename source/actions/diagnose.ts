@@ -13,6 +13,7 @@ import {
 import type {Detector} from '../triage/causes/types.ts';
 import {triage} from '../triage/evaluate.ts';
 import {getRequestKey, type Preflight} from '../triage/recommend/preflight.ts';
+import {getCommandName, listArguments} from '../triage/request.ts';
 import type {Option, Triage} from '../triage/types.ts';
 import type {DiagnosedSession} from './plan/facts.ts';
 import {rememberDiagnosis} from './recovery/remember.ts';
@@ -23,7 +24,7 @@ const maxPlanned = {upgrade: 2, other: 12};
 /** `recommended` is for a caller that shows nothing else, or that has little time. */
 type PlanScope = 'recommended' | 'all';
 
-const isQuick = ({request}: Option): boolean => request?.action !== 'upgrade';
+const isQuick = ({request}: Option): boolean => request === undefined || getCommandName(request) !== 'upgrade';
 
 /** Files allow only a rollback to be planned. Any other option without a command already says what it needs. */
 const canPlan = ({backend}: Session, {request, command}: Option): boolean =>
@@ -42,7 +43,7 @@ function listOptions({recommended, findings}: Triage, scope: PlanScope): readonl
 
 /** Says why an option is not planned, given the actions of those that are. */
 function findObstacle(option: Option, isRecommended: boolean, earlier: readonly string[]): string | null {
-	if (option.request?.action === 'upgrade' && option.request.dependencyUpdate === true) {
+	if (listArguments(option.request!).flags.some(([name]) => name === 'dependency-update')) {
 		return 'triage does not fetch chart dependencies; run the command with --dry-run first';
 	}
 
@@ -87,7 +88,10 @@ async function checkOptions(
 	}
 
 	const {planOption} = await import('./plan-option.ts');
-	const actions = [...planned.values(), ...pending.map(([, [option]]) => option!.request!)].map(({action}) => action);
+	const actions = [
+		...planned.values().map(({action}) => action),
+		...pending.map(([, [option]]) => getCommandName(option!.request!)),
+	];
 	const plans = await Promise.all(
 		pending.map(async ([key, [option]], index) => {
 			const position = planned.size + index;
@@ -116,7 +120,11 @@ export async function* diagnoseFacts(
 	const planUpgrades = async (): Promise<readonly [DiagnosedSession, CheckedOptions]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
-		const diagnosed = {...session, unplanned: first, diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read};
+		const diagnosed = {
+			...session,
+			unplanned: first,
+			diagnosed: hasNews ? {...read, facts: {...read.facts, ...refined}} : read,
+		};
 		const check = {...scope, isWanted: (option: Option) => !isQuick(option), ...(!hasNews && {known: first})};
 		return [diagnosed, await checkOptions(diagnosed, new Map(), check, signal)];
 	};

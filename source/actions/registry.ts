@@ -6,6 +6,7 @@ import type {ReleaseFacts} from '../triage/pipeline.ts';
 import type {Action, ActionRequest, GroupSupport, HelmText, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
 import {flux} from './flux/action.ts';
+import {describeInvocation} from './invocation.ts';
 import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
 import {collectFactsForPlan, isDiagnosed, openPlanningSession, type FactListener} from './plan/facts.ts';
 import {planAndRecordReadErrors} from './plan/read-errors.ts';
@@ -97,15 +98,14 @@ export async function* planAction(
 	const {namespace, name} = plan.release;
 	const read = collected ?? (yield* collectFactsForPlan(openPlanningSession(session), {namespace, name}, signal));
 	const known = isDiagnosed(session) ? session.unplanned : undefined;
-	const knowledge = read.ok
-		? {history: read.value.history, triage: known ?? triage(read.value.facts)}
-		: null;
+	const knowledge = read.ok ? {history: read.value.history, triage: known ?? triage(read.value.facts)} : null;
 	const given = listRequestArguments(action, request, plan);
 	const option = knowledge === null ? undefined : findMatchingOption(knowledge.triage, action.name, given);
 	const title = formatWatchTitle(getWatchSeconds(session));
 	return ok({
 		...plan,
 		risk: assessRisk(plan, knowledge, option),
+		invocation: describeInvocation(request, given, plan, session.redactor),
 		steps: plan.steps.map(step => (step.id === 'watch' ? {...step, title} : step)),
 	});
 }

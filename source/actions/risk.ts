@@ -7,7 +7,7 @@ import type {History, Revision} from '../release/history/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import {findStartedHooks} from '../triage/facts/hook-runs.ts';
 import {isSeriousLoss} from '../triage/options/consequences.ts';
-import {listArguments} from '../triage/request.ts';
+import {getCommandName, listArguments} from '../triage/request.ts';
 import type {Option, Risk, Triage} from '../triage/types.ts';
 import {getBlockerKind} from './plan/blocker.ts';
 import type {Plan, PlanRisk, RiskReason} from './plan/types.ts';
@@ -27,7 +27,8 @@ const formatNames = (names: readonly string[]): string => joinWithAnd([...new Se
 /** Consequences and blockers are explained elsewhere in the plan, so their reasons only name them. */
 function assessConsequences({consequences = []}: Plan): readonly RiskReason[] {
 	const {'data-loss': losses = [], outage = [], unknown = []} = Object.groupBy(consequences, ({impact}) => impact);
-	const describe = (items: typeof consequences): string => formatNames(items.map(({object}) => shortenAddress(object)));
+	const describe = (items: typeof consequences): string =>
+		formatNames(items.map(({object}) => shortenAddress(object)));
 	const reasons: RiskReason[] = [];
 	if (losses.length > 0) {
 		const level = losses.some(loss => isSeriousLoss(loss)) ? 'high' : 'medium';
@@ -51,12 +52,20 @@ function assessBlockers({reasons}: Plan): readonly RiskReason[] {
 	const codes = reasons
 		.filter(blocker => getBlockerKind(blocker) === 'harm' && blocker.code !== 'loses-values')
 		.map(({code}) => code);
-	return codes.length === 0 ? [] : [{code: 'harmful', level: 'high', message: `Preflight found ${formatNames(codes)}.`}];
+	return codes.length === 0
+		? []
+		: [{code: 'harmful', level: 'high', message: `Preflight found ${formatNames(codes)}.`}];
 }
 
 const assessRemoval = ({action, policy}: Plan): readonly RiskReason[] =>
 	action === 'uninstall' && policy !== null
-		? [{code: 'removes-release', level: 'high', message: 'The release stops running, and undo cannot bring it back.'}]
+		? [
+				{
+					code: 'removes-release',
+					level: 'high',
+					message: 'The release stops running, and undo cannot bring it back.',
+				},
+			]
 		: [];
 
 /** Only Jobs and Pods do work, such as a migration. A rollback revision only has copies of its target's hook results. */
@@ -122,7 +131,10 @@ const addedFlags: ReadonlySet<string> = new Set(['acknowledge', 'suspend']);
 const tuningFlags: ReadonlySet<string> = new Set([...Object.values(policyFlagNames), '--keep-pods']);
 
 const toKeys = ({positionals, flags}: ReturnType<typeof listArguments>): readonly string[] =>
-	[...positionals, ...flags.filter(([name]) => !addedFlags.has(name)).map(([name, value]) => `--${name}=${value}`)].map(key => key.toLowerCase());
+	[
+		...positionals,
+		...flags.filter(([name]) => !addedFlags.has(name)).map(([name, value]) => `--${name}=${value}`),
+	].map(key => key.toLowerCase());
 
 /** Finds the option of triage that asks for the same thing, preferring one that has every flag too. */
 export function findMatchingOption({findings}: Triage, action: string, given: RequestArguments): Option | undefined {
@@ -130,13 +142,19 @@ export function findMatchingOption({findings}: Triage, action: string, given: Re
 	const matches = findings
 		.flatMap(({options}) => options)
 		.flatMap(option => {
-			if (option.request?.action !== action || option.request.release !== undefined) {
+			if (
+				option.request === undefined ||
+				getCommandName(option.request) !== action ||
+				option.request.release !== undefined
+			) {
 				return [];
 			}
 
 			const offered = toKeys(listArguments(option.request));
 			const extra = wanted.filter(key => !offered.includes(key));
-			const isMatch = offered.every(key => wanted.includes(key)) && extra.every(key => tuningFlags.has(key.split('=', 1)[0]!));
+			const isMatch =
+				offered.every(key => wanted.includes(key)) &&
+				extra.every(key => tuningFlags.has(key.split('=', 1)[0]!));
 			return isMatch ? [{option, isExact: extra.length === 0}] : [];
 		});
 	return (matches.find(({isExact}) => isExact) ?? matches[0])?.option;

@@ -1,4 +1,4 @@
-import type {JournalEntry} from './journal-format.ts';
+import type {Intent, JournalEntry} from './journal-format.ts';
 
 /** A local Helm process started by an earlier helm-triage run, identified by its log file. */
 export type HelmProcess = {
@@ -77,6 +77,7 @@ export type AuditEntry = {
 		readonly verdict: string | null;
 		readonly observations: readonly string[];
 	};
+	readonly intent?: Intent;
 	/** The source and target revisions, and any acknowledged blockers. */
 	readonly about: string | null;
 	/** The reason given with `--client-dead`, or null if no override was needed. */
@@ -103,7 +104,7 @@ export const formatAuditResult = ({result, steps}: Pick<AuditEntry, 'result' | '
 };
 
 const startAuditEntry = (
-	{time, person: user, action, digest, reason}: JournalEntry,
+	{time, person: user, action, digest, reason, intent}: JournalEntry,
 	clientDead: string | null,
 ): AuditEntry => ({
 	began: time,
@@ -114,6 +115,7 @@ const startAuditEntry = (
 	result: null,
 	why: null,
 	about: reason,
+	...(intent && {intent}),
 	clientDead,
 	backupId: null,
 	steps: [],

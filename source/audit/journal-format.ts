@@ -1,5 +1,27 @@
 import {isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
 
+/** The command that makes the same request again, without the release and the connection flags. */
+export type Invocation = {
+	readonly command: string;
+	readonly arguments: readonly string[];
+	/** The flags that are left out, because their input may be secret or cannot be read again. */
+	readonly omitted: readonly string[];
+	/** Whether an argument names a file or a chart. */
+	readonly readsFiles: boolean;
+};
+
+/** What an action set out to do. Compared with its steps, this shows whether it stopped partway. */
+export type Intent = {
+	/** Absent for the automatic recovery from a failed upgrade. */
+	readonly invocation?: Invocation;
+	/** The number of steps that write or run Helm. */
+	readonly changingSteps: number;
+	/** The addresses of the resources that those writes delete. */
+	readonly deletes: readonly string[];
+	/** Zero if the release had no record. */
+	readonly latestRevision: number;
+};
+
 /** One line of `journal.jsonl`, recording a change or another audited action. `person` is the user who ran it. */
 export type JournalEntry = {
 	readonly time: string;
@@ -16,6 +38,8 @@ export type JournalEntry = {
 	readonly details?: readonly string[];
 	/** On a `recheck` entry: `recovered`, `as-planned`, `not-recovered` or `not-confirmed`. */
 	readonly verdict?: string;
+	/** On an action's first entry. Older journals do not have it. */
+	readonly intent?: Intent;
 	/** The machine and helm-triage process that wrote the entry. Missing in unversioned entries. */
 	readonly host?: string;
 	readonly pid?: number;
@@ -28,6 +52,23 @@ const nullableEntryFields = ['context', 'server', 'person', 'release', 'digest',
 
 const textOrNull = (value: JsonValue | undefined): string | null => (typeof value === 'string' ? value : null);
 
+const isTextList = (value: JsonValue | undefined): boolean =>
+	value !== undefined && isList(value) && value.every(item => typeof item === 'string');
+
+const isInvocation = (value: JsonValue): boolean =>
+	isMapping(value) &&
+	typeof value['command'] === 'string' &&
+	isTextList(value['arguments']) &&
+	isTextList(value['omitted']) &&
+	typeof value['readsFiles'] === 'boolean';
+
+const isIntent = (value: JsonValue | undefined): boolean =>
+	isMapping(value) &&
+	typeof value['changingSteps'] === 'number' &&
+	typeof value['latestRevision'] === 'number' &&
+	isTextList(value['deletes']) &&
+	(value['invocation'] === undefined || isInvocation(value['invocation']));
+
 const parseJournalLine = (line: string): JournalEntry | null => {
 	const value = parseJson(line);
 	if (
@@ -39,7 +80,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		return null;
 	}
 
-	const {format = journalFormat, details = null, verdict, host, pid} = value;
+	const {format = journalFormat, details = null, verdict, intent, host, pid} = value;
 	if (format !== journalFormat) {
 		return null;
 	}
@@ -61,6 +102,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		reason: reason!,
 		...(isList(details) && {details: details.filter(detail => typeof detail === 'string')}),
 		...(typeof verdict === 'string' && {verdict}),
+		...(isIntent(intent) && {intent: intent as Intent}),
 		...(typeof host === 'string' && typeof pid === 'number' && {host, pid}),
 	};
 };

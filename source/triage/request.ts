@@ -63,6 +63,9 @@ type Operation =
 	| {readonly action: 'adopt'; readonly objects: readonly string[]; readonly keep: boolean}
 	| {readonly action: 'restart'; readonly workloads: readonly NamedResource[]}
 	| {readonly action: 'delete-pod'; readonly pod: string}
+	| {readonly action: 'undo'; readonly backup: string}
+	/** A command from the journal, whose flags are spelled `--name` or `--name=value`. */
+	| {readonly action: 'repeat'; readonly command: string; readonly arguments: readonly string[]}
 	| {readonly action: 'diff'; readonly from: number; readonly to: number}
 	| {readonly action: 'show'; readonly part: 'crds'; readonly revision?: number; readonly reveal: boolean}
 	| {readonly action: 'triage'};
@@ -125,6 +128,22 @@ const listRepairFlags = ({record, objects, finalizer, inPlace, keep}: RepairArgu
 	['keep', keep],
 ];
 
+function parseJournaledArguments(words: readonly string[]): Arguments {
+	const {positionals = [], flags = []} = Object.groupBy(words, word =>
+		word.startsWith('--') ? 'flags' : 'positionals',
+	);
+	return {
+		positionals,
+		flags: flags.map((flag): Flag => {
+			const [name = '', ...value] = flag.slice(2).split('=');
+			return [name, value.length === 0 ? true : value.join('=')];
+		}),
+	};
+}
+
+export const getCommandName = (request: OptionRequest): string =>
+	request.action === 'repeat' ? request.command : request.action;
+
 function listOwnArguments(request: Operation): Arguments {
 	switch (request.action) {
 		case 'rollback': {
@@ -166,6 +185,14 @@ function listOwnArguments(request: Operation): Arguments {
 
 		case 'delete-pod': {
 			return {positionals: [request.pod]};
+		}
+
+		case 'undo': {
+			return {positionals: [request.backup]};
+		}
+
+		case 'repeat': {
+			return parseJournaledArguments(request.arguments);
 		}
 
 		case 'diff': {

@@ -17,6 +17,7 @@ import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './collect/cluster-conditions.ts';
 import type {GitOpsSubjectFacts} from './facts/gitops.ts';
+import type {UnfinishedPlanFacts} from './facts/unfinished-plan.ts';
 import type {ValuesSubjectFacts} from './facts/values.ts';
 import type {UnfinishedHelmRun} from './facts/locks/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts';
@@ -100,6 +101,8 @@ export type OptionId =
 	| 'flux'
 	| 'delete-pod'
 	| 'restart'
+	| 'finish'
+	| 'undo'
 	| 'fix';
 
 export type ReleaseAddress = {readonly namespace: string; readonly name: string};
@@ -163,6 +166,7 @@ export type LogFacts = {readonly name: string; readonly findings: readonly Expla
 
 /** The immutable input to every detector. `MaybeKnown` keeps "not read" apart from "absent". */
 export type Facts = GitOpsSubjectFacts &
+	UnfinishedPlanFacts &
 	ValuesSubjectFacts & {
 		readonly release: ReleaseReference;
 		readonly history: History;

@@ -42,7 +42,9 @@ describe('the risk of a plan', () => {
 			['low'],
 		],
 	])('rates a rollback when %s', async (_, revisions, expected) => {
-		expect(await rate(createActionFixture(revisions), {kind: 'rollback', to: 1, flags: {timeout: 60}})).toEqual(expected);
+		expect(await rate(createActionFixture(revisions), {kind: 'rollback', to: 1, flags: {timeout: 60}})).toEqual(
+			expected,
+		);
 	});
 
 	it('is high for a target that was seen failing, without changing the digest', async () => {
@@ -60,7 +62,11 @@ describe('the risk of a plan', () => {
 
 	it('stays high when the loss of a value is acknowledged', async () => {
 		const secret = buildManifestDocument('v1', 'Secret', 'keys', 'data: {}\n');
-		const metadata = {uid: 'u', annotations: ownershipAnnotations, labels: {'app.kubernetes.io/managed-by': 'Helm'}};
+		const metadata = {
+			uid: 'u',
+			annotations: ownershipAnnotations,
+			labels: {'app.kubernetes.io/managed-by': 'Helm'},
+		};
 		const fixture = createActionFixture([first, {...second, manifest: second.manifest + secret}], {
 			live: [{apiVersion: 'v1', kind: 'Secret', name: 'keys', metadata, rest: {data: {key: 'Z2VuZXJhdGVk'}}}],
 		});

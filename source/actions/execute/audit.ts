@@ -1,4 +1,4 @@
-import type {JournalEntry} from '../../audit/journal-format.ts';
+import type {Intent, JournalEntry} from '../../audit/journal-format.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {History} from '../../release/history/types.ts';
@@ -20,7 +20,7 @@ import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
 import {failStalePlan} from './verify.ts';
 
 /** The fields of a journal entry that do not come from the plan or session. */
-type JournalEntryInput = Pick<JournalEntry, 'step' | 'result' | 'reason' | 'details' | 'verdict'> & {
+type JournalEntryInput = Pick<JournalEntry, 'step' | 'result' | 'reason' | 'details' | 'verdict' | 'intent'> & {
 	readonly action?: string;
 };
 
@@ -99,6 +99,15 @@ export const listPlannedLosses = ({
 	];
 };
 
+const describeIntent = ({invocation, steps, records}: Plan): Intent => ({
+	...(invocation && {invocation}),
+	changingSteps: steps.filter(({id}) => id === 'write' || id === 'run').length,
+	deletes: steps.flatMap(({patch}) =>
+		patch?.subject === 'object' && patch.operation === 'delete' ? [patch.object] : [],
+	),
+	latestRevision: Math.max(0, ...records.map(({revision}) => revision ?? 0)),
+});
+
 /** Records the action in the journal before it runs. If the journal cannot be written, the action must not start. */
 export const recordActionStart = async (session: Session, plan: Plan): Promise<Result<null>> => {
 	await loadUsername(session);
@@ -120,6 +129,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 				...(acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]),
 			].join('; '),
 			...(deletions.length > 0 && {details: deletions}),
+			intent: describeIntent(plan),
 		},
 	];
 	for (const line of lines) {

@@ -97,8 +97,9 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
 		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
 	const warningRows = [
-...toOverviewRows('Risk', describeRisk(plan)),
-...limit(warnings).map(text => ({label: 'Warning', text}))];
+		...toOverviewRows('Risk', describeRisk(plan)),
+		...limit(warnings).map(text => ({label: 'Warning', text})),
+	];
 	const restartRows = toOverviewRows('Restarts', join(describeRollouts(rollouts)));
 	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
 		return objects.length === 0 ? warningRows : [...warningRows, ...restartRows];

@@ -1,3 +1,4 @@
+import type {Invocation} from '../../audit/journal-format.ts';
 import type {Policy, PolicyFlags} from '../../config/policy.ts';
 import type {Consequence} from '../../consequences/types.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
@@ -160,6 +161,8 @@ export type Plan = {
 	readonly reasons: readonly PlanBlocker[];
 	/** Added by `planAction`. The digest does not cover it. */
 	readonly risk?: PlanRisk;
+	/** Added by `planAction`, for the journal. */
+	readonly invocation?: Invocation;
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
 	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */

@@ -34,11 +34,7 @@ export async function* planRollback(
 		void readRunningImages(cachedSession.cluster, input.namespace ?? session.location.namespace, signal);
 	}
 
-	const read = yield* collectFactsForPlan(
-		cachedSession,
-		{namespace: input.namespace, name: input.name},
-		signal,
-	);
+	const read = yield* collectFactsForPlan(cachedSession, {namespace: input.namespace, name: input.name}, signal);
 	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;
 }
 

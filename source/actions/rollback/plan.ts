@@ -160,10 +160,7 @@ export function assembleRollbackPlan(
 	return {
 		...basePlan,
 		skippedDryRuns: describeSkippedDryRuns(facts),
-		warnings: [
-			...pods.warnings,
-			...toConsequenceWarnings(consequences),
-		],
+		warnings: [...pods.warnings, ...toConsequenceWarnings(consequences)],
 		rollouts: pods.rollouts,
 		skippedRestarts: pods.skippedRestarts,
 		resolvedRequest: {...facts.request, to, flags: getPolicyFlags(policy)},

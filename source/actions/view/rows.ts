@@ -189,12 +189,10 @@ function listMemberRows(member: GroupMember, index: number, group: GroupPlan): r
 		},
 		...[
 			...sortBlockers(reasons).map(reason => toBlockerRow(reason, release)),
-			...toTextRows(
-				'overview',
-				[
-...(plan?.risk?.reasons ?? []).map(({level, message}) => `Risk ${level}: ${message}`),
-...risks.map(({label, text}) => `${label}: ${text}`)],
-			),
+			...toTextRows('overview', [
+				...(plan?.risk?.reasons ?? []).map(({level, message}) => `Risk ${level}: ${message}`),
+				...risks.map(({label, text}) => `${label}: ${text}`),
+			]),
 		].map(row => ({...row, member, isNested: true})),
 	];
 }

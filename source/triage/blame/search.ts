@@ -7,6 +7,7 @@ import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isSameResource, listLiveResources} from '../facts/workloads.ts';
 import {formatResource} from '../causes/cause.ts';
+import {wasDeletedByPlan} from '../facts/unfinished-plan.ts';
 import type {Cause, Suspect, Blame, ManualEdit, ChangeSearch} from '../causes/types.ts';
 import {
 	isRollback,
@@ -61,7 +62,8 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 	// After a failed operation, a difference may only mean that Helm did not get to the resource.
 	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
 	const isKubectl = (blame: FieldOwner | null): boolean => blame?.manager?.startsWith('kubectl') === true;
-	return listLiveResources(facts).flatMap(resource => {
+	const resources = listLiveResources(facts).filter(resource => !wasDeletedByPlan(facts, resource));
+	return resources.flatMap(resource => {
 		const edits =
 			resource.state === 'missing'
 				? [{path: [], stored: null, live: null, blame: null}]

@@ -18,7 +18,7 @@ import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
 import type {Prerequisite} from '../prerequisites.ts';
-import {formatArguments, type OptionRequest, type RepairArguments} from '../request.ts';
+import {formatArguments, getCommandName, type OptionRequest, type RepairArguments} from '../request.ts';
 import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
@@ -187,7 +187,8 @@ function listLockFlags({clientDead, lock, history}: Facts): readonly string[] {
 }
 
 export function buildTriageCommand(facts: Facts, request: OptionRequest): OptionCommand {
-	const {action, release: other} = request;
+	const {release: other} = request;
+	const action = getCommandName(request);
 	const {target, connectionFlags} = facts;
 	const {name, namespace} = other ?? {
 		name: facts.release.name,
@@ -201,7 +202,8 @@ export function buildTriageCommand(facts: Facts, request: OptionRequest): Option
 	return {
 		...formatCommand(
 			facts,
-			['helm-triage', action, name, ...formatArguments(request), ...flags],
+			// A backup names its release itself.
+			['helm-triage', action, ...(action === 'undo' ? [] : [name]), ...formatArguments(request), ...flags],
 			validateTriageCommandTarget({release: name, namespace, connectionFlags}),
 		),
 		request,

@@ -1,7 +1,7 @@
 /** Turns the plan of an option into what the user must pass, accept or do before it runs. */
 import {joinWithAnd} from '../../shared/format.ts';
 import {buildTriageCommand, postpone, type OptionCommand} from '../options/options.ts';
-import {formatArguments, type OptionRequest} from '../request.ts';
+import {formatArguments, getCommandName, type OptionRequest} from '../request.ts';
 import type {Facts, Option, Risk} from '../types.ts';
 
 export type PreflightBlocker = {
@@ -18,7 +18,10 @@ export type PreflightBlocker = {
 
 export type OptionPlan = {
 	/** Absent if no plan could be made. */
-	readonly risk?: {readonly level: Risk; readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>};
+	readonly risk?: {
+		readonly level: Risk;
+		readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>;
+	};
 	readonly blockers: readonly PreflightBlocker[];
 	/** Why the preflight is incomplete, or null if it is complete. */
 	readonly unchecked: string | null;
@@ -27,11 +30,11 @@ export type OptionPlan = {
 };
 
 /** The options that have been planned, by `getRequestKey`. */
-export type Preflight = ReadonlyMap<string, OptionPlan & Pick<OptionRequest, 'action'>>;
+export type Preflight = ReadonlyMap<string, OptionPlan & {readonly action: string}>;
 
 /** Leaves out what is added to an option after it has been assessed. */
 export const getRequestKey = (request: OptionRequest): string =>
-	[request.action, ...formatArguments({...request, acknowledge: [], suspend: false})].join(' ');
+	[getCommandName(request), ...formatArguments({...request, acknowledge: [], suspend: false})].join(' ');
 
 /** What one check has against an option. */
 export type Objection = {
@@ -63,7 +66,9 @@ export function checkPlanRisk({request, risk}: Option, preflight?: Preflight): O
 	}
 
 	// The other checks describe the remaining reasons in more detail.
-	const reason = planned.reasons.find(({code}) => ['hooks-ran', 'target-never-worked', 'target-skipped'].includes(code));
+	const reason = planned.reasons.find(({code}) =>
+		['hooks-ran', 'target-never-worked', 'target-skipped'].includes(code),
+	);
 	return {risk: planned.level, ...(risk !== 'high' && reason !== undefined && {warning: reason.message})};
 }
 

@@ -79,7 +79,15 @@ const findLastingState = ({survivesRollback, upstream}: Cause, blame: Blame | nu
 const helmOptionIds: ReadonlySet<OptionId> = new Set(['rollback', 'upgrade', 'uninstall']);
 
 /** The other options need evidence that only their detector can weigh. */
-const fallbackOptionIds: ReadonlySet<OptionId> = new Set(['mark-failed', 'upgrade', 'fix', 'delete-pod', 'restart']);
+const fallbackOptionIds: ReadonlySet<OptionId> = new Set([
+	'mark-failed',
+	'upgrade',
+	'fix',
+	'delete-pod',
+	'restart',
+	'finish',
+	'undo',
+]);
 
 /**
  * Assesses the proposed options, and recommends the preferred one if it is safe, or else the next best. The result is

@@ -302,6 +302,8 @@ describe('plan text', () => {
 				{revision: 2, status: 'deployed', hooks},
 			]).session,
 		);
-		expect(risk?.reasons.find(({code}) => code === 'hooks-ran')?.message).toMatch(/^Job\/migrate \(revision 2\) may/v);
+		expect(risk?.reasons.find(({code}) => code === 'hooks-ran')?.message).toMatch(
+			/^Job\/migrate \(revision 2\) may/v,
+		);
 	});
 });

@@ -21,39 +21,52 @@ function contradicts(advice: string, action: string, revision: number | null): b
 	return prohibitions[action]?.test(instruction) === true && !isQualified;
 }
 
-it.each(recordings)('recommends only what passes its plan, at the same risk, in %s', {timeout: 180_000}, async folder => {
-	const {scenario, releases} = await loadRecording(folder);
-	const backend = await openRecording(folder, scenario);
-	for (const release of releases) {
-		const {triage} = await valueOf(
-			diagnoseRelease(backend.session, {...release, live: true}, new AbortController().signal),
-		);
-		const {recommended, findings} = triage;
-		if (
-			recommended?.request === undefined ||
-			recommended.command === null ||
-			findAction(recommended.request.action) === null
-		) {
-			continue;
-		}
+it.each(recordings)(
+	'recommends only what passes its plan, at the same risk, in %s',
+	{timeout: 180_000},
+	async folder => {
+		const {scenario, releases} = await loadRecording(folder);
+		const backend = await openRecording(folder, scenario);
+		for (const release of releases) {
+			const {triage} = await valueOf(
+				diagnoseRelease(backend.session, {...release, live: true}, new AbortController().signal),
+			);
+			const {recommended, findings} = triage;
+			if (
+				recommended?.request === undefined ||
+				recommended.command === null ||
+				findAction(recommended.request.action) === null
+			) {
+				continue;
+			}
 
-		const {action, release: {namespace, name} = release} = recommended.request;
-		const label = `${release.name}: ${recommended.title}`;
-		const avoid = name === release.name ? findings[0]!.avoid : [];
-		expect
-			.soft(
-				avoid.filter(advice => contradicts(advice, action, recommended.revision)),
-				label,
-			)
-			.toEqual([]);
-		const {code, stdout, stderr} = await cli(
-			[action, name, ...formatArguments(recommended.request), `--namespace=${namespace}`, '--dry-run', '--output=json'],
-			backend,
-		);
-		// Most recordings have no renders. The cluster tests run those upgrades with the real Helm.
-		if (!stderr.includes('The demo replays recorded renders')) {
-			expect.soft(code, `${label}\n${stderr}${stdout}`).toBe(0);
-			expect.soft(stdout === '' ? null : JSON.parse(stdout), label).toMatchObject({plan: {risk: {level: recommended.risk}}});
+			const {action, release: {namespace, name} = release} = recommended.request;
+			const label = `${release.name}: ${recommended.title}`;
+			const avoid = name === release.name ? findings[0]!.avoid : [];
+			expect
+				.soft(
+					avoid.filter(advice => contradicts(advice, action, recommended.revision)),
+					label,
+				)
+				.toEqual([]);
+			const {code, stdout, stderr} = await cli(
+				[
+					action,
+					name,
+					...formatArguments(recommended.request),
+					`--namespace=${namespace}`,
+					'--dry-run',
+					'--output=json',
+				],
+				backend,
+			);
+			// Most recordings have no renders. The cluster tests run those upgrades with the real Helm.
+			if (!stderr.includes('The demo replays recorded renders')) {
+				expect.soft(code, `${label}\n${stderr}${stdout}`).toBe(0);
+				expect
+					.soft(stdout === '' ? null : JSON.parse(stdout), label)
+					.toMatchObject({plan: {risk: {level: recommended.risk}}});
+			}
 		}
-	}
-});
+	},
+);

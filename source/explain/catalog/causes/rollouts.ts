@@ -62,5 +62,6 @@ export const rolloutCauses: CauseEntries = {
 		title: 'A workload, Service or Ingress was deleted outside Helm',
 		fix: 'Apply the revision again',
 	},
+	'unfinished-plan': {title: 'An action of helm-triage made only some of its changes', fix: 'Finish it or undo it'},
 	'resource-not-ready': {title: 'A resource without pods reports an error', fix: 'Resolve the quoted status'},
 };

@@ -175,18 +175,18 @@ export const lockRules = {
 		],
 	},
 	'unattended-action': {
-		title: 'An action ended unattended',
+		title: 'An action ended unattended or unfinished',
 		severity: 'warning',
 		meaning:
-			'helm-triage was killed or lost its terminal during a rollback or uninstall. Helm kept running and has ' +
-			'since exited.',
+			'helm-triage was killed or lost its terminal while Helm ran, or an action stopped after only some of ' +
+			'its changes.',
 		impact:
 			'Nobody saw the result. If Helm failed before it wrote a revision, the release history shows no trace ' +
-			'of the attempt.',
+			'of the attempt. A resource that --recreate deleted may be missing.',
 		evidence:
 			'The journal and the saved Helm output on this machine. Shown for 24 hours, or until the next action or ' +
-			'deploy.',
-		safe: 'Read the Helm output, fix the cause of any error, and plan the action again.',
+			'deploy. A deleted resource is reported until it is back.',
+		safe: 'Read the Helm output and fix the cause of any error. Then repeat the command, or undo its changes.',
 		dangerous: 'Assuming that the action completed because it was confirmed.',
 		sources: ['docs/safety.md'],
 	},

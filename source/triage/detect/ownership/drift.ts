@@ -4,6 +4,7 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {getObjectField, isApiObject} from '../../../shared/json.ts';
+import {wasDeletedByPlan} from '../../facts/unfinished-plan.ts';
 import {offerKeepAllEdits, offerKeepEdit} from '../../options/keep-edits.ts';
 import {buildUpgradeOption} from '../../options/options.ts';
 import {offerEditRevert} from '../../options/revert-edits.ts';
@@ -52,7 +53,10 @@ const reportAdoption = (facts: Facts, adopted: readonly ObjectDrift[]): readonly
 	});
 
 const isDrift = (object: ObjectDrift, facts: Facts): boolean =>
-	hasDrifted(object) && !(object.state === 'missing' && isSelfDeletingJob(object)) && !isForeignOwned(facts, object);
+	hasDrifted(object) &&
+	!(object.state === 'missing' && isSelfDeletingJob(object)) &&
+	!isForeignOwned(facts, object) &&
+	!wasDeletedByPlan(facts, object);
 
 const formatChangeAuthor = ({blame}: DriftChange): string => {
 	const author = blame?.label ?? blame?.manager ?? null;

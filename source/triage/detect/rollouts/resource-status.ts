@@ -16,10 +16,17 @@ import type {Facts} from '../../types.ts';
 import {buildPatchFix, createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
+import {wasDeletedByPlan} from '../../facts/unfinished-plan.ts';
 import {listLiveResources} from '../../facts/workloads.ts';
 import type {Cause} from '../../causes/types.ts';
 
-const servingKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Service', 'Ingress']);
+export const servingKinds: ReadonlySet<string> = new Set([
+	'Deployment',
+	'StatefulSet',
+	'DaemonSet',
+	'Service',
+	'Ingress',
+]);
 
 /**
  * A resource that was deleted or scaled to zero has no failing pod, yet serves nothing. Drift excludes replicas that an
@@ -32,6 +39,7 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 	if (
 		!servingKinds.has(resource.kind) ||
 		isResourceIgnored(resource) ||
+		wasDeletedByPlan(facts, resource) ||
 		getLastRevision(facts.history)?.status !== 'deployed'
 	) {
 		return null;
