@@ -104,10 +104,6 @@ const addVersion = (storage: boolean, properties: Fields): Mutation =>
 		),
 	);
 
-/** Keeps the password across upgrades, as many charts do. */
-const generatedPassword =
-	'{{ dig `data` `password` (randAlphaNum 16 | b64enc) (lookup `v1` `Secret` .Release.Namespace `web`) }}';
-
 export const kinds = {
 	Deployment: {
 		apiVersion: 'apps/v1',
@@ -211,7 +207,7 @@ export const kinds = {
 		mutations: [
 			oneOf('data.user', btoa('shop'), btoa('admin'), undefined),
 			oneOf('data.token', btoa('first-token'), btoa('second-token'), undefined),
-			when(({metadata}) => metadata.uid === undefined, oneOf('data.password', generatedPassword)),
+			// Only a manifest has stringData.
 			when(({metadata}) => metadata.uid === undefined, oneOf('stringData.mode', 'read', 'write', undefined)),
 		],
 		immutable: [oneOf('type', 'example.test/login')],

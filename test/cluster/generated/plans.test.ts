@@ -1,6 +1,6 @@
 /** Runs actions on generated charts and edits, and checks that each does what its plan says. */
 import process from 'node:process';
-import {afterAll, describe, expect, it} from 'vitest';
+import {afterAll, describe, expect, it, type TestContext} from 'vitest';
 import {inTrial, isFullRun} from '../harness/start-trial.ts';
 import {majors} from '../harness/trial.ts';
 import {formatValue} from './differences.ts';
@@ -47,7 +47,7 @@ const formatPlan = ({objects, rollouts, consequences, reasons}: PrintedPlan): re
 	...reasons.map(({code, message}) => `blocker ${code}: ${message}`),
 ];
 
-async function runCase(testCase: Case): Promise<void> {
+async function runCase(testCase: Case, {annotate}: TestContext): Promise<void> {
 	const {index, major, family} = testCase;
 	const log: string[] = [];
 	const problems: string[] = [];
@@ -59,10 +59,14 @@ async function runCase(testCase: Case): Promise<void> {
 
 	const outcome = result?.plan.verdict === 'go' ? 'passed' : 'blocked';
 	scores.push({...testCase, result, outcome: problems.length > 0 ? 'failed' : outcome});
+	const details = ['Steps:', ...log, ...(result === undefined ? [] : ['Plan:', ...formatPlan(result.plan)])];
 	if (problems.length > 0) {
 		const rerun = `HELM_TRIAGE_TEST_SEED=${seed} HELM_TRIAGE_TEST_CASE=${index} npm run test:cluster -- generated/plans`;
-		const details = ['Steps:', ...log, 'Plan:', ...(result === undefined ? [] : formatPlan(result.plan))];
 		expect.fail([...problems, ...details, `Rerun: ${rerun}`].join('\n'));
+	}
+
+	if (outcome === 'blocked') {
+		await annotate(details.join('\n'), 'blocked');
 	}
 }
 
@@ -95,7 +99,7 @@ describe(`generated cases of seed ${seed}`, () => {
 		process.stdout.write(`\n${formatTally()}\n`);
 	});
 
-	it.concurrent.each(cases)('case $index: $family with Helm $major does what its plan says', runCase);
+	it.concurrent.for(cases)('case $index: $family with Helm $major does what its plan says', runCase);
 
 	// A product that blocked every plan would pass every case.
 	it.runIf(cases.length >= roundSize)('runs most plans, over at least ten kinds', () => {

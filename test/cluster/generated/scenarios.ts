@@ -37,6 +37,10 @@ const harms = [
 	'loses-values',
 ];
 
+/** Keeps the password across upgrades, as many charts do. */
+const generatedPassword =
+	'{{ dig `data` `password` (randAlphaNum 16 | b64enc) (lookup `v1` `Secret` .Release.Namespace `web`) }}';
+
 const find = (snapshot: Snapshot, resource: Resource): Resource =>
 	snapshot.values().find(object => getLabel(object) === getLabel(resource))!;
 
@@ -67,6 +71,9 @@ function generateChart(stage: Stage, required: readonly Kind[], optional: readon
 		.map(kind => createResource(kind, group));
 	for (const resource of templates.filter(({kind}) => kind !== 'CustomResourceDefinition')) {
 		changeFirstRevision(stage, resource, listMutations(resource), random.below(4));
+		if (resource.kind === 'Secret') {
+			changeFirstRevision(stage, resource, [oneOf('data.password', generatedPassword)], random.below(2));
+		}
 	}
 
 	return {templates, crds};

@@ -1,5 +1,6 @@
 /** Reads everything in a case's namespace, once the controllers have nothing left to do. */
-import {json} from 'node:stream/consumers';
+import {once} from 'node:events';
+import {text} from 'node:stream/consumers';
 import {connectToApi} from '../harness/api.ts';
 import {until, type Trial} from '../harness/trial.ts';
 import {getAddress, getAt, type Resource} from './objects.ts';
@@ -77,21 +78,28 @@ export async function openNamespaceReader(trial: Trial, group: string): Promise<
 		`/apis/apiextensions.k8s.io/v1/customresourcedefinitions?fieldSelector=metadata.name%3Dwidgets.${group}`,
 	];
 
-	const list = async (path: string): Promise<readonly Resource[]> => {
+	const request = async (path: string): Promise<{status: number; body: string}> => {
 		const response = api.get(path);
-		const status = await new Promise((resolve, reject) => {
-			response.once('error', reject).once('response', headers => {
-				resolve(headers[':status']);
+		const [headers] = (await once(response, 'response')) as [{':status': number}];
+		return {status: headers[':status'], body: await text(response)};
+	};
+
+	const list = async (path: string): Promise<readonly Resource[]> => {
+		let reply = await request(path);
+		if (reply.status === 429) {
+			await until('the storage of a changed CRD is initialized', async () => {
+				reply = await request(path);
+				return reply.status !== 429;
 			});
-		});
-		if (status === 404) {
-			response.close();
+		}
+
+		if (reply.status === 404) {
 			return [];
 		}
 
-		const body = (await json(response)) as {apiVersion: string; kind: string; items?: Resource[]};
+		const body = JSON.parse(reply.body) as {apiVersion: string; kind: string; items?: Resource[]};
 		if (body.items === undefined) {
-			throw new Error(`Listing ${path} failed: ${JSON.stringify(body)}`);
+			throw new Error(`Listing ${path} failed: ${reply.body}`);
 		}
 
 		return body.items.map(item => ({...item, apiVersion: body.apiVersion, kind: body.kind.replace(/List$/v, '')}));
