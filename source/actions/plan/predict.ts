@@ -5,8 +5,8 @@ import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import type {FieldDifference, IgnoredDifference} from '../../drift/types.ts';
-import {isPathPrefix, type FieldPath} from '../../shared/field-path.ts';
-import {asMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {asMapping, isList, type JsonValue, type Mapping} from '../../shared/json.ts';
 
 export type ManifestDifference = {
 	readonly live: JsonValue;
@@ -17,6 +17,23 @@ export type ManifestDifference = {
 	readonly ignored: readonly IgnoredDifference[];
 };
 
+/** After an insertion or a removal, an index means different items on the two sides, so the whole list is the field. */
+function widenToShiftedList(field: FieldDifference, live: JsonValue, desired: JsonValue): FieldDifference {
+	for (const [position, segment] of field.path.entries()) {
+		if (typeof segment !== 'number') {
+			continue;
+		}
+
+		const path = field.path.slice(0, position);
+		const [liveList, storedList] = [live, desired].map(side => lookupField(side, path)?.value ?? null);
+		if (isList(liveList!) && isList(storedList!) && liveList.length !== storedList.length) {
+			return {path, change: 'changed', stored: storedList, live: liveList};
+		}
+	}
+
+	return field;
+}
+
 export function compareWithManifest(live: JsonValue, desired: JsonValue): ManifestDifference {
 	const {changes, extras, folded} = compareObjects({
 		desired,
@@ -26,20 +43,17 @@ export function compareWithManifest(live: JsonValue, desired: JsonValue): Manife
 		normalizers: equivalenceNormalizers,
 		clusterContext: emptyDriftClusterContext,
 	});
-	// Another order is not drift, but it makes another pod template.
-	const reordered = folded.filter(
-		({code, path}) =>
-			code === 'order' &&
-			isPathPrefix(['spec', 'template'], path) &&
-			changes.every(change => !isPathPrefix(path, change.path)),
-	);
+	// Another order is not drift, but a write changes it, and it makes another pod template.
+	const reordered = folded.filter(({code}) => code === 'order');
 	const added = extras.map(({path, live: value}): FieldDifference => ({
 		path,
 		change: 'extra',
 		stored: null,
 		live: value,
 	}));
-	return {live, desired, fields: [...changes, ...reordered, ...added], ignored: folded};
+	const fields = [...changes, ...reordered, ...added].map(field => widenToShiftedList(field, live, desired));
+	const byPath = new Map(fields.map(field => [formatFieldPath(field.path), field]));
+	return {live, desired, fields: [...byPath.values()], ignored: folded};
 }
 
 /** Returns the live resource with the `changed` fields as in the manifest. Its other fields stay. */
@@ -47,9 +61,8 @@ export function predictState(
 	{live, desired, fields, ignored}: ManifestDifference,
 	changed: readonly FieldPath[],
 ): Mapping {
-	const untouched = fields.filter(
-		({change, path}) => change === 'extra' && changed.every(other => !isPathPrefix(other, path)),
-	);
+	const changedNames = new Set(changed.map(path => formatFieldPath(path)));
+	const untouched = fields.filter(({change, path}) => change === 'extra' && !changedNames.has(formatFieldPath(path)));
 	const kept = [...listPersistentFields(ignored), ...untouched.map(({path}) => path)];
 	return asMapping(applyFields(desired, live, {changed, kept}));
 }

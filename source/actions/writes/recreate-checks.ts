@@ -114,7 +114,7 @@ const checkLookup: RecreationCheck = ({target, operation}, {live, createsWith}) 
 
 /** A hook reads a Secret or ConfigMap by name. It can need anything else without naming it. */
 const checkHooks: RecreationCheck = ({target, operation, runsHooks}, {live, orphans, createsWith}) => {
-	if (createsWith !== null || orphans || !runsHooks || ['Job', 'CronJob'].includes(String(live['kind']))) {
+	if (createsWith !== null || orphans || !runsHooks || ['Job', 'CronJob'].includes(getLiveObjectName(live).kind)) {
 		return [];
 	}
 
