@@ -8,6 +8,7 @@ import {
 	checkDeleteResponse,
 	checkResponseStatus,
 	isWriteOutcomeUnknown,
+	markRejection,
 	parseApiStatus,
 	resolveWriteOutcome,
 	type ApiRequestInfo,
@@ -40,14 +41,6 @@ const uncancelableObjectRead = new AbortController();
 
 const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> =>
 	fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
-
-/** A cluster that rejects a write is working, so the error must not say that it is unreachable. */
-function markRejection<T>(result: Result<T>, response: Result<ApiResponse>): Result<T> {
-	const isRejected = response.ok && [400, 403, 422].includes(response.value.status);
-	return isRejected && !result.ok && result.problem.code === 'server-error'
-		? {ok: false, problem: {...result.problem, code: 'action-failed'}}
-		: result;
-}
 
 /**
  * Creates, patches and deletes live resources.

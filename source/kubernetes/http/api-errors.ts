@@ -28,6 +28,14 @@ type WriteFailure = ReturnType<typeof fail>;
 export const isWriteOutcomeUnknown = ({code}: AppError): boolean =>
 	['unreachable', 'timed-out', 'server-error', 'interrupted'].includes(code);
 
+/** A cluster that rejects a write is working, so the error must not say that it is unreachable. */
+export function markRejection<T>(result: Result<T>, response: Result<ApiResponse>): Result<T> {
+	const isRejected = response.ok && [400, 403, 422].includes(response.value.status);
+	return isRejected && !result.ok && result.problem.code === 'server-error'
+		? {ok: false, problem: {...result.problem, code: 'action-failed'}}
+		: result;
+}
+
 /** Describes the target of a write and how to reread it. Rereading returns null if the resource does not exist. */
 export type WriteVerifier<State> = {
 	readonly label: string;

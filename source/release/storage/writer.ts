@@ -2,6 +2,7 @@ import {
 	checkDeleteResponse,
 	checkResponseStatus,
 	isWriteOutcomeUnknown,
+	markRejection,
 	resolveWriteOutcome,
 	type ApiRequestInfo,
 	type WriteVerifier,
@@ -157,13 +158,16 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				return createRecordChangedError(object, 'was deleted');
 			}
 
-			return result.ok || !isWriteOutcomeUnknown(result.problem)
-				? result
-				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
-						current !== null && current.payload === payload && isJsonEqual(current.object.labels, labels)
-							? ok(current)
-							: null,
-					);
+			if (result.ok || !isWriteOutcomeUnknown(result.problem)) {
+				return result;
+			}
+
+			const resolved = await resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
+				current !== null && current.payload === payload && isJsonEqual(current.object.labels, labels)
+					? ok(current)
+					: null,
+			);
+			return markRejection(resolved, response);
 		},
 		async remove(object) {
 			const problem = validateRecordWrite(object);
@@ -194,11 +198,14 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				return ok(null);
 			}
 
-			return isWriteOutcomeUnknown(apiError)
-				? resolveWriteOutcome(createWriteVerifier(object), apiError, current =>
-						current === null ? ok(null) : null,
-					)
-				: {ok: false, problem: apiError};
+			if (!isWriteOutcomeUnknown(apiError)) {
+				return {ok: false, problem: apiError};
+			}
+
+			const resolved = await resolveWriteOutcome(createWriteVerifier(object), apiError, current =>
+				current === null ? ok(null) : null,
+			);
+			return markRejection(resolved, response);
 		},
 		async restore({object, payload, raw}) {
 			const value = JSON.parse(raw) as unknown;
@@ -227,15 +234,18 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 			const result = response.ok
 				? parseWriteResponse(response.value, describeRecordRequest('create', object), object)
 				: response;
-			return result.ok || !isWriteOutcomeUnknown(result.problem)
-				? result
-				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
-						current === null
-							? createNotRestoredError(object, result.problem)
-							: current.payload === payload
-								? ok(current)
-								: null,
-					);
+			if (result.ok || !isWriteOutcomeUnknown(result.problem)) {
+				return result;
+			}
+
+			const resolved = await resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
+				current === null
+					? createNotRestoredError(object, result.problem)
+					: current.payload === payload
+						? ok(current)
+						: null,
+			);
+			return markRejection(resolved, response);
 		},
 	};
 };

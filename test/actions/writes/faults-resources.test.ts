@@ -9,7 +9,7 @@ import type {ApiObject, ApiReply, ApiRequest} from '../../support/contracts/api-
 import {buildStoredHook, ownershipAnnotations, type RevisionSpec} from '../plan/release.ts';
 import {atRequest, loseResponse, readRecordStatuses, unauthorized, withClockOffset} from './faults.ts';
 import {confirmRepair, defaultRepairChoice, objectRepairs} from './repair-setup.ts';
-import {startServerFixture, type ServerFixture} from './server-setup.ts';
+import {isDryRun, startServerFixture, type ServerFixture} from './server-setup.ts';
 import {unwrapResult} from './setup.ts';
 
 const {signal} = new AbortController();
@@ -170,9 +170,9 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 			'a webhook denial (403)',
 			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
 			undefined,
-			'server-error',
+			'action-failed',
 		],
-		['a validation error (422)', () => failure(422, 'Invalid', 'Thing "x" is invalid'), undefined, 'server-error'],
+		['a validation error (422)', () => failure(422, 'Invalid', 'Thing "x" is invalid'), undefined, 'action-failed'],
 		['an expired token (401)', unauthorized, unauthorized, 'unauthorized'],
 		[
 			'an HTML response',
@@ -251,6 +251,6 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 		};
 		expect(await repair.run({...session, files})).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(await readFinalizers()).toEqual(finalizers);
-		expect(server.requests.every(request => request.method !== method)).toBe(true);
+		expect(server.requests.every(request => request.method !== method || isDryRun(request))).toBe(true);
 	});
 });

@@ -24,7 +24,7 @@ import {
 	writeFaults,
 } from './faults.ts';
 import {confirmRepair, defaultRepairChoice} from './repair-setup.ts';
-import {startServerFixture, type ServerFixture} from './server-setup.ts';
+import {isDryRun, startServerFixture, type ServerFixture} from './server-setup.ts';
 import {confirmAdoption, confirmUndo, confirmUnlock, unwrapResult} from './setup.ts';
 
 const {signal} = new AbortController();
@@ -305,13 +305,13 @@ describe.each([1, 2])('failures at resource patch %i of 2', number => {
 			'a webhook denial (403)',
 			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
 			undefined,
-			'server-error',
+			'action-failed',
 		],
 		[
 			'a validation error (422)',
 			() => failure(422, 'Invalid', 'ConfigMap "x" is invalid'),
 			undefined,
-			'server-error',
+			'action-failed',
 		],
 		['an expired token (401)', unauthorized, unauthorized, 'unauthorized'],
 		[
@@ -410,7 +410,9 @@ describe.each([1, 2])('failures at resource patch %i of 2', number => {
 		);
 		const plan = await confirmAdopt(session, {objects: ['cm/one']});
 		expect(plan.ok && plan.value.plan.reasons.map(({code}) => code)).toContain('may-not-write');
-		expect(fixture.server.requests.every(({method}) => method === 'GET' || method === 'POST')).toBe(true);
+		expect(
+			fixture.server.requests.every(request => ['GET', 'POST'].includes(request.method) || isDryRun(request)),
+		).toBe(true);
 	});
 });
 
@@ -450,7 +452,7 @@ describe('failures while creating a revision', () => {
 		[
 			'a validation error (422)',
 			() => failure(422, 'Invalid', 'Secret "x" is invalid: data: Too long'),
-			'server-error',
+			'action-failed',
 		],
 		['a server error (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), 'server-error'],
 		['an expired token (401)', unauthorized, 'unauthorized'],

@@ -131,7 +131,7 @@ export const writeFaults: readonly InjectedFault[] = [
 	{
 		what: 'a validation error (422)',
 		script: number => atWrite(number, () => failure(422, 'Invalid', 'Secret "x" is invalid')),
-		code: 'server-error',
+		code: 'action-failed',
 	},
 	{
 		what: 'an HTML response',

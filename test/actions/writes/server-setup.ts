@@ -22,10 +22,12 @@ export type ServerFixture = {
 	readonly server: ApiServer;
 	/** The state folder's parent, as XDG_STATE_HOME. */
 	readonly home: string;
-	/** Intercepts all further requests. Pass null to restore the server's normal responses. */
+	/** Intercepts all further requests except dry runs. Pass null to restore the server's normal responses. */
 	readonly script: (before: ((request: ApiRequest) => ApiReply | null) | null) => void;
 	readonly close: () => Promise<void>;
 };
+
+export const isDryRun = ({query}: ApiRequest): boolean => query.has('dryRun');
 
 const iso = (seconds: number): string => new Date(firstDeployedMs + seconds * 1000).toISOString().replace('.000', '');
 
@@ -42,7 +44,7 @@ export const startServerFixture = async (
 		now: () => firstDeployedMs + 3_600_000,
 		groups,
 		before: request =>
-			scripted?.(request) ??
+			(isDryRun(request) ? null : scripted?.(request)) ??
 			handleReview(request, {
 				rules: () => ({resourceRules: allowAllRules, incomplete: false}),
 				allowed: () => true,

@@ -158,7 +158,11 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			const body = JSON.parse(request.body) as unknown;
 			const sent = (Array.isArray(body) ? {} : body) as Partial<ApiObject> & {
 				readonly preconditions?: Preconditions;
+				readonly dryRun?: readonly string[];
 			};
+			// The real server ignores the query of a deletion that has a body.
+			const isDryRun = verb === 'delete' ? sent.dryRun !== undefined : request.query.has('dryRun');
+			const store = isDryRun ? (object: ApiObject) => object : put;
 			const target = name ?? sent.metadata?.name ?? '';
 			const key = `${resource.kind}/${namespace ?? ''}/${target}`;
 			const existing = objects.get(key);
@@ -170,7 +174,7 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 					apiVersion,
 					time: new Date(now()).toISOString().replace(/\.\d+/v, ''),
 				};
-				return put({
+				return store({
 					...next,
 					apiVersion,
 					kind: resource.kind,
@@ -220,7 +224,7 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 
 			if (verb === 'delete' && (existing.metadata.finalizers ?? []).length > 0) {
 				return json(
-					put({
+					store({
 						...existing,
 						metadata: {
 							...withoutVersion(existing),
@@ -231,8 +235,11 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			}
 
 			if (verb === 'delete') {
-				version += 1;
-				objects.delete(key);
+				if (!isDryRun) {
+					version += 1;
+					objects.delete(key);
+				}
+
 				return json({kind: 'Status', apiVersion: 'v1', status: 'Success'});
 			}
 

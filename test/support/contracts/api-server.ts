@@ -2,7 +2,7 @@
  * A fake Kubernetes API server on a loopback port, with responses modeled on kube-apiserver 1.37.2.
  *
  * It supports discovery, bearer tokens, authorization, selectors, pagination, metadata-only responses, gzip, JSON
- * patches and writes with preconditions. It has no watches, other patch types or validation; tests script those with
+ * patches, dry runs and writes with preconditions. It has no watches, other patch types or validation; tests script those with
  * `before`.
  */
 import {Buffer} from 'node:buffer';
