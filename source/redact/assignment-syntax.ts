@@ -58,7 +58,7 @@ export function* findCandidateKeys(text: string): Generator<KeyMatch> {
 /** In UTF-16 code units. */
 const maxQuotedLength = 65_536;
 
-const countPrecedingBackslashes = (text: string, offset: number): number => {
+export const countPrecedingBackslashes = (text: string, offset: number): number => {
 	let count = 0;
 	while (text[offset - 1 - count] === '\\') {
 		count++;
@@ -97,8 +97,8 @@ const proseSeparatorPattern = /[\t ]+(?:is|was)(?:[\t ]*:|[\t ]+now)?[\t ]+(?=\S
 /** Matches the space in a config directive such as `password "value"`. */
 const directiveSeparatorPattern = /[\t ]{1,20}(?=["']?[^\s"']{3,200}["']?;?[\t ]{0,20}(?:\r?\n|$))/uy;
 /** Matches the comma in an Erlang or Elixir tuple, `{password, "value"}`, or in a Python pair. */
-const tupleSeparatorPattern = /\\{0,7}["']?(?:>>)?, ?(?=(?:<<|b|~c)?\\{0,7}["'][^\n"']{1,500}["'](?:>>)?[)}])/uy;
-const tupleStartPattern = /(?:\{|(?<![\w\])])\()(?::|(?:<<|b)?\\{0,7}["'])?$/u;
+const tupleSeparatorPattern = /\\{0,7}["']?(?:>>)?, ?(?=(?:<<|b|~c)?\\{0,7}["'][^\n"']{1,500}["'](?:>>)? ?[)}])/uy;
+const tupleStartPattern = /(?:\{|(?<![\w\])])\() ?(?::|(?:<<|b)?\\{0,7}["'])?$/u;
 /**
  * Matches what languages print between a separator and a string: `Some(`, `<<`, `b` or `[]string{`. Calls such as
  * `getenv("NAME")` and `ENV["NAME"]` contain a name instead.

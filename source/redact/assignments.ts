@@ -7,6 +7,7 @@ import {
 	type KeyMatch,
 	type ValueStart,
 } from './assignment-syntax.ts';
+import {findCallValue} from './calls.ts';
 import {formatAllowlistField, hasOnlyPlainWords, isAlreadyMasked} from './plain-values.ts';
 import {shouldMaskValue} from './redact-yaml.ts';
 import {parseWordSet} from './secret-names.ts';
@@ -287,6 +288,18 @@ const isCommandSubstitution = (text: string, offset: number): boolean =>
 	findMatchEnd(commandSubstitutionPattern, text, offset) !== -1 &&
 	findMatchEnd(echoedLiteralPattern, text, offset) === -1;
 
+/** A sentence is a message, as in `ValidationError('password', 'is too short')`, unless the function stores it. */
+const findCallSecretSpans = (text: string, name: KeyMatch, isKept: (name: string) => boolean): SecretSpan[] => {
+	const {isSetter = false, literals = []} = findCallValue(text, name) ?? {};
+	return literals.filter(
+		({secret}) =>
+			(isSetter || !isProse(secret)) &&
+			!isAlreadyMasked(secret) &&
+			shouldMaskValue(name.found, secret, isKept) &&
+			!isKept(formatAllowlistField(text.slice(name.start, name.end), secret)),
+	);
+};
+
 const findAssignedSecretSpans = (text: string, name: KeyMatch, isKept: (name: string) => boolean): SecretSpan[] => {
 	const found = findValueStart(text, name);
 	if (found.at === -1 || isCommandSubstitution(text, found.at)) {
@@ -317,7 +330,7 @@ export function findSecretAssignments(text: string, isKept: (name: string) => bo
 	const spans: SecretSpan[] = [];
 	for (const name of findCandidateKeys(text)) {
 		if (name.found !== 'none') {
-			spans.push(...findAssignedSecretSpans(text, name, isKept));
+			spans.push(...findAssignedSecretSpans(text, name, isKept), ...findCallSecretSpans(text, name, isKept));
 		}
 	}
 

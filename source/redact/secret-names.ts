@@ -16,7 +16,7 @@ const sensitiveSuffixPattern =
 const sensitiveKeyQualifiers: ReadonlySet<string> = parseWordSet(`
 	api access secret private priv master encryption encrypt decryption signing sign license licence account shared storage ssh auth hmac aes rsa dsa crypt crypto cipher jwt
 	jws session cookie deploy webhook activation product subscription function client server tls ssl ca app application integration write ingest ingestion instrumentation
-	registration admin gpg pgp preshared unseal recovery seal fernet vapid salt security erlang
+	registration admin gpg pgp preshared unseal recovery seal fernet vapid salt security erlang nonce
 `);
 
 /**
@@ -140,7 +140,8 @@ const classifyMainNoun = (noun: string, previousWord: string, precedingWords: re
 	}
 
 	if (noun === 'key' || noun === 'keys') {
-		return classifyKeyQualifier(previousWord);
+		// WordPress signs its cookies with `LOGGED_IN_KEY`.
+		return precedingWords.slice(-2).join(' ') === 'logged in' ? 'secret' : classifyKeyQualifier(previousWord);
 	}
 
 	const isConnectionString =

@@ -20,6 +20,7 @@ describe('text redaction', () => {
 		['Password: hunter2 (change it)', 'Password: ⟨#', '⟩ (change it)'],
 		['curl -u admin:hunter2 https://x', 'curl -u admin:⟨#', '⟩ https://x'],
 		['host=db user=app password=hunter2 sslmode=disable', 'host=db user=app password=⟨#', '⟩ sslmode=disable'],
+		["define('DB_PASSWORD', 'hunter2', 'x');", "define('DB_PASSWORD', '⟨#", "⟩', 'x');"],
 		['<password>hunter2</password>', '<password>⟨#', '⟩</password>'],
 		['https://hooks.slack.com/services/T0/B0/XXXXXXXXXXXXXXXXXXXXXXXX', 'https://hooks.slack.com/services/⟨#', '⟩'],
 		[
@@ -57,6 +58,7 @@ describe('text redaction', () => {
 	it('finishes on large pathological inputs', () => {
 		const hostile = [
 			'password: "'.repeat(12_000),
+			"set('password', [".repeat(5000),
 			'password:`'.repeat(12_000),
 			String.raw`{\"data\":{`.repeat(12_000),
 			'"data":{"a":"b"'.repeat(5000),
