@@ -7,6 +7,7 @@ import {splitKeystrokes} from './keys/keystroke.ts';
 import {mouseToKeys, type MouseEvent, type Region} from './keys/mouse.ts';
 import {getFooterHeight, type RootState, type UiMessage} from './root/state.ts';
 import {relaxHeapWhileTyping} from './runtime/heap.ts';
+import type {TerminalInput} from './runtime/terminal-input.ts';
 import type {Store} from './runtime/store.ts';
 import {useMouse} from './runtime/use-mouse.ts';
 import {GlyphProvider, type Glyphs} from './theme.ts';
@@ -19,6 +20,7 @@ export type AppControls = {
 
 type AppProperties = {
 	readonly store: Store<RootState, UiMessage>;
+	readonly terminalInput: TerminalInput;
 	readonly show: ModelSanitizer;
 	readonly glyphs: Glyphs;
 	readonly now: () => number;
@@ -26,7 +28,7 @@ type AppProperties = {
 };
 
 /** The root component. It renders the redacted store state and dispatches all input. */
-export const App = ({store, show, glyphs, now, onControls}: AppProperties): ReactElement => {
+export const App = ({store, terminalInput, show, glyphs, now, onControls}: AppProperties): ReactElement => {
 	const getFrame = useMemo(() => createFrameSelector(store.state, show), [store, show]);
 	const {frame, size} = useSyncExternalStore(store.subscribe, getFrame);
 	const {exit, suspendTerminal} = useApp();
@@ -65,6 +67,7 @@ export const App = ({store, show, glyphs, now, onControls}: AppProperties): Reac
 		[regions, store, now],
 	);
 	useMouse(
+		terminalInput,
 		useSyncExternalStore(store.subscribe, () => store.state().isMouseEnabled),
 		onMouse,
 	);

@@ -9,6 +9,7 @@ import {buildMouseSequence} from './keys/mouse.ts';
 import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
 import {updateRoot} from './root/update.ts';
 import {copyToSystemClipboard} from './runtime/clipboard.ts';
+import {splitTerminalInput} from './runtime/terminal-input.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
@@ -55,6 +56,7 @@ export const runTui = async (
 ): Promise<string | null> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
+	const input = splitTerminalInput(stdin);
 	const shutdown = new AbortController();
 	const glyphs = getGlyphs(supportsUnicode(environment));
 	const show = createModelSanitizer(session.redactor, glyphs.draw);
@@ -71,7 +73,7 @@ export const runTui = async (
 			stdout.write(buildMouseSequence(false));
 			try {
 				await controls?.suspend(async () => {
-					// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
+					// Suspending only removes the listener. Until stdin is paused, Node would swallow a typed password.
 					await nextTurn();
 					stdin.pause();
 					result = work();
@@ -170,6 +172,7 @@ export const runTui = async (
 		<PaletteProvider value={getPalette(environment)}>
 			<App
 				store={store}
+				terminalInput={input}
 				show={show}
 				glyphs={glyphs}
 				now={clock.now}
@@ -196,7 +199,7 @@ export const runTui = async (
 
 	const instance = render(renderApp(), {
 		stdout,
-		stdin,
+		stdin: input.keyboard,
 		alternateScreen: true,
 		incrementalRendering: true,
 		// By default, Ink disables interactive mode when CI is set, even on a terminal.
@@ -229,7 +232,7 @@ export const runTui = async (
 		process.off('SIGTSTP', onSuspendSignal);
 		runner.close();
 		if (stdin.isTTY) {
-			stdin.setRawMode(false);
+			input.keyboard.setRawMode(false);
 		}
 	}
 };

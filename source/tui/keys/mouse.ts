@@ -3,20 +3,63 @@ import {measurePieces, type LineSpec} from '../components/span.ts';
 /** Zero-based cell coordinates. */
 export type MouseEvent = {readonly action: 'click' | 'up' | 'down'; readonly x: number; readonly y: number};
 
-/** Switches reporting of buttons, in the SGR format, on or off. */
+/**
+ * Switches reporting of buttons on or off. A terminal without the SGR format (1006) sends the legacy one, which has a
+ * fixed length only while its UTF-8 variant (1005) is off.
+ */
 export const buildMouseSequence = (isEnabled: boolean): string =>
-	isEnabled ? '\u{1B}[?1000h\u{1B}[?1006h' : '\u{1B}[?1006l\u{1B}[?1000l';
+	isEnabled ? '\u{1B}[?1005l\u{1B}[?1000h\u{1B}[?1006h' : '\u{1B}[?1006l\u{1B}[?1000l';
 
-// eslint-disable-next-line no-control-regex -- a report starts with ESC
-const buttonPressPattern = /\u{1B}\[<(\d+);(\d+);(\d+)M/gu;
+const sequencePattern = new RegExp(
+	[
+		String.raw`(?<paste>\u{1B}\[200~.*?\u{1B}\[201~)`,
+		// `ESC [ < 0 ; 36 ; 10 M`. A release ends with `m`.
+		String.raw`\u{1B}\[<(?<sgr>[\d;-]*)(?<final>[Mm])`,
+		// `ESC [ M` and one byte each for the button, column and row.
+		String.raw`\u{1B}\[M(?<legacy>.{3})`,
+		String.raw`(?<incomplete>\u{1B}(?:\[(?:M.*|<[\d;-]*|20{0,2}|200~.*)?)?$)`,
+	].join('|'),
+	'gsu',
+);
 
-const actionsByButton: Readonly<Record<string, MouseEvent['action']>> = {0: 'click', 64: 'up', 65: 'down'};
+const legacyOffset = 32;
 
-export const parseMouseEvents = (input: string): readonly MouseEvent[] =>
-	[...input.matchAll(buttonPressPattern)].flatMap(([, button, x, y]) => {
-		const action = actionsByButton[button!];
-		return action === undefined ? [] : [{action, x: Number(x) - 1, y: Number(y) - 1}];
-	});
+const actionsByButton: Readonly<Record<number, MouseEvent['action']>> = {0: 'click', 64: 'up', 65: 'down'};
+
+/** The legacy format ends at column 223. A click beyond it has no usable position, and the wheel needs none. */
+function toMouseEvents([button = -1, column = 0, row = 0]: readonly number[]): readonly MouseEvent[] {
+	const action = actionsByButton[button];
+	const isOutside = action === 'click' && (column < 1 || row < 1);
+	return action === undefined || isOutside ? [] : [{action, x: column - 1, y: row - 1}];
+}
+
+type ExtractedInput = {
+	readonly events: readonly MouseEvent[];
+	readonly keys: string;
+	/** The start of what may be a report or a paste, to put before the next input. */
+	readonly pending: string;
+};
+
+/** Removes the mouse reports from terminal input that has one character per byte. Pasted text stays as it is. */
+export function extractMouseReports(bytes: string): ExtractedInput {
+	const events: MouseEvent[] = [];
+	let keys = '';
+	let pending = '';
+	let offset = 0;
+	for (const match of bytes.matchAll(sequencePattern)) {
+		const {paste = '', sgr, final, legacy, incomplete = ''} = match.groups!;
+		keys += bytes.slice(offset, match.index) + paste;
+		offset = match.index + match[0].length;
+		pending = incomplete;
+		if (legacy !== undefined) {
+			events.push(...toMouseEvents(Array.from(legacy, byte => byte.codePointAt(0)! - legacyOffset)));
+		} else if (sgr !== undefined && final === 'M') {
+			events.push(...toMouseEvents(sgr.split(';').map(Number)));
+		}
+	}
+
+	return {events, keys: keys + bytes.slice(offset), pending};
+}
 
 /** A block of lines and its position on the screen. */
 export type Region = {

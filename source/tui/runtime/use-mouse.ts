@@ -1,27 +1,21 @@
-import {useStdin, useStdout} from 'ink';
+import {useStdout} from 'ink';
 import {useEffect} from 'react';
-import {buildMouseSequence, parseMouseEvents, type MouseEvent} from '../keys/mouse.ts';
+import {buildMouseSequence, type MouseEvent} from '../keys/mouse.ts';
+import type {TerminalInput} from './terminal-input.ts';
 
-/** Reports mouse events while enabled. Ink discards them, so they are taken from the chunks that it reads. */
-export function useMouse(isEnabled: boolean, onEvent: (event: MouseEvent) => void): void {
-	const {stdin} = useStdin();
+/** Makes the terminal report mouse events while enabled. */
+export function useMouse(input: TerminalInput, isEnabled: boolean, onEvent: (event: MouseEvent) => void): void {
 	const {stdout} = useStdout();
 	useEffect(() => {
 		if (!isEnabled) {
 			return undefined;
 		}
 
-		const onData = (chunk: string | Uint8Array): void => {
-			for (const event of parseMouseEvents(String(chunk))) {
-				onEvent(event);
-			}
-		};
-
-		stdin.on('data', onData);
+		const unsubscribe = input.onMouse(onEvent);
 		stdout.write(buildMouseSequence(true));
 		return () => {
-			stdin.off('data', onData);
+			unsubscribe();
 			stdout.write(buildMouseSequence(false));
 		};
-	}, [isEnabled, onEvent, stdin, stdout]);
+	}, [isEnabled, onEvent, input, stdout]);
 }

@@ -34,6 +34,18 @@ describe('mouse', () => {
 		await ui.see('RELEASE');
 	});
 
+	it('reads legacy reports as the mouse, not as keys', async () => {
+		const {session} = await demoSession();
+		const ui = openInTest(session);
+		await ui.see('unreadable', 'CrashLoopBackOff');
+		await ui.frame();
+		const row = ui.terminal.rows().findIndex(text => text.includes('search/indexer'));
+		// Column 36 is the letter D, which is the key for uninstall.
+		const position = `D${String.fromCodePoint(33 + row)}`;
+		ui.type(`\u{1B}[M ${position}\u{1B}[M#${position}`);
+		await ui.see('▸✖ search/indexer', 'RELEASE');
+	});
+
 	it('can be turned off, and is off after the UI exits', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
