@@ -5,6 +5,7 @@
  */
 import {writeFile} from 'node:fs/promises';
 import process from 'node:process';
+import {formatChange} from '../source/triage/changes.ts';
 import {getLabel} from './blame/changes.ts';
 import {recordRuns} from './blame/record.ts';
 import {readRecording, recordingPath, scoreRecording} from './blame/upgrades.ts';
@@ -20,7 +21,7 @@ const misses = outcomes.filter(({isCorrect}) => !isCorrect);
 for (const {upgrade, finding} of misses) {
 	const [change] = finding?.changes ?? [];
 	process.stdout.write(
-		`Missed ${upgrade.name}: ${getLabel(upgrade.fault)}\n  ${finding?.title}\n  ${change?.summary} (${change?.confidence}: ${change?.reason})\n`,
+		`Missed ${upgrade.name}: ${getLabel(upgrade.fault)}\n  ${finding?.title}\n  ${change && formatChange(change)} (${change?.confidence}: ${change?.reason})\n`,
 	);
 }
 

@@ -36,7 +36,7 @@ const layers = [
 
 /** Each stage of a diagnosis may import only earlier ones. The first entry includes what all stages share. */
 const triageStages = [
-	/^triage\/(?:(?:causes|collect|facts|options|ownership|resources)\/|(?:prerequisites|request|revisions|types)\.ts)/v,
+	/^triage\/(?:(?:causes|collect|facts|options|ownership|resources)\/|(?:changes|prerequisites|request|revisions|types)\.ts)/v,
 	/^triage\/detect\//v,
 	/^triage\/link\//v,
 	/^triage\/blame\//v,

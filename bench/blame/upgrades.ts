@@ -140,7 +140,7 @@ export async function scoreRecording({seed, runs}: Recording): Promise<readonly 
 		outcomes.push({
 			upgrade,
 			finding,
-			isCorrect: finding?.changes?.[0]?.summary.includes(getLabel(upgrade.fault)) === true,
+			isCorrect: finding?.changes?.[0]?.description.includes(getLabel(upgrade.fault)) === true,
 		});
 	}
 

@@ -1,5 +1,6 @@
 /** Diagnoses recorded runs and compares the answers with the known causes. */
 import {drainSteps} from '../../source/shared/progress.ts';
+import {formatChange} from '../../source/triage/changes.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Change, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../../test/support/builders/session-options.ts';
@@ -20,11 +21,11 @@ export type Outcome = {
 const isInside = (path: string, parent: string): boolean =>
 	path === parent || (parent !== '' && path.startsWith(parent) && '.['.includes(path.charAt(parent.length)));
 
-export const isMutatedField = ({kind, names, paths, line}: Mutation, {resource, path, summary}: Change): boolean =>
+export const isMutatedField = ({kind, names, paths, line}: Mutation, {resource, path, description}: Change): boolean =>
 	resource.kind === kind &&
 	names.includes(resource.name) &&
 	paths.some(mutated => isInside(path, mutated) || isInside(mutated, path)) &&
-	(line === null || new RegExp(String.raw`\bline ${line}\b`, 'v').test(summary));
+	(line === null || new RegExp(String.raw`\bline ${line}\b`, 'v').test(description));
 
 export async function scoreRun(run: RecordedRun): Promise<Outcome> {
 	const session = await createRealSession({from: run.folder});
@@ -79,5 +80,5 @@ export const formatOutcome = ({run, triage, firstChange}: Outcome): string =>
 		`${run.folder}: ${run.mutation.description}`,
 		`  Judge: ${run.judgement.state} ${run.judgement.detail}`,
 		`  Triage: ${triage.observed.status}. ${triage.findings[0]?.title ?? ''}`,
-		`  First change: ${firstChange === undefined ? 'none' : `${firstChange.summary}: ${firstChange.reason}`}`,
+		`  First change: ${firstChange === undefined ? 'none' : `${formatChange(firstChange)}: ${firstChange.reason}`}`,
 	].join('\n');

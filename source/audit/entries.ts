@@ -1,4 +1,5 @@
 import type {Intent, JournalEntry} from './journal-format.ts';
+import {parseActionScope, type ActionScope} from './scope.ts';
 
 /** A local Helm process started by an earlier helm-triage run, identified by its log file. */
 export type HelmProcess = {
@@ -80,6 +81,8 @@ export type AuditEntry = {
 	readonly intent?: Intent;
 	/** The source and target revisions, and any acknowledged blockers. */
 	readonly about: string | null;
+	/** The same as data. Null if the action has no revisions. */
+	readonly scope: ActionScope | null;
 	/** The reason given with `--client-dead`, or null if no override was needed. */
 	readonly clientDead: string | null;
 	/** The ID to pass to `undo`, or null if no backup was made. */
@@ -116,6 +119,7 @@ const startAuditEntry = (
 	why: null,
 	about: reason,
 	...(intent && {intent}),
+	scope: parseActionScope(reason),
 	clientDead,
 	backupId: null,
 	steps: [],
@@ -149,6 +153,7 @@ const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
 	result: entry.result,
 	why: entry.reason,
 	about: entry.step,
+	scope: null,
 });
 
 /** The `result` of an action that Helm completed, but whose effect could not be read. */

@@ -4,10 +4,12 @@ import {lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
 import {isResourceIgnored} from './ignore.ts';
+import {describeFieldManager} from './managed-fields/managers.ts';
 import {hasDrifted, isAdopted} from './object-state.ts';
 import {noRollbackTargetReason} from './predict/next-operation.ts';
 import {createDriftRedactors, type DriftRedactors} from './redact.ts';
 import type {
+	ApplyOutcome,
 	ApplyOutcomeStatus,
 	DriftChange,
 	DriftReport,
@@ -98,8 +100,8 @@ function formatFields(
 }
 
 function formatOwner(verb: string, owner: FieldOwner | null): DriftLine {
-	const name = owner?.label ?? owner?.manager ?? 'an unknown field manager';
-	const author = owner?.isGuess === true ? name.replace(/^perhaps /u, 'perhaps by ') : `by ${name}`;
+	const name = (owner && describeFieldManager(owner)) ?? owner?.manager ?? 'an unknown field manager';
+	const author = `${owner?.isGuess === true ? 'perhaps ' : ''}by ${name}`;
 	return {...createStyledLine(`  ${verb} ${author}`), time: owner?.time ?? null};
 }
 
@@ -107,16 +109,14 @@ function formatOwner(verb: string, owner: FieldOwner | null): DriftLine {
  * Removes the field manager's name from a prediction, so that identical predictions can be printed once. The
  * "Changed by" line already names the manager.
  */
-const omitOwner = (reason: string, blame: FieldOwner | null): string =>
-	reason.replace(/^Owned by ([^,]+),/u, (text, owner: string) =>
-		blame !== null && owner.startsWith(blame.label ?? blame.manager ?? owner)
-			? 'Another field manager owns it,'
-			: text,
-	);
+const omitOwner = ({reason, ownership}: ApplyOutcome, blame: FieldOwner | null): string =>
+	ownership !== undefined && blame !== null && !blame.isGuess && ownership.manager === (blame.manager ?? '')
+		? `Another field manager owns it, ${ownership.effect}.`
+		: reason;
 
 /** A rollback is mentioned only if there is one and it would do something else than an upgrade. */
 const describeOutcomes = ({next: {upgrade, rollback}, blame}: DriftChange): readonly string[] => [
-	`Next upgrade: ${outcomeLabels[upgrade.outcome]}. ${omitOwner(upgrade.reason, blame)}`,
+	`Next upgrade: ${outcomeLabels[upgrade.outcome]}. ${omitOwner(upgrade, blame)}`,
 	...(rollback.outcome === upgrade.outcome || rollback.reason === noRollbackTargetReason
 		? []
 		: [`Rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`]),

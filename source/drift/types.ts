@@ -21,7 +21,14 @@ export type DriftState = 'equal' | 'differs' | 'missing' | 'foreign' | 'unlisted
 export type ApplyOutcomeStatus = 'restored' | 'survives' | 'fails' | 'unknown';
 
 /** The predicted effect of an upgrade or rollback on a difference, with a one-sentence reason. */
-export type ApplyOutcome = {readonly outcome: ApplyOutcomeStatus; readonly reason: string};
+export type ApplyOutcome = {
+	readonly outcome: ApplyOutcomeStatus;
+	readonly reason: string;
+	/** Set if the reason is that another field manager owns the field. `effect` says what follows from that. */
+	readonly ownership?: {readonly manager: string; readonly effect: string};
+};
+
+export type OutcomeReason = Omit<ApplyOutcome, 'outcome'>;
 
 /** The field manager responsible for a live value. A property is null if `managedFields` does not provide it. */
 export type FieldOwner = {

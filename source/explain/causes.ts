@@ -5,7 +5,12 @@ import {extractInnermostError} from './error-text.ts';
 import type {ExplainFinding} from './types.ts';
 
 /** A diagnosis that is more specific than the runbook rule of an error, and replaces its advice. */
-export type ErrorCause = CauseEntry & {readonly code: string; readonly meaning: string};
+export type ErrorCause = CauseEntry & {
+	readonly code: string;
+	readonly meaning: string;
+	/** The value or name that the message blames. */
+	readonly subject?: string;
+};
 
 const knownCauses: readonly ErrorCause[] = Object.values(causeCatalog).flatMap(entries =>
 	Object.entries(entries).map(([code, entry]) => ({code, meaning: `${entry.title}.`, ...entry})),
@@ -54,6 +59,7 @@ export function findErrorCause({row, clause}: Pick<ExplainFinding, 'row' | 'clau
 	if (cause.code === 'template-error' && parent !== undefined) {
 		return {
 			...cause,
+			subject: parent,
 			title: `${cause.title}: value ${parent} must be a map`,
 			fix: `Rewrite ${parent} as a map with the key ${key}, as in helm show values`,
 		};
@@ -65,7 +71,7 @@ export function findErrorCause({row, clause}: Pick<ExplainFinding, 'row' | 'clau
 		cause.code === 'duplicate-key'
 			? findRepeatedName(message)
 			: (unset ?? cause.pattern?.exec(message)?.groups?.['subject']);
-	return subject === undefined ? cause : {...cause, title: `${cause.title}: ${subject}`};
+	return subject === undefined ? cause : {...cause, subject, title: `${cause.title}: ${subject}`};
 }
 
 /**

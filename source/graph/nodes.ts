@@ -38,12 +38,14 @@ const tolerates = (pod: ApiObject, taint: ApiObject): boolean =>
 
 export type NodeObstacle = {
 	readonly node: ApiObject;
-	readonly reason: 'cordoned' | 'not ready' | `tainted with ${string}`;
+	readonly reason: 'cordoned' | 'not ready' | 'tainted';
+	/** The key of the taint, if that is the reason. */
+	readonly taint?: string;
 };
 
 const cordonTaint = 'node.kubernetes.io/unschedulable';
 
-function findObstacle(pod: ApiObject, node: ApiObject): NodeObstacle['reason'] | null {
+function findObstacle(pod: ApiObject, node: ApiObject): NodeObstacle | null {
 	const taints = [
 		...listAt(node, 'spec.taints'),
 		...(getSpec(node)['unschedulable'] === true ? [{key: cordonTaint, effect: 'NoSchedule'}] : []),
@@ -53,17 +55,21 @@ function findObstacle(pod: ApiObject, node: ApiObject): NodeObstacle['reason'] |
 	// A node that is reserved for other pods stays unusable when it is ready and uncordoned.
 	const reservation = taints.find(key => !key.startsWith('node.kubernetes.io/'));
 	if (reservation === undefined && taints.some(key => /\/(?:not-ready|unreachable)$/u.test(key))) {
-		return 'not ready';
+		return {node, reason: 'not ready'};
 	}
 
 	const key = reservation ?? taints[0];
-	return key === undefined ? null : key === cordonTaint ? 'cordoned' : `tainted with ${key}`;
+	if (key === undefined) {
+		return null;
+	}
+
+	return key === cordonTaint ? {node, reason: 'cordoned'} : {node, reason: 'tainted', taint: key};
 }
 
 /** Lists what keeps a pod off each node that it selects. Empty if there is one that it could use, or none at all. */
 export function listNodeObstacles(graph: ResourceGraph, pod: ApiObject): readonly NodeObstacle[] {
 	const obstacles = (graph.isListed('Node') ? graph.list('Node') : [])
 		.filter(node => isSelected(pod, node) === true)
-		.map(node => ({node, reason: findObstacle(pod, node)}));
-	return obstacles.every((item): item is NodeObstacle => item.reason !== null) ? obstacles : [];
+		.map(node => findObstacle(pod, node));
+	return obstacles.every(item => item !== null) ? obstacles : [];
 }

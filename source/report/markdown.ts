@@ -1,4 +1,5 @@
 import {formatAuditResult} from '../audit/entries.ts';
+import {formatActionScope} from '../audit/scope.ts';
 import type {Redactor} from '../redact/types.ts';
 import {capitalize, formatCount} from '../shared/format.ts';
 import {createMarkdownWriter, type MarkdownWriter} from '../shared/markdown.ts';
@@ -30,7 +31,7 @@ function writeProblem(page: MarkdownWriter, summary: IncidentSummary): void {
 }
 
 /** The journal has triage's reasons and the user's overrides. It does not know why a user chose differently. */
-function listReasons({action, about, seen, clientDead}: ReportedAction): readonly string[] {
+function listReasons({action, scope, seen, clientDead}: ReportedAction): readonly string[] {
 	const override =
 		clientDead === null ? [] : [`Reason given that the Helm client holding the lock was dead: ${clientDead}.`];
 	if (seen === null) {
@@ -38,14 +39,14 @@ function listReasons({action, about, seen, clientDead}: ReportedAction): readonl
 	}
 
 	const {recommended, target} = seen;
-	const chosen = /^from \S+ to (\d+)/u.exec(about ?? '')?.[1];
+	const chosen = scope?.to ?? null;
 	return [
 		recommended === null
 			? 'Triage made no recommendation, so the user chose this action.'
 			: `Triage recommended: ${recommended.title}. ${recommended.effect ?? ''}`,
-		...(action === 'rollback' && chosen !== undefined
+		...(action === 'rollback' && chosen !== null
 			? [
-					Number(chosen) === target.revision
+					chosen === target.revision
 						? `Why revision ${chosen}: ${target.why}.`
 						: `The user chose revision ${chosen}. Triage's target was ` +
 							`${target.revision === null ? 'none' : `revision ${target.revision}`}: ${target.why}.`,
@@ -57,13 +58,16 @@ function listReasons({action, about, seen, clientDead}: ReportedAction): readonl
 }
 
 function writeAction(page: MarkdownWriter, entry: ReportedAction): void {
-	const {action, about, person, commands, steps, why, recheck, backupId} = entry;
+	const {action, about, scope, person, commands, steps, why, recheck, backupId} = entry;
 	const details = listOutcomeDetails(entry);
 	// After a concurrent deploy, an upgrade gets another number than the planned one.
-	const chosen = action === 'upgrade' ? about?.replace(/ to \d+/u, '') : about;
-	const scope = typeof chosen === 'string' ? ` ${chosen.replaceAll(/\b(from|to) (?=\d)/gu, '$1 revision ')}` : '';
+	const chosen =
+		scope === null ? about : formatActionScope({...scope, to: action === 'upgrade' ? null : scope.to}, 'revision ');
 	page.heading(3, `${capitalize(action)}: ${formatAuditResult(entry)}`);
-	page.list([`Chosen by ${person ?? 'an unknown user'}: ${action}${scope}.`, ...listReasons(entry)]);
+	page.list([
+		`Chosen by ${person ?? 'an unknown user'}: ${action}${chosen === null ? '' : ` ${chosen}`}.`,
+		...listReasons(entry),
+	]);
 	page.commands(commands);
 	page.paragraph('Outcome:');
 	page.list([

@@ -7,6 +7,7 @@ import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
 import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
+import {formatChange} from '../triage/changes.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
 import {
 	listOutcomeDetails,
@@ -69,10 +70,7 @@ export function listChanges(revision: Revision, previous: Revision | undefined, 
 }
 
 /** The latest revision when an action began. The journal has it even if the backup is gone. */
-function getStartRevision(action: ReportedAction | undefined): number | null {
-	const revision = /^from (\d+)/u.exec(action?.about ?? '')?.[1];
-	return revision === undefined ? null : Number(revision);
-}
+const getStartRevision = (action: ReportedAction | undefined): number | null => action?.scope?.from ?? null;
 
 /** An incident ends when triage confirms the fix and a new problem appears, or after a day without an action. */
 function selectIncidentActions({actions, now}: IncidentFacts): readonly ReportedAction[] {
@@ -166,8 +164,7 @@ export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
 		evidence:
 			finding?.evidence.map(({what, where, seen}) => `${seen ? '' : 'not checked: '}${what} (${where})`) ?? [],
 		otherFindings: others.map(({title}) => title),
-		// An age would be wrong by the time the report is read. The timeline has the times.
-		trigger: finding?.changes?.map(change => change.replace(/, \d[\w ]* ago\b/u, '')) ?? [],
+		trigger: finding?.changes ?? [],
 		latestChange: describeRevision(facts, first?.revision),
 		actionCount: actions.length,
 		notChecked: current?.triage.unknown.map(({what}) => what) ?? [],
@@ -204,8 +201,8 @@ export function buildTimeline(facts: IncidentFacts): readonly TimelineEvent[] {
 	const manualEdits = [earlier, current]
 		.flatMap(state => state?.triage.findings ?? [])
 		.flatMap(({changes = []}) => changes.filter(({revision}) => revision === null));
-	for (const {time, summary} of new Map(manualEdits.map(edit => [`${edit.time} ${edit.path}`, edit])).values()) {
-		add(time, summary);
+	for (const edit of new Map(manualEdits.map(item => [`${item.time} ${item.path}`, item])).values()) {
+		add(edit.time, formatChange(edit));
 	}
 
 	add(formatApiTimestamp(earlier?.serverTime ?? null), 'Snapshot taken');

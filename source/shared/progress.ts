@@ -2,7 +2,14 @@ import type {Result} from './result.ts';
 
 /** An update from a long-running operation: its progress, or a partial result that can already be displayed. */
 export type TaskUpdate<T> =
-	| {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: number | null}
+	| {
+			readonly kind: 'progress';
+			readonly what: string;
+			readonly done: number;
+			readonly total: number | null;
+			/** The task only waits, and its partial value is usable if it is stopped now. */
+			readonly isSkippable?: boolean;
+	  }
 	| {readonly kind: 'partial'; readonly value: T};
 
 /** A long-running operation that yields updates and returns a result. */

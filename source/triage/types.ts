@@ -41,6 +41,8 @@ export type Evidence = {
 	 * from comparing live resources with a revision.
 	 */
 	readonly kind?: 'log' | 'statement' | 'activity' | 'match';
+	/** The log entry that `what` quotes, as far as it is quoted. */
+	readonly logMessage?: string;
 	/** Set if it only says that this resource is not ready, which a cause says better. */
 	readonly unready?: Pick<ResourceReference, 'kind' | 'name'>;
 };
@@ -81,8 +83,12 @@ export type Change = {
 	/** Null on the side that lacks the field. */
 	readonly before: string | null;
 	readonly after: string | null;
-	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
-	readonly summary: string;
+	/** Who made the change: `Revision 7` or `kubectl edit`. */
+	readonly author: string;
+	/** Example: `3 min ago`. Null if the time of the change or the current time is unknown. */
+	readonly age: string | null;
+	/** Example: `resources.limits.memory 1Gi → 64Mi`. */
+	readonly description: string;
 	/** How strongly the evidence points at this change. `cannot-tell` marks a mere candidate. */
 	readonly confidence?: Confidence;
 	readonly reason?: string;

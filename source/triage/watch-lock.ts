@@ -11,7 +11,7 @@ import type {Session} from '../session/types.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, toKnown, type MaybeKnown, type Result} from '../shared/result.ts';
 import {triageRelease, type TriagedRelease, type TriageQuery} from './pipeline.ts';
-import {compareSamples, lockWatchProgressPrefix} from './facts/locks/activity.ts';
+import {compareSamples} from './facts/locks/activity.ts';
 import type {ActivitySample, SampleComparison, SampledObject} from './facts/locks/types.ts';
 
 const toSampleEntry = (
@@ -89,9 +89,10 @@ async function* waitWithCountdown(
 	) {
 		yield {
 			kind: 'progress',
-			what: `${lockWatchProgressPrefix}, ${Math.ceil(seconds - elapsedSeconds)} s left`,
+			what: `watching for Helm activity, ${Math.ceil(seconds - elapsedSeconds)} s left`,
 			done: elapsedSeconds,
 			total: seconds,
+			isSkippable: true,
 		};
 		await clock.sleep(Math.min(countdownIntervalSeconds, seconds - elapsedSeconds) * 1000, signal);
 	}

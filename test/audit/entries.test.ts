@@ -37,6 +37,7 @@ describe('buildAuditEntries', () => {
 				result: 'succeeded',
 				why: null,
 				about: 'from 3',
+				scope: {from: 3, to: null, acknowledged: []},
 				clientDead: 'the runner was evicted',
 				backupId: '20261102T030001-000-shop-web',
 				steps: [

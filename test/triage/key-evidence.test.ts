@@ -10,17 +10,18 @@ const see = (what: string, kind: NonNullable<Evidence['kind']>): Evidence => ({
 	seen: true,
 	revision: null,
 });
-const other = see('log: no pool section', 'log');
+const quote = (logMessage: string): Evidence => ({...see(`log: ${logMessage}`, 'log'), logMessage});
+const other = quote('no pool section');
 const match = see('3 of 3 resources match revision 2', 'match');
 
 it('shows other log entries instead of the one in the title and a count of resources', () => {
-	const evidence = [see('log: disk full (3 times)', 'log'), other, match];
+	const evidence = [quote('disk full'), other, match];
 	expect(listKeyEvidence({title: 'Deployment/web keeps crashing: disk full.', evidence})).toEqual([other]);
 });
 
 it('shows the whole of an entry that the title shortens, after the others', () => {
 	const error = `${'opening the store: '.repeat(15)}disk full`;
-	const whole = see(`log: ${error}`, 'log');
+	const whole = quote(error);
 	expect(listKeyEvidence({title: `${shortenError(error)}.`, evidence: [whole, other]})).toEqual([other, whole]);
 });
 

@@ -43,15 +43,15 @@ describe('describeChanges', () => {
 			before: [workload()],
 			live: run(workload({tag: '2'}), waiting('ErrImagePull')),
 		});
-		const changes = ['a', 'a', 'b', 'c', 'd'].map((summary): Change => ({
+		const changes = ['a', 'a', 'b', 'c', 'd'].map((description): Change => ({
 			...findings[0]!.changes![0]!,
-			summary,
-			confidence: summary === 'a' ? 'likely' : 'cannot-tell',
+			description,
+			confidence: description === 'a' ? 'likely' : 'cannot-tell',
 			reason: 'the error mentions it',
 		}));
 		expect(describeChanges({...findings[0]!, changes})).toEqual([
-			'a (the error mentions it)',
-			'b (only a candidate)',
+			'Revision 2: a (the error mentions it)',
+			'Revision 2: b (only a candidate)',
 			'2 more changes',
 		]);
 	});

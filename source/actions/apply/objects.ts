@@ -123,7 +123,7 @@ const createFieldPredictor = (
 	const conflictReason = createConflictExplainer(conflicts, live);
 	const getRejectionReason = (path: FieldPath): string | null =>
 		rejection !== null && rejection.code === 'conflict' && conflicts.length > 0
-			? conflictReason(path)
+			? conflictReason(path).reason
 			: (rejection?.message ?? null);
 	return (change: FieldDifference): PlannedField | null => {
 		const path = toLivePath(change.path, write.desired);

@@ -1,4 +1,5 @@
 import type {Intent, JournalEntry} from '../../audit/journal-format.ts';
+import {formatActionScope} from '../../audit/scope.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {History} from '../../release/history/types.ts';
@@ -124,10 +125,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 		{
 			step: null,
 			result: 'started',
-			reason: [
-				`from ${plan.from ?? 'unknown'}${plan.to === null ? '' : ` to ${plan.to}`}`,
-				...(acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]),
-			].join('; '),
+			reason: formatActionScope({from: plan.from, to: plan.to, acknowledged}),
 			...(deletions.length > 0 && {details: deletions}),
 			intent: describeIntent(plan),
 		},

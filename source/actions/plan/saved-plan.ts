@@ -6,6 +6,7 @@ import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
+import {formatChange} from '../../triage/changes.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
 import type {Triage} from '../../triage/types.ts';
 import {changesOnlyManagers, formatRecordAddress} from './writes.ts';
@@ -117,7 +118,8 @@ export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triag
 		meaning,
 		evidence: evidence.map(({what, where, seen}) => ({what, where, seen})),
 		...(cause && {cause: cause.summary}),
-		...(changes.length > 0 && {changes: [...new Set(changes.map(({summary}) => summary))]}),
+		// An age would be wrong by the time it is read.
+		...(changes.length > 0 && {changes: [...new Set(changes.map(change => formatChange({...change, age: null})))]}),
 	})),
 	recommended:
 		recommended === null
@@ -168,6 +170,15 @@ const isSavedRecommendation = (value: JsonValue): boolean =>
 		isStringOrNull(value['command']) &&
 		isStringOrNull(value['needs']));
 
+/** Earlier versions saved each change with its age at the time: `Revision 7, 3 min ago: …`. */
+const dropSavedAges = (diagnosis: SavedDiagnosis): SavedDiagnosis => ({
+	...diagnosis,
+	findings: diagnosis.findings.map(({changes, ...finding}) => ({
+		...finding,
+		...(changes && {changes: changes.map(change => change.replace(/, \d[\w ]* ago\b/u, ''))}),
+	})),
+});
+
 /** Returns null if the file does not have the expected shape, for example after a manual edit. */
 export const parseSavedDiagnosis = (text: string): SavedDiagnosis | null => {
 	const value = parseJson(text);
@@ -176,6 +187,6 @@ export const parseSavedDiagnosis = (text: string): SavedDiagnosis | null => {
 		getArrayField(value, 'findings')?.every(finding => isSavedFinding(finding)) === true &&
 		isSavedRecommendation(value['recommended'] ?? null) &&
 		isSavedRollbackTarget(value['target'] ?? null)
-		? (value as unknown as SavedDiagnosis)
+		? dropSavedAges(value as unknown as SavedDiagnosis)
 		: null;
 };

@@ -39,9 +39,7 @@ export const checkActiveLock = ({lock, clientDead}: Pick<ApplyFacts, 'lock' | 'c
 			message:
 				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
 				lock.reasons.map(reason => ` ${reason}`).join('') +
-				(lock.reasons.some(reason => reason.includes('--client-dead'))
-					? ''
-					: ' If you know that the client has stopped, pass --client-dead REASON.'),
+				(lock.explainsOverride ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'),
 			object: null,
 		},
 	];

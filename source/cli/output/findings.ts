@@ -2,6 +2,7 @@ import type {TeamNote, TeamNotes} from '../../config/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {formatChange} from '../../triage/changes.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
 import {
 	confidenceLabels,
@@ -156,7 +157,7 @@ const serializeChange = (change: Change, output: Output): SafeJson => ({
 	valuePath: output.text(change.valuePath),
 	before: output.text(change.before),
 	after: output.text(change.after),
-	summary: output.text(change.summary),
+	summary: output.text(formatChange(change)),
 	confidence: safeLiteral(change.confidence ?? 'likely'),
 	reason: output.text(change.reason ?? null),
 });

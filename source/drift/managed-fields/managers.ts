@@ -3,7 +3,7 @@ import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
 import type {FieldOwner} from '../types.ts';
 import type {ManagedFieldsEntry} from './parse.ts';
 
-type FieldManagerIdentity = {readonly manager: string; readonly operation: string; readonly subresource: string | null};
+type FieldManagerIdentity = Pick<FieldOwner, 'manager' | 'operation' | 'subresource'>;
 
 type KnownFieldManager = {
 	/** The field manager name. A trailing `*` makes it a prefix match. */
@@ -120,7 +120,7 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 
 const matchesKnownManager = (known: KnownFieldManager, entry: FieldManagerIdentity): boolean =>
 	(known.manager.endsWith('*')
-		? entry.manager.startsWith(known.manager.slice(0, -1))
+		? entry.manager?.startsWith(known.manager.slice(0, -1)) === true
 		: entry.manager === known.manager) &&
 	(known.operation === undefined || known.operation === entry.operation) &&
 	(known.subresource === undefined || known.subresource === entry.subresource);

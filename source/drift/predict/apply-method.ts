@@ -2,6 +2,7 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {FieldLookup, FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
+import type {OutcomeReason} from '../types.ts';
 
 /** Server-side apply or client-side apply. */
 export type HelmApplyMethod = 'ssa' | 'csa';
@@ -41,7 +42,7 @@ export type ApplyContext = {
 };
 
 /** A field's value after a successful apply, with an explanation. */
-type SimulatedField = {readonly after: FieldLookup; readonly reason: string};
+type SimulatedField = OutcomeReason & {readonly after: FieldLookup};
 
 /** `revision` is the rollback target, or null for an upgrade. */
 export type RevisionApply = PlannedApply & {readonly revision: number | null};

@@ -2,6 +2,7 @@ import {formatFieldPath, isSameSegment, lookupField, type FieldPath} from '../..
 import {isEmptyMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {describeFieldManager} from '../managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
+import type {OutcomeReason} from '../types.ts';
 import type {ApplyContext, PlannedApply} from './apply-method.ts';
 
 /**
@@ -30,6 +31,11 @@ export const formatFieldManager = (entry: ManagedFieldsEntry): string => {
 	const manager = entry.manager === '' ? 'an unnamed field manager' : entry.manager;
 	return label === null || label === manager ? manager : `${label} (${manager})`;
 };
+
+export const explainOwnership = (entry: ManagedFieldsEntry, effect: string): OutcomeReason => ({
+	reason: `Owned by ${formatFieldManager(entry)}, ${effect}.`,
+	ownership: {manager: entry.manager, effect},
+});
 
 /** A field that server-side apply would change but that another field manager owns. */
 export type PredictedConflict = {readonly entry: ManagedFieldsEntry; readonly path: FieldPath};
@@ -93,7 +99,7 @@ const listPathPrefixes = (path: FieldPath): readonly string[] =>
 export const createConflictExplainer = (
 	conflicts: readonly PredictedConflict[],
 	live: JsonValue,
-): ((path: FieldPath) => string) => {
+): ((path: FieldPath) => OutcomeReason) => {
 	// Index the conflicts by path, because a ConfigMap can have thousands of conflicting keys.
 	const conflictsByPath = new Map(conflicts.toReversed().map(conflict => [formatFieldPath(conflict.path), conflict]));
 	const conflictsByPrefix = new Map(
@@ -113,13 +119,14 @@ export const createConflictExplainer = (
 				? undefined
 				: conflicts.find(conflict => isOverlappingLivePath(conflict.path, path, live)));
 		if (overlapping !== undefined) {
-			return `Owned by ${formatFieldManager(overlapping.entry)}, so server-side apply fails with a conflict.`;
+			return explainOwnership(overlapping.entry, 'so server-side apply fails with a conflict');
 		}
 
 		const {entry, path: otherPath} = conflicts[0]!;
-		return (
-			'Server-side apply fails for the whole resource with a conflict: ' +
-			`${formatFieldPath(otherPath)} is owned by ${formatFieldManager(entry)}.`
-		);
+		return {
+			reason:
+				'Server-side apply fails for the whole resource with a conflict: ' +
+				`${formatFieldPath(otherPath)} is owned by ${formatFieldManager(entry)}.`,
+		};
 	};
 };

@@ -1,7 +1,13 @@
 import {lookupField, type FieldLookup, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonSuperset, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {ApplyContext, ApplySimulator, HelmApplyMethod, RevisionApply} from './apply-method.ts';
-import {formatFieldManager, isApplyingManager, isOwnedAtomically, ownsFieldOrDescendant} from './conflicts.ts';
+import {
+	explainOwnership,
+	formatFieldManager,
+	isApplyingManager,
+	isOwnedAtomically,
+	ownsFieldOrDescendant,
+} from './conflicts.ts';
 import {
 	areLookupsEqual,
 	encodeStringData,
@@ -91,7 +97,7 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 		}
 
 		if (otherOwner !== undefined) {
-			return {after: liveField, reason: `Owned by ${formatFieldManager(otherOwner)}, and Helm does not set it.`};
+			return {after: liveField, ...explainOwnership(otherOwner, 'and Helm does not set it')};
 		}
 
 		return entries.some(entry => ownsFieldOrDescendant(entry, path))

@@ -132,14 +132,14 @@ const createMethodPredictor = (
 	return change => {
 		const path = toLivePath(change.path, write.desired);
 		if (conflicts.length > 0) {
-			return createOutcome('fails', explainConflict(path));
+			return {outcome: 'fails', ...explainConflict(path)};
 		}
 
 		if (validationError !== null) {
 			return createOutcome('fails', validationError);
 		}
 
-		const {after, reason} = simulate(path);
+		const {after, ...reason} = simulate(path);
 		if (isOwnershipUnknown && (!write.forced || after === null)) {
 			return createOutcome(
 				'unknown',
@@ -148,7 +148,7 @@ const createMethodPredictor = (
 		}
 
 		if (areLookupsEqual(after, lookupField(context.live, path))) {
-			return createOutcome('survives', reason);
+			return {outcome: 'survives', ...reason};
 		}
 
 		if (path.length === 0) {
@@ -161,7 +161,7 @@ const createMethodPredictor = (
 		}
 
 		const immutableError = context.typed ? validateImmutableChange(desired, context.live, path, after) : null;
-		return immutableError === null ? createOutcome('restored', reason) : createOutcome('fails', immutableError);
+		return immutableError === null ? {outcome: 'restored', ...reason} : createOutcome('fails', immutableError);
 	};
 };
 

@@ -186,21 +186,22 @@ const listIndirectLockReasons = (
 	...(last.statusSource === 'label' ? ["The status comes from the record's label; its body was not read."] : []),
 ];
 
+const wasClientSeenRunning = ({signals = emptyLockSignals}: LockInput): boolean =>
+	signals.alive !== null || signals.activity?.byHelm === true;
+
 /** The evidence for the verdict on a lock, one sentence each, strongest first. */
 const listLockReasons = (
 	history: History,
 	last: Revision,
 	evaluation: LockEvaluation,
 	input: LockInput,
-): readonly string[] => {
-	const {alive, activity} = input.signals ?? emptyLockSignals;
-	return alive !== null || activity?.byHelm === true
+): readonly string[] =>
+	wasClientSeenRunning(input)
 		? [
 				...describeLockSignals(input, evaluation),
 				'Wait for that client to finish, or stop it first; --client-dead cannot override a running client.',
 			]
 		: listIndirectLockReasons(history, last, evaluation, input);
-};
 
 const resolveLockTimeout = (
 	history: Pick<History, 'revisions'>,
@@ -227,7 +228,7 @@ const hasRecentHelmWrite = (
  */
 const evaluateClientActivity = (createdAt: number | null, input: LockInput, timeout: number): LockVerdict => {
 	const {signals = emptyLockSignals, clientDead} = input;
-	if (signals.activity?.byHelm === true || signals.alive !== null) {
+	if (wasClientSeenRunning(input)) {
 		return 'held';
 	}
 
@@ -309,6 +310,7 @@ export const evaluateLock = (history: History, input: LockInput): EvaluatedLock 
 			...(clientVerdict === 'cannot-tell' ? [describeUnknownLockAge(input, createdAt)] : []),
 		],
 		byClient: clientVerdict,
+		explainsOverride: wasClientSeenRunning(input) || clientVerdict === 'cannot-tell',
 	};
 };
 

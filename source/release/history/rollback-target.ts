@@ -46,11 +46,11 @@ const describeUnsuccessfulOutcome = ({status, description}: Revision): string =>
 type TargetContext = {readonly apis: MaybeKnown<StoredApis>} & {readonly last: Revision};
 
 /** Explains why Helm cannot build a manifest on this cluster. Returns null if it can, or if discovery did not run. */
-const explainUnbuildable = ({revision}: Revision, context: TargetContext): string | null => {
+const explainUnbuildable = ({revision}: Revision, context: TargetContext, subject = 'its manifest'): string | null => {
 	const [removed] = getRemovedApisForRevision(context, revision);
 	return removed === undefined
 		? null
-		: `its manifest uses ${removed.apiVersion} ${removed.kind}, which the cluster no longer serves`;
+		: `${subject} uses ${removed.apiVersion} ${removed.kind}, which the cluster no longer serves`;
 };
 
 /** Explains why a revision is not a suitable rollback target, or returns null if it is. */
@@ -232,12 +232,12 @@ export const recommendTarget = ({
 	readonly apis: MaybeKnown<StoredApis>;
 }): Recommendation => {
 	const [last] = getRevisionsVisibleToHelm(history);
-	const why = last === undefined ? null : explainUnbuildable(last, {apis, last});
+	const why = last === undefined ? null : explainUnbuildable(last, {apis, last}, 'it');
 	return last === undefined || why === null
 		? recommendRevision(history, apis)
 		: {
 				revision: null,
-				why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`,
+				why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why}`,
 				passedOver: [],
 			};
 };

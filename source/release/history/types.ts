@@ -88,6 +88,8 @@ export type Lock = {
 	/** Server-side creation time of the pending record. */
 	readonly since: string | null;
 	readonly reasons: readonly string[];
+	/** Whether the reasons say what `--client-dead` can do about this lock. */
+	readonly explainsOverride?: boolean;
 };
 
 /** A release's revisions, newest first, including those that Helm cannot read. */

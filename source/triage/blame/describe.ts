@@ -49,8 +49,8 @@ export const formatField = (resource: ResourceReference, path: FieldPath): strin
 		)
 	).trim();
 
-export const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): string =>
-	now === null || nowIsFloor || time === null ? '' : `, ${formatAge(parseTimestamp(time), now, 'sentence')}`;
+export const formatChangeAge = ({now, nowIsFloor}: Facts, time: string | null): string | null =>
+	now === null || nowIsFloor || time === null ? null : formatAge(parseTimestamp(time), now, 'sentence');
 
 function appearsIn(part: JsonValue, whole: JsonValue): boolean {
 	const normalize = (text: JsonValue): string =>
@@ -184,7 +184,9 @@ export function describeRevisionChanges(
 			valuePath,
 			before: formatValue(redacted.before),
 			after: formatValue(redacted.after),
-			summary: `Revision ${revision.revision}${formatWhen(facts, time)}: ${subject} ${transition}${origin}`,
+			author: `Revision ${revision.revision}`,
+			age: formatChangeAge(facts, time),
+			description: `${subject} ${transition}${origin}`,
 			confidence,
 			reason,
 		};

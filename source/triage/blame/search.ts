@@ -18,7 +18,7 @@ import {
 } from '../revisions.ts';
 import type {Change, Facts, ResourceReference} from '../types.ts';
 import {addBreakingChanges} from './breaking-changes.ts';
-import {describeRevisionChanges, formatField, formatTransition, formatWhen} from './describe.ts';
+import {describeRevisionChanges, formatField, formatTransition, formatChangeAge} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../facts/failure-kinds.ts';
 import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
@@ -103,9 +103,9 @@ function describeManualEdit(facts: Facts, {resource, path, stored, live, blame}:
 		valuePath: null,
 		before,
 		after,
-		summary:
-			`${blame?.label ?? blame?.manager ?? 'Outside Helm'}${formatWhen(facts, time)}: ` +
-			`${formatField(resource, path)} ${path.length === 0 ? 'deleted' : formatTransition(before, after)}`,
+		author: blame?.label ?? blame?.manager ?? 'Outside Helm',
+		age: formatChangeAge(facts, time),
+		description: `${formatField(resource, path)} ${path.length === 0 ? 'deleted' : formatTransition(before, after)}`,
 	};
 }
 

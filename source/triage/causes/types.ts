@@ -78,6 +78,10 @@ export type Cause = {
 		readonly container: string | null;
 		readonly isApplication: boolean;
 	};
+	/** The resource that the failing pod needs but does not get. */
+	readonly dependency?: PodFailure['dependency'];
+	/** The summary starts with an ordinary word instead of a name, so it is lowercased inside a sentence. */
+	readonly startsWithWord?: boolean;
 	/** How long the failing container ran before it last failed. */
 	readonly survivedMs?: number | null;
 	/** Whether the evidence of a pod that is still starting includes lines of its log. */

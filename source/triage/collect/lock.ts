@@ -17,14 +17,17 @@ import type {RunnerSearchResult} from '../facts/locks/types.ts';
 const maxOutcomeAgeMs = 24 * 60 * 60 * 1000;
 
 /** Whether the release has not been deployed again since the action. */
-const isLatestChange = ({action, about, result}: AuditEntry, history: History): boolean => {
+const isLatestChange = ({action, scope, result}: AuditEntry, history: History): boolean => {
 	const last = getLastRevision(history);
 	if (last === null || (action === 'uninstall' && result === 'succeeded')) {
 		return last === null || last.status === 'uninstalled';
 	}
 
-	const {from, to} = /^from (?<from>\d+)(?: to (?<to>\d+))?/u.exec(about ?? '')?.groups ?? {};
-	return last.revision === Number(from) || (last.revision === Number(from) + 1 && isRollbackTo(Number(to), last));
+	const {from = null, to = null} = scope ?? {};
+	return (
+		from !== null &&
+		(last.revision === from || (last.revision === from + 1 && to !== null && isRollbackTo(to, last)))
+	);
 };
 
 /**

@@ -2,14 +2,14 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
 import {toReference, compareImpact} from '../causes/cause.ts';
 import {createEvidence} from '../causes/evidence.ts';
+import {lowercaseFirst} from '../detect/operations/failure.ts';
 import {quoteLogError} from '../detect/operations/log-errors.ts';
-import type {Cause} from '../causes/types.ts';
 import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
 import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
 
-function formatTitle({history}: Facts, summary: string, states: readonly Cause[]): string {
+function formatTitle({history}: Facts, summary: string, {root, states}: Diagnosis): string {
 	const [state] = states;
 	const last = getLastRevision(history);
 	if (state && (lockRuleIds.includes(state.rule) || state.rule === 'sequence-stuck')) {
@@ -21,7 +21,7 @@ function formatTitle({history}: Facts, summary: string, states: readonly Cause[]
 	}
 
 	const outcome = states.some(({rule}) => rule === 'wait-timed-out') ? 'timed out' : 'failed';
-	return `${formatOperation(last)} ${outcome}: ${summary.replace(/^Hook /u, 'hook ')}.`;
+	return `${formatOperation(last)} ${outcome}: ${root.startsWithWord ? lowercaseFirst(summary) : summary}.`;
 }
 
 function listEvidence(
@@ -65,7 +65,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		row: rule,
 		severity,
 		confidence: state && isLock ? state.confidence : root.confidence,
-		title: formatTitle(facts, summary, states),
+		title: formatTitle(facts, summary, diagnosis),
 		meaning:
 			state && (isLock || rule === 'hook-failed') ? `${impact.summary} ${state.impact.summary}` : impact.summary,
 		impact,

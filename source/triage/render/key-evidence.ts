@@ -3,9 +3,8 @@ import type {Evidence, Finding} from '../types.ts';
 const comparedLength = 60;
 
 /** A title shortens a long entry in the middle. */
-function compareWithTitle(title: string, {kind, what}: Evidence): 'same' | 'longer' | 'other' {
-	const entry = what.replaceAll(/^log: | \(\d+ times\)$/gu, '');
-	if (kind !== 'log' || !title.includes(entry.slice(0, comparedLength))) {
+function compareWithTitle(title: string, {logMessage: entry}: Evidence): 'same' | 'longer' | 'other' {
+	if (entry === undefined || !title.includes(entry.slice(0, comparedLength))) {
 		return 'other';
 	}
 

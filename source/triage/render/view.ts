@@ -1,4 +1,5 @@
 /** What the CLI and the terminal UI show of a diagnosis. They only lay it out. */
+import {formatChange} from '../changes.ts';
 import {supportingRuleIds} from '../link/rank.ts';
 import {formatNeeds} from '../prerequisites.ts';
 import type {Finding, Option, Triage} from '../types.ts';
@@ -48,14 +49,9 @@ export function listLastChanges({lastUpgrade}: Pick<Triage, 'lastUpgrade'>, limi
 		return null;
 	}
 
-	const prefixPattern = new RegExp(`^Revision ${lastUpgrade.revision}(, [^:]+)?: `, 'u');
-	const age = prefixPattern.exec(lastUpgrade.changes[0]!.summary)?.[1]?.slice(2);
+	const {age} = lastUpgrade.changes[0]!;
 	const lines = [
-		...new Set(
-			lastUpgrade.changes.map(
-				({summary, reason}) => summary.replace(prefixPattern, '') + (reason ? `: ${reason}` : ''),
-			),
-		),
+		...new Set(lastUpgrade.changes.map(({description, reason}) => description + (reason ? `: ${reason}` : ''))),
 	];
 	return {
 		label: `If something is wrong, check what revision ${lastUpgrade.revision} changed${age ? ` ${age}` : ''} (riskiest first)`,
@@ -79,7 +75,7 @@ const maxSummarizedChanges = 3;
 /** Lists the blamed changes, likeliest first. One value is often rendered into several fields. */
 export function describeChanges({changes = []}: Finding, limit = maxSummarizedChanges): readonly string[] {
 	const lines = Array.from(
-		Map.groupBy(changes, ({summary}) => summary),
+		Map.groupBy(changes, change => formatChange(change)),
 		([summary, [change]]) => {
 			const {confidence, reason} = change!;
 			const note = confidence === 'likely' ? reason : 'only a candidate';

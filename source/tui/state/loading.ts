@@ -1,8 +1,6 @@
+import type {ProgressStep} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
 import type {EffectReport} from './effect.ts';
-
-/** `total` is null while it is unknown. */
-type LoadProgress = {readonly what: string; readonly done: number; readonly total: number | null};
 
 /**
  * The state of an asynchronous read. The previous value is kept during a refresh and after a failed one, so the UI can
@@ -11,7 +9,7 @@ type LoadProgress = {readonly what: string; readonly done: number; readonly tota
 export type LoadState<T> = {
 	readonly value: T | null;
 	readonly busy: boolean;
-	readonly progress: LoadProgress | null;
+	readonly progress: ProgressStep | null;
 	readonly problem: AppError | null;
 	/** The local time of the last successful load, in milliseconds since the epoch. */
 	readonly at: number | null;
@@ -27,7 +25,7 @@ export const applyEffectReport = <T>(loading: LoadState<T>, report: EffectReport
 
 		case 'step': {
 			return report.step.kind === 'progress'
-				? {...loading, progress: {what: report.step.what, done: report.step.done, total: report.step.total}}
+				? {...loading, progress: report.step}
 				: {...loading, value: report.step.value};
 		}
 

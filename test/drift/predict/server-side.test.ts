@@ -36,6 +36,7 @@ describe('server-side apply', () => {
 		expect(predictAt(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'fails',
 			reason: 'Owned by kubectl edit (kubectl-edit), so server-side apply fails with a conflict.',
+			ownership: expect.objectContaining({manager: 'kubectl-edit'}) as unknown,
 		});
 		expect(predictAt(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'fails',
@@ -96,6 +97,7 @@ describe('server-side apply', () => {
 		expect(predictAt(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'survives',
 			reason: 'Owned by kubectl edit (kubectl-edit), and Helm does not set it.',
+			ownership: expect.objectContaining({manager: 'kubectl-edit'}) as unknown,
 		});
 	});
 

@@ -13,7 +13,7 @@ const runs = new Map(readRuns('fixtures/faults').map(run => [path.basename(run.f
 describe('recorded faults', {timeout: 60_000}, () => {
 	it.each([...runs.keys()])('diagnoses %s', async name => {
 		const outcome = await scoreRun(runs.get(name)!);
-		expect(isMiss(outcome), outcome.firstChange?.summary).toBe(false);
+		expect(isMiss(outcome), outcome.firstChange?.description).toBe(false);
 		expect(outcome.isBroken && outcome.triage.observed.status === 'working').toBe(false);
 	});
 

@@ -1,5 +1,5 @@
 /** Names the node that is at fault when pods cannot run or cannot be scheduled. */
-import {listNodeObstacles} from '../../../graph/nodes.ts';
+import {listNodeObstacles, type NodeObstacle} from '../../../graph/nodes.ts';
 import type {Edge} from '../../../graph/types.ts';
 import {isBatchKind} from '../../../health/owned-pods.ts';
 import {isPodReady, textAt, getName} from '../../../kubernetes/fields.ts';
@@ -75,15 +75,17 @@ export const detectUnreadyNodes: Detector = facts => {
 	);
 };
 
+const isReservedForRole = ({taint = ''}: NodeObstacle): boolean => taint.includes('node-role');
+
 /** A node reports only the first filter that it fails, so the scheduler's message can mislead. */
 export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 	const pod = findWorkload(facts, cause.resource)?.pods?.find(item => getName(item) === cause.error?.pod);
 	const obstacles = cause.code === 'unschedulable' && pod ? listNodeObstacles(getLiveGraph(facts), pod) : [];
-	const groups = [...Map.groupBy(obstacles, ({reason}) => reason)]
-		.map(([reason, group]) => ({reason, names: group.map(({node}) => getName(node))}))
+	const groups = [...Map.groupBy(obstacles, ({reason, taint}) => taint ?? reason).values()]
+		.map(group => ({...group[0]!, names: group.map(({node}) => getName(node))}))
 		.toSorted((a, b) =>
 			chainComparisons(
-				Number(a.reason.includes('node-role')) - Number(b.reason.includes('node-role')),
+				Number(isReservedForRole(a)) - Number(isReservedForRole(b)),
 				b.names.length - a.names.length,
 			),
 		);
@@ -92,9 +94,8 @@ export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 		return null;
 	}
 
-	const describe = ({reason, names}: typeof main): string =>
-		names.length === 1 ? `node ${names[0]} is ${reason}` : `nodes ${formatNames(names)} are ${reason}`;
-	const isTaint = main.reason.startsWith('tainted');
+	const describe = ({reason, taint, names}: typeof main): string =>
+		`${names.length === 1 ? `node ${names[0]} is` : `nodes ${formatNames(names)} are`} ${reason}${taint === undefined ? '' : ` with ${taint}`}`;
 	const fix = buildInspection(
 		`${main.reason === 'cordoned' ? 'Uncordon' : 'Repair'} ${formatNames(main.names)}, or add a node`,
 		describeNodes(facts, main.names),
@@ -102,6 +103,7 @@ export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 	);
 	return {
 		...cause,
+		startsWithWord: false,
 		summary: `${formatResource(cause.resource)} cannot be scheduled: ${groups
 			.slice(0, 2)
 			.map(group => describe(group))
@@ -113,6 +115,6 @@ export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 			),
 			...cause.evidence,
 		],
-		fixes: [isTaint ? buildChartFix('Add a toleration, or remove the taint') : fix],
+		fixes: [main.reason === 'tainted' ? buildChartFix('Add a toleration, or remove the taint') : fix],
 	};
 }

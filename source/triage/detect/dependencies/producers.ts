@@ -12,10 +12,7 @@ export function traceToProducer(facts: Facts, cause: Cause): Cause | null {
 	const graph = getLiveGraph(facts);
 	const workload = ['missing-secret', 'missing-key'].includes(cause.code) ? graph.find(cause.resource) : null;
 	const edge = (workload ? graph.edgesFrom(workload, 'config') : [])
-		.filter(
-			({to}) =>
-				cause.summary.includes(`${formatResource(to)},`) || cause.summary.includes(`${formatResource(to)} `),
-		)
+		.filter(({to}) => to.kind === cause.dependency?.kind && to.name === cause.dependency.name)
 		.flatMap(({to}) => graph.edgesTo(to, 'produces'))[0];
 	if (edge === undefined) {
 		return null;

@@ -167,7 +167,7 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 			...(finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? []),
 		],
 		fixes: [offerServerFix(facts, dependency, code, target)],
-		changes: changes.map(item => ({...item, summary: `${owner}: ${item.summary}`})),
+		changes: changes.map(item => ({...item, author: `${owner}: ${item.author}`})),
 		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],
 		...(upstream && {upstream}),
 	});

@@ -11,8 +11,7 @@ const maxListedValues = 3;
 export function describeError({redactor, history}: Facts, error: ExplainFinding): ErrorCause | null {
 	const cause = describeFinding(error, text => redactor.text(text));
 	const release = getLastRevision(history)?.record.decoded?.release;
-	// The title has a subject if the message itself names the value.
-	if (cause?.code !== 'template-error' || cause.title.includes(':') || !release) {
+	if (cause?.code !== 'template-error' || cause.subject !== undefined || !release) {
 		return cause;
 	}
 

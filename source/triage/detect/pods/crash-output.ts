@@ -107,7 +107,7 @@ export function quoteEntries(
 			const count = templates.get(getTemplate(entry))?.length ?? 1;
 			const message = shortenError(entry.message, entry === best ? 2 * maxErrorLength : maxErrorLength);
 			const text = `log: ${message}${count > 1 ? ` (${count} times)` : ''}`;
-			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log'};
+			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log', logMessage: message};
 		});
 }
 

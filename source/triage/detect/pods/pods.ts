@@ -266,6 +266,8 @@ function reportFailure(
 		resource: workload,
 		reason,
 		summary: `${isHook ? 'Hook ' : ''}${formatResource(workload)} ${message}`,
+		startsWithWord: isHook,
+		dependency: failure.dependency,
 		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,

@@ -179,9 +179,6 @@ export const findLatestHelmWrite = (objects: readonly ResourceManagers[]): HelmW
 	};
 };
 
-/** The UI offers to skip the watch while the progress message starts with this text. */
-export const lockWatchProgressPrefix = 'watching for Helm activity';
-
 const formatAgeSuffix = (at: number | null, now: number | null): string =>
 	at === null || now === null ? '' : `, ${formatAge(at, now, 'sentence')}`;
 

@@ -1,5 +1,6 @@
 import {isHelmStartEntry, matchesJournalEntry, type HelmProcess} from '../../../audit/entries.ts';
 import type {JournalEntry} from '../../../audit/journal-format.ts';
+import {parseActionScope} from '../../../audit/scope.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import type {MaybeKnown} from '../../../shared/result.ts';
 import {formatAge, parseTimestamp} from '../../../shared/time.ts';
@@ -28,13 +29,11 @@ const concurrentClientPattern = /another (?:operation|client)|release: already e
 const findFailedExit = (run: readonly JournalEntry[]): UnfinishedHelmRun['exit'] => {
 	const exit = run.findLast(({step}) => step === 'run');
 	const end = run.findLast(({step, action}) => step === null && action === exit?.action);
-	const from = /^from (\d+)?/u.exec(
-		run.findLast(({step, result}) => step === null && result === 'started')?.reason ?? '',
-	);
+	const start = run.findLast(({step, result}) => step === null && result === 'started');
 	return /^(?:exit [1-9]|ended by)/u.test(exit?.result ?? '') &&
 		['failed', 'interrupted'].includes(end?.result ?? '') &&
 		!concurrentClientPattern.test(end!.details?.join(' ') ?? '')
-		? {at: Date.parse(exit!.time), result: exit!.result, from: Number(from?.[1] ?? 0)}
+		? {at: Date.parse(exit!.time), result: exit!.result, from: parseActionScope(start?.reason ?? null)?.from ?? 0}
 		: undefined;
 };
 

@@ -1,6 +1,5 @@
 import type {AuditEntry} from '../../../audit/entries.ts';
 import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
-import {lockWatchProgressPrefix} from '../../../triage/facts/locks/activity.ts';
 import type {Finding, LogFacts} from '../../../triage/types.ts';
 import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
@@ -73,7 +72,7 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 
 /** Whether a pending release is being watched. The preliminary diagnosis is displayed until the watch ends. */
 export const isWatchingLock = ({opened}: Pick<ReleaseState, 'opened'>): boolean =>
-	opened.busy && opened.value !== null && opened.progress?.what.startsWith(lockWatchProgressPrefix) === true;
+	opened.busy && opened.value !== null && opened.progress?.isSkippable === true;
 
 /** Returns the revisions, newest first, or an empty list until they have loaded. */
 export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] =>
