@@ -6,7 +6,9 @@ import {findSupport} from '../../source/health/logs/support.ts';
 import {continuesTrend, findErrorTrend} from '../../source/health/logs/trends.ts';
 
 const parse = (lines: readonly string[], intervalMs = 1000) =>
-	parseLogEntries(lines.map((text, index) => ({text, time: index * intervalMs})));
+	parseLogEntries(
+		lines.map((text, index) => `${new Date(index * intervalMs).toISOString().replace('Z', '000000Z')} ${text}`),
+	);
 const times = (count: number, ...lines: string[]): string[] => Array.from({length: count}, () => lines).flat();
 const request = (status: number, path = '/cart'): string => `10.0.0.1 - - "GET ${path} HTTP/1.1" ${status} 512`;
 

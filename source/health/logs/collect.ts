@@ -1,10 +1,8 @@
 /** Chooses which container logs to read, and reads them and their Secrets in one round trip. */
 import {getLabels, textAt} from '../../kubernetes/fields.ts';
-import {parseLogLine} from '../../kubernetes/log-lines.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {Session} from '../../session/types.ts';
-import {stripControlCharacters} from '../../shared/safe-text.ts';
 import {getPodSeverity} from '../containers.ts';
 import {isObsoletePod} from '../owned-pods.ts';
 import type {EvaluatedPod} from '../pods.ts';
@@ -112,9 +110,7 @@ async function readLog(
 			};
 }
 
-const endsWithError = ({log}: LogResponse): boolean =>
-	explainExit(parseLogEntries((log?.lines ?? []).map(line => parseLogLine(stripControlCharacters(line)))))
-		?.isError === true;
+const endsWithError = ({log}: LogResponse): boolean => explainExit(parseLogEntries(log?.lines ?? []))?.isError === true;
 
 /** The end of a log can be lost or not yet written, in which case an earlier run that ended alike says why. */
 function hasEndedAlike({pod, source}: LogChoice): boolean {

@@ -1,5 +1,5 @@
 /** Groups the lines of any application's log into entries, by conventions that languages and log libraries share. */
-import type {LogLine} from '../../kubernetes/log-lines.ts';
+import {parseLogLine, redactLogLines, type LogLine} from '../../kubernetes/log-lines.ts';
 import {
 	createRequestPairer,
 	findOutboundTarget,
@@ -216,8 +216,7 @@ const readCollectorTimes = (log: readonly LogLine[]): readonly LogLine[] =>
 			}))
 		: log;
 
-export function parseLogEntries(rawLog: readonly LogLine[]): readonly LogEntry[] {
-	const log = readCollectorTimes(rawLog);
+function groupLines(log: readonly LogLine[]): readonly LogEntry[] {
 	const hasExceptionGroup = log.some(({text}) => text.includes('+ Exception Group Traceback'));
 	const groups: Group[] = [];
 	const excerpt: string[] = [];
@@ -258,6 +257,21 @@ export function parseLogEntries(rawLog: readonly LogLine[]): readonly LogEntry[]
 		stackFramePattern.test(first[0] ?? '') ||
 		(/^\s/u.test(first[0] ?? '') && first.some(line => stackFramePattern.test(line)));
 	return groups.slice(Number(isCut && findInnermostCause(first) === null)).map(group => toEntry(group));
+}
+
+/**
+ * Parses a log as the kubelet returns it, with or without timestamps. Pass `redact` if the entries will be quoted and
+ * nothing redacts them later.
+ */
+export function parseLogEntries(
+	lines: readonly string[],
+	redact: (text: string) => string = text => text,
+): readonly LogEntry[] {
+	const log = readCollectorTimes(redactLogLines(lines, redact).map(line => parseLogLine(line)));
+	// JSON can escape a secret, which is then recognized only after parsing.
+	return groupLines(log).map(entry =>
+		entry.lines[0]!.includes('\\') ? {...entry, message: redact(entry.message)} : entry,
+	);
 }
 
 const maskVariables = (text: string): string => text.replaceAll(/[\w-]+/gu, word => (/\d/u.test(word) ? '*' : word));

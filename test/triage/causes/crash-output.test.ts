@@ -1,18 +1,14 @@
 import {describe, expect, it} from 'vitest';
+import {parseLogEntries} from '../../../source/health/logs/entries.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {
-	explainFailure,
-	getLogEntries,
-	parseOutput,
-	quoteEntries,
-} from '../../../source/triage/detect/pods/crash-output.ts';
+import {explainFailure, getLogEntries, quoteEntries} from '../../../source/triage/detect/pods/crash-output.ts';
 import type {PodFailure} from '../../../source/triage/causes/types.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
 const redactor = createRedactor(new Uint8Array(32));
 
 const explainCrash = (failure: PodFailure, log: string): PodFailure =>
-	explainFailure({redactor}, failure, parseOutput({redactor}, log.split('\n'))).failure;
+	explainFailure({redactor}, failure, parseLogEntries(log.split('\n'), redactor.text)).failure;
 
 describe('the error behind a crash', () => {
 	it.each([

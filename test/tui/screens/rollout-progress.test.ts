@@ -1,4 +1,5 @@
 import {expect, it} from 'vitest';
+import {isSimulationResource} from '../../../source/offline/memory/simulation.ts';
 import {selectHealth} from '../../../source/tui/screens/plan/progress.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -85,4 +86,45 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await clock.pass(30_000);
 	ui.press('down');
 	expect(await readTitle()).toBe(title);
+});
+
+it('names the error that ended a new pod, not the last line that mentions one', async () => {
+	const log = [
+		'{time} INFO  starting fraud {tag}',
+		'{time} FATAL cannot open /models/card-risk.onnx: no such file or directory',
+		'{time} INFO  error reporter stopped',
+	];
+	const behaviors = [{match: ['payments/fraud'], failure: 'Error', log}];
+	const {session, clock} = await demoSession(
+		{},
+		scenario => ({
+			...scenario,
+			objects: scenario.objects.map(object =>
+				isSimulationResource(object) ? {...object, value: {behaviors}} : object,
+			),
+		}),
+		'../demo/recording',
+	);
+	const ui = openInTest(session, {size: {columns: 120, rows: 40}});
+	await ui.see('RELEASE');
+	ui.type('/payments/fraud\r');
+	await ui.see('payments/fraud: 1 of');
+	ui.press('open');
+	await ui.see('Options');
+	ui.press('rollback');
+	await ui.see('GO');
+	ui.type('rfraud\r');
+	await ui.see('◷ run helm rollback');
+	await clock.pass(20_000);
+	await ui.see('is failing', 'FATAL');
+	const frame = await ui.frame();
+	ui.press('stop');
+	ui.type('interrupt\r');
+	await clock.pass(3000);
+	await ui.see('did not succeed');
+
+	// The log is on the right.
+	const status = frame.replaceAll(/│.*/gv, '');
+	expect(status).toContain('cannot open /models/card-risk.onnx');
+	expect(status).not.toContain('error reporter');
 });

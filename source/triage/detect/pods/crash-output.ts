@@ -5,7 +5,6 @@ import {dropRepetitions, rankSupportingEntries} from '../../../health/logs/suppo
 import {findErrorTrend} from '../../../health/logs/trends.ts';
 import {isWrapper} from '../../../health/logs/wording.ts';
 import type {ContainerLog} from '../../../health/types.ts';
-import {parseLogLine, redactLogLines} from '../../../kubernetes/log-lines.ts';
 import {connectionErrorPattern, nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
@@ -74,16 +73,10 @@ export function shortenError(text: string, maxLength = maxErrorLength): string {
 		: error;
 }
 
-/** Redacts again after parsing, because JSON can escape a secret. */
-export const parseOutput = ({redactor}: Pick<Facts, 'redactor'>, lines: readonly string[]): readonly LogEntry[] =>
-	parseLogEntries(redactLogLines(lines, redactor.text).map(line => parseLogLine(line))).map(entry =>
-		entry.lines[0]!.includes('\\') ? {...entry, message: redactor.text(entry.message)} : entry,
-	);
-
 const parsedLogs = new WeakMap<ContainerLog, readonly LogEntry[]>();
 
 export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog): readonly LogEntry[] {
-	const entries = parsedLogs.get(log) ?? parseOutput(facts, log.lines);
+	const entries = parsedLogs.get(log) ?? parseLogEntries(log.lines, facts.redactor.text);
 	parsedLogs.set(log, entries);
 	return entries;
 }
@@ -154,7 +147,7 @@ export function explainFailure(
 	terminationMessage = '',
 ): Explanation {
 	if (failure.code === 'crash-loop' || failure.code === 'container-failed') {
-		const exits = [parseOutput(facts, terminationMessage.split('\n')), log].flatMap(
+		const exits = [parseLogEntries(terminationMessage.split('\n'), facts.redactor.text), log].flatMap(
 			output => explainExit(output) ?? [],
 		);
 		const exit = exits.find(item => item.isError) ?? exits[0];

@@ -4,10 +4,8 @@ import {findSupport, listSuccesses, type Support} from '../../../health/logs/sup
 import {continuesTrend, findErrorTrend, isApplicationError, type ErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {getContainerStartTime, getName, isPodReady} from '../../../kubernetes/fields.ts';
-import {parseLogLine} from '../../../kubernetes/log-lines.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {stripControlCharacters} from '../../../shared/safe-text.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
@@ -67,11 +65,7 @@ const logsWithErrors = new WeakMap<ContainerLog, boolean>();
 
 /** Redaction costs more than parsing, and most samples have nothing to quote. */
 function hasErrors(log: ContainerLog): boolean {
-	const result =
-		logsWithErrors.get(log) ??
-		parseLogEntries(log.lines.map(line => parseLogLine(stripControlCharacters(line)))).some(entry =>
-			isApplicationError(entry),
-		);
+	const result = logsWithErrors.get(log) ?? parseLogEntries(log.lines).some(entry => isApplicationError(entry));
 	logsWithErrors.set(log, result);
 	return result;
 }

@@ -12,6 +12,8 @@ import {
 	listResultSentences,
 	measureProgress,
 } from '../../../actions/view/progress.ts';
+import {parseLogEntries} from '../../../health/logs/entries.ts';
+import {explainExit} from '../../../health/logs/errors.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {formatDuration} from '../../../shared/time.ts';
@@ -19,7 +21,6 @@ import {nameKeys} from '../../keys/name-keys.ts';
 import {estimateServerTime, type ScreenContext} from '../../state/environment.ts';
 import {tonesByGlyph, withTone, type Glyph, type TonedText} from '../../state/model.ts';
 import {buildTable, type TableModel} from '../../state/table.ts';
-import {getLogLineTone} from '../logs/model.ts';
 import {getResourceIcon, podColumns} from '../release/live/columns.ts';
 import {formatWarnings, toLogModel, type DetailModel} from '../release/live/select.ts';
 import {findFailingPod, getSelectedPod, listRunPods} from './pods.ts';
@@ -174,12 +175,13 @@ function selectCause(state: FlowState, isWaiting: boolean): readonly string[] {
 	}
 
 	const lines = (state.pods.logOf === pod.name ? state.pods.log.value : null) ?? [];
-	const error =
-		lines.findLast(text => getLogLineTone(text) === 'bad') ?? ((pod.restarts ?? 0) > 0 ? lines.at(-1) : undefined);
+	const exit = explainExit(parseLogEntries(lines));
+	// The last words of a container that is still on its first run explain nothing.
+	const isCause = exit !== null && (exit.isError || (pod.restarts ?? 0) > 0);
 	return [
 		`New pod ${pod.name} is failing (${pod.label})${isWaiting ? ', so Helm is unlikely to succeed' : ''}.`,
 		...pod.details,
-		...(error === undefined ? [] : [error]),
+		...(isCause ? [exit.entry.message] : []),
 	];
 }
 
