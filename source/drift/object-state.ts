@@ -10,7 +10,7 @@ import {
 	type HelmOwnershipMetadata,
 } from './desired.ts';
 import {isResourceIgnored} from './ignore.ts';
-import {findFieldOwner, helmManager} from './managed-fields/managers.ts';
+import {findFieldOwner, helmManager, isPersonManager} from './managed-fields/managers.ts';
 import {readManagedFields} from './managed-fields/parse.ts';
 import type {DriftState, DriftSummary, DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
 
@@ -28,9 +28,6 @@ export const hasDrifted = (object: Pick<ObjectDrift, 'state' | 'folded' | 'live'
 
 export type ExpectedOwner = {readonly release: string; readonly namespace: string};
 
-/** kubectl does not render charts, so a resource that it created was created manually. */
-const isKubectlManager = (releaseManager: string | null): boolean => releaseManager?.startsWith('kubectl') ?? false;
-
 /**
  * Explains why a live resource does not belong to this release: another release owns it, or it was created manually
  * without ownership metadata. Returns null if it belongs to this release or its owner is unknown.
@@ -44,7 +41,7 @@ export const describeForeignOwner = (
 	releaseManager: string | null,
 ): string | null => {
 	if (release === null) {
-		return namespace === null && isKubectlManager(releaseManager)
+		return namespace === null && isPersonManager(releaseManager)
 			? `The live resource has no Helm ownership metadata. It was created by ${releaseManager!}.`
 			: null;
 	}
@@ -87,7 +84,8 @@ export const normalizeOwnership = (
 ): NormalizedOwnership => {
 	const lacksOwnership =
 		changes.filter(change => isMissingAnnotation(change)).length === ownershipAnnotationKeys.size;
-	if (!lacksOwnership || releaseManager === helmManager || isKubectlManager(releaseManager)) {
+	// A person's tool does not render charts, so a resource that it created was created manually.
+	if (!lacksOwnership || releaseManager === helmManager || isPersonManager(releaseManager)) {
 		return {changes, folded: [], warnings: []};
 	}
 

@@ -2,21 +2,18 @@
 import {formatFieldPath, type FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {applyFields, listPersistentFields, truncateAtListIndex} from './apply-fields.ts';
-import {isCommandLineManager} from './managed-fields/managers.ts';
+import {isPersonManager} from './managed-fields/managers.ts';
 import {toLivePath} from './predict/next-operation.ts';
 import type {ExtraField, FieldOwner, ObjectDrift} from './types.ts';
 
 export type Edit = {readonly path: FieldPath; readonly blame: FieldOwner | null};
-
-const isByPerson = (blame: FieldOwner | null): boolean =>
-	isCommandLineManager(blame?.manager) && blame?.manager?.startsWith('helm') !== true;
 
 /**
  * Added metadata may protect the resource, as a keep policy or a finalizer does. A chart that sets no replica count
  * leaves it to others, and removing it would scale the workload to one pod.
  */
 const isRevertible = ({path, blame}: ExtraField): boolean =>
-	isByPerson(blame) && path[0] !== 'metadata' && formatFieldPath(path) !== 'spec.replicas';
+	isPersonManager(blame?.manager) && path[0] !== 'metadata' && formatFieldPath(path) !== 'spec.replicas';
 
 /** Lists drift, reordered lists and the fields that a person added. Each path is valid on both sides. */
 export function listEdits({changes, extras, folded, document}: ObjectDrift): readonly Edit[] {
@@ -43,5 +40,5 @@ export const revertEdits = (resource: ObjectDrift, desired: JsonValue): JsonValu
 /** Leaves out the differences that no person made, such as those that a failed upgrade did not get to. */
 export const selectManualEdits = (resource: ObjectDrift): ObjectDrift => ({
 	...resource,
-	changes: resource.changes.filter(({blame}) => isByPerson(blame)),
+	changes: resource.changes.filter(({blame}) => isPersonManager(blame?.manager)),
 });

@@ -1,6 +1,6 @@
 import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
-import {findFieldOwner} from './managed-fields/managers.ts';
+import {findFieldOwner, isPersonManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {
 	matchByKeys,
@@ -53,10 +53,7 @@ const hasEmptyData = (desired: JsonValue): boolean =>
 	});
 
 const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | null): boolean =>
-	blame !== null &&
-	blame.manager !== null &&
-	blame.manager !== releaseManager &&
-	!blame.manager.startsWith('kubectl');
+	blame !== null && blame.manager !== null && blame.manager !== releaseManager && !isPersonManager(blame.manager);
 
 /**
  * Decides whether a live-only field is drift, and finds its owner if it is not.

@@ -4,7 +4,7 @@ import {
 	releaseNameAnnotation,
 	releaseNamespaceAnnotation,
 } from '../../drift/desired.ts';
-import {describeFieldManager} from '../../drift/managed-fields/managers.ts';
+import {describeFieldManager, isDisownedOnAdoption} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {getRawManagedFields} from '../../kubernetes/fields.ts';
 import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
@@ -13,12 +13,6 @@ import {dataLossKinds} from '../../manifest/objects.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {buildFieldChange, buildResourcePatch, pinResource} from '../plan/writes.ts';
 import type {AdoptOptions, AdoptTarget} from './types.ts';
-
-/** Field managers of command-line tools, including Helm. No controller reconciles the fields they own. */
-const cliFieldManagers: ReadonlySet<string> = new Set(['kubectl', 'oc', 'helm', 'before-first-apply']);
-
-const isCliFieldManager = (manager: string): boolean =>
-	cliFieldManagers.has(manager) || manager.startsWith('kubectl-') || /^helm[-34v]/u.test(manager);
 
 /**
  * Returns the field managers to remove on adoption: command-line tools and earlier Helm clients. Field values do not
@@ -32,7 +26,7 @@ const findManagersToRemove = (live: JsonValue): readonly ManagerReference[] =>
 		typeof manager === 'string' &&
 		typeof operation === 'string' &&
 		(subresource ?? '') === '' &&
-		isCliFieldManager(manager)
+		isDisownedOnAdoption(manager)
 			? [{manager, operation}]
 			: [],
 	);

@@ -1,3 +1,4 @@
+import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
 import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
 import type {FieldOwner} from '../types.ts';
@@ -13,10 +14,14 @@ type KnownFieldManager = {
 	/** If omitted, any subresource matches. */
 	readonly subresource?: string;
 	readonly label: string;
+	/** A tool that a person runs to edit resources. Any other field manager may write its value again. */
+	readonly isPerson?: true;
+	/** `adopt` removes its entries from `managedFields`. */
+	readonly isDisowned?: true;
 };
 
 /**
- * Display labels for common field managers. The first match wins.
+ * Common field managers. The first match gives the label. A flag applies to every field manager that has the name.
  *
  * Helm uses `helm` regardless of the binary name (verified with 4.3.1 run as `helm4` and 3.22.0 as `helm3`). Versioned
  * names come from programs that embed Helm. The kubectl and controller names were verified on Kubernetes 1.37.2. The
@@ -49,9 +54,11 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 	{manager: 'kubectl-expose', label: 'kubectl expose'},
 	{manager: 'kubectl-run', label: 'kubectl run'},
 	{manager: 'kubectl-taint', label: 'kubectl taint'},
-	{manager: 'kubectl*', label: 'kubectl'},
-	{manager: 'oc', label: "OpenShift's oc"},
-	{manager: 'before-first-apply', label: 'an unknown client, before the first server-side apply'},
+	{manager: 'kubectl', label: 'kubectl', isDisowned: true},
+	{manager: 'kubectl-*', label: 'kubectl', isDisowned: true},
+	{manager: 'kubectl*', label: 'kubectl', isPerson: true},
+	{manager: 'oc', label: "OpenShift's oc", isPerson: true, isDisowned: true},
+	{manager: 'before-first-apply', label: 'an unknown client, before the first server-side apply', isDisowned: true},
 
 	{manager: 'kube-controller-manager', subresource: 'scale', label: 'a HorizontalPodAutoscaler'},
 	{manager: 'kube-controller-manager', label: 'a Kubernetes controller'},
@@ -106,9 +113,10 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 	{manager: 'gatekeeper*', label: 'Gatekeeper'},
 	{manager: 'velero*', label: 'a Velero restore'},
 
-	{manager: 'k9s', label: 'k9s'},
-	{manager: 'node-fetch', label: 'a desktop client such as Lens'},
-	{manager: 'Mozilla', label: 'a web dashboard'},
+	{manager: 'k9s*', label: 'k9s', isPerson: true},
+	{manager: 'node-fetch', label: 'a desktop client such as Lens', isPerson: true},
+	{manager: 'Mozilla', label: 'a web dashboard', isPerson: true},
+	{manager: 'dashboard', label: 'the Kubernetes dashboard', isPerson: true},
 	{manager: 'dashboard*', label: 'the Kubernetes dashboard'},
 	{manager: 'fabric8-kubernetes-client', label: 'a Java program'},
 	{manager: 'OpenAPI-Generator', label: 'a generated API client, often Python'},
@@ -118,10 +126,11 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 	{manager: 'operator', label: 'an unnamed operator'},
 ];
 
+const matchesName = ({manager: pattern}: KnownFieldManager, manager: string): boolean =>
+	pattern.endsWith('*') ? manager.startsWith(pattern.slice(0, -1)) : manager === pattern;
+
 const matchesKnownManager = (known: KnownFieldManager, entry: FieldManagerIdentity): boolean =>
-	(known.manager.endsWith('*')
-		? entry.manager?.startsWith(known.manager.slice(0, -1)) === true
-		: entry.manager === known.manager) &&
+	matchesName(known, entry.manager ?? '') &&
 	(known.operation === undefined || known.operation === entry.operation) &&
 	(known.subresource === undefined || known.subresource === entry.subresource);
 
@@ -273,6 +282,14 @@ export const findReleaseManager = (
 	return maxCount === 0 ? null : [...ownedCounts].find(([, count]) => count === maxCount)![0];
 };
 
-/** Whether the field manager is a tool that a person runs, such as `kubectl-edit`. */
+export const isPersonManager = (manager: string | null | undefined): boolean =>
+	knownFieldManagers.some(known => known.isPerson && matchesName(known, manager ?? ''));
+
+/** Whether the field manager writes only when it is run, unlike a controller. */
 export const isCommandLineManager = (manager: string | null | undefined): boolean =>
-	/^(?:kubectl|k9s|oc$|helm$|helm-triage$|node-fetch$|Mozilla$|dashboard$)/u.test(manager ?? '');
+	isPersonManager(manager) || manager === helmManager || manager === triageFieldManager;
+
+/** Includes Helm and the programs that embed it, such as `helm3` and `helm-v4`. */
+export const isDisownedOnAdoption = (manager: string): boolean =>
+	/^helm(?:$|[-34v])/u.test(manager) ||
+	knownFieldManagers.some(known => known.isDisowned && matchesName(known, manager));

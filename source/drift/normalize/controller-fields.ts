@@ -6,6 +6,7 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {isPersonManager} from '../managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {FieldDifference} from '../types.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from './types.ts';
@@ -95,7 +96,7 @@ export const controlledFieldNormalizer: Normalizer = {
 				? findFieldController(clusterContext.graph, getLiveObjectName(live), path)
 				: undefined;
 		return controller === undefined ||
-			findOwningManagers(context, path).some(({manager}) => manager.startsWith('kubectl'))
+			findOwningManagers(context, path).some(({manager}) => isPersonManager(manager))
 			? null
 			: `${textAt(controller, 'kind')} ${getName(controller)} manages this field`;
 	},

@@ -1,6 +1,6 @@
 /** Searches revisions and manual edits for the changes that fit a failure. */
+import {isPersonManager} from '../../drift/managed-fields/managers.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
-import type {FieldOwner} from '../../drift/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {notRequested} from '../../shared/result.ts';
@@ -61,7 +61,6 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 	);
 	// After a failed operation, a difference may only mean that Helm did not get to the resource.
 	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
-	const isKubectl = (blame: FieldOwner | null): boolean => blame?.manager?.startsWith('kubectl') === true;
 	const resources = listLiveResources(facts).filter(resource => !wasDeletedByPlan(facts, resource));
 	return resources.flatMap(resource => {
 		const edits =
@@ -71,14 +70,15 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 						...resource.changes,
 						...resource.extras
 							.filter(
-								({blame, live}) => isKubectl(blame) && !JSON.stringify(live).includes('/restartedAt'),
+								({blame, live}) =>
+									isPersonManager(blame?.manager) && !JSON.stringify(live).includes('/restartedAt'),
 							)
 							.map(extra => ({...extra, stored: null})),
 					];
 		return edits
 			.filter(
 				({path, blame}) =>
-					(isApplied || isKubectl(blame)) &&
+					(isApplied || isPersonManager(blame?.manager)) &&
 					blame?.manager !== 'helm' &&
 					(parseTimestamp(blame?.time ?? null) ?? 0) <= (since ?? Infinity) &&
 					suspects.some(

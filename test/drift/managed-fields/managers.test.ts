@@ -4,6 +4,8 @@ import {
 	findFieldOwner,
 	findReleaseManager,
 	knownFieldManagers,
+	isDisownedOnAdoption,
+	isPersonManager,
 } from '../../../source/drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {helmSdkFieldManagers} from '../../../source/release/history/writers.ts';
@@ -277,4 +279,24 @@ describe('describeFieldManager', () => {
 			expect(describeFieldManager({manager: manager.replace(/\*$/v, 'zz'), operation, subresource})).toBe(label);
 		}
 	});
+});
+
+it.each([
+	['kubectl', true, true],
+	['kubectl-edit', true, true],
+	['kubectl.exe', true, false],
+	['oc', true, true],
+	['k9s', true, false],
+	['node-fetch', true, false],
+	['Mozilla', true, false],
+	['dashboard', true, false],
+	['dashboard-operator', false, false],
+	['before-first-apply', false, true],
+	['helm', false, true],
+	['helm3', false, true],
+	['kube-controller-manager', false, false],
+	['ocs-operator', false, false],
+	['', false, false],
+])('classifies field manager "%s" (person: %s, disowned on adoption: %s)', (manager, isPerson, isDisowned) => {
+	expect([isPersonManager(manager), isDisownedOnAdoption(manager)]).toEqual([isPerson, isDisowned]);
 });

@@ -1,3 +1,4 @@
+import {isPersonManager} from '../../../drift/managed-fields/managers.ts';
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Release} from '../../../helm/types.ts';
@@ -137,7 +138,7 @@ const canForce = ({helm}: Facts, {revision: failed}: OperationFailure): boolean 
 	failed !== null &&
 	!(helm.known && helm.value.major < 4) &&
 	explainLog(failed.description ?? '').every(
-		({row, manager}) => row === 'apply-conflict' && /^(?:kubectl|k9s)/u.test(manager ?? ''),
+		({row, manager}) => row === 'apply-conflict' && isPersonManager(manager),
 	);
 
 /** Rolling back to the failed revision completes the upgrade without the chart, unless hooks have yet to run. */
