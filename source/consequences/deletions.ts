@@ -1,14 +1,22 @@
 /** Follows deletions through the garbage collector and the StatefulSet and namespace controllers. */
 import {findOwner} from '../graph/owners.ts';
 import {listDirectDependents} from '../graph/queries.ts';
-import {getAnnotations, getName, getNamespace, textAt} from '../kubernetes/fields.ts';
+import {getAnnotations, getName, getNamespace, getUid, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
 import {formatCount} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {buildOwnerGraph, claimType, getAddress, getGroupKind, listCustomResources, listOwnedPods} from './lookup.ts';
+import {
+	buildOwnerGraph,
+	claimType,
+	describeEffect,
+	getAddress,
+	getGroupKind,
+	listCustomResources,
+	listOwnedPods,
+} from './lookup.ts';
 import {deletesClaims, hasReplica, isStatefulSet, listTemplateClaims} from './stateful-sets.ts';
-import type {RelatedLookup, RelatedQuery, ResourceChange} from './types.ts';
+import type {Consequence, RelatedLookup, RelatedQuery, ResourceChange} from './types.ts';
 
 /** `cause` completes "… is deleted because", and is null if the action deletes the resource itself. */
 export type Deletion = {
@@ -157,3 +165,20 @@ export const listDeletions = (changes: readonly ResourceChange[], lookup: Relate
 		...garbage.flatMap(({object}) => listContents(object, lookup)),
 	];
 };
+
+/** An orphaning deletion frees every dependent. The new workload adopts its pods and claims, but nothing else. */
+export function describeOrphans(changes: readonly ResourceChange[], lookup: RelatedLookup): readonly Consequence[] {
+	return changes.flatMap(({before: owner, orphans, isRecreated}) => {
+		if (owner === null || orphans !== true || isRecreated !== true) {
+			return [];
+		}
+
+		const owned = namespacedDependentTypes
+			.flatMap(type => lookup({...type, namespace: getNamespace(owner)}) ?? [])
+			.filter(object => listAt(object, 'metadata.ownerReferences').some(({uid}) => uid === getUid(owner)));
+		return owned.map(object => {
+			const message = `${formatWorkload(object)} stays, but ${formatWorkload(owner)} is no longer its owner (ownerReferences).`;
+			return describeEffect(object, 'orphaned', 'note', message);
+		});
+	});
+}

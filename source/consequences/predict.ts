@@ -7,6 +7,7 @@ import {describeOverwrittenData, describeUnrecordedKeys, listUnrecordedKeys} fro
 import {describeCrdChanges} from './crds/predict.ts';
 import {
 	crdGroupKind,
+	describeOrphans,
 	isCustomResource,
 	listDeletions,
 	listGarbage,
@@ -216,5 +217,6 @@ export const predictConsequences = (
 		...checkAvailability(removals, lookup),
 		...describeUnmountedClaims(changes, new Set(deletions.map(({object}) => getAddress(object))), lookup),
 		...podStorage,
+		...describeOrphans(writes, lookup),
 	].toSorted((a, b) => impactOrder.indexOf(a.impact) - impactOrder.indexOf(b.impact));
 };

@@ -30,6 +30,7 @@ export type Consequence = {
 		| 'namespace'
 		| 'custom-resources'
 		| 'dependent'
+		| 'orphaned'
 		| 'unmounted-claim'
 		| 'pod-storage'
 		| 'availability'

@@ -2,6 +2,7 @@
 import {applyFields, listPersistentFields} from '../../drift/apply-fields.ts';
 import {compareObjects} from '../../drift/compare.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
+import {controllerAnnotationsNormalizer} from '../../drift/normalize/controller-fields.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
 import type {FieldDifference, IgnoredDifference} from '../../drift/types.ts';
@@ -40,7 +41,7 @@ export function compareWithManifest(live: JsonValue, desired: JsonValue): Manife
 		live,
 		managers: readManagedFields(live),
 		// Helm also resets fields that another manager legitimately owns.
-		normalizers: equivalenceNormalizers,
+		normalizers: [...equivalenceNormalizers, controllerAnnotationsNormalizer],
 		clusterContext: emptyDriftClusterContext,
 	});
 	// Another order is not drift, but a write changes it, and it makes another pod template.

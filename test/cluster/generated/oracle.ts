@@ -145,6 +145,17 @@ function isExplained(
 	}
 
 	const own = plan.consequences.filter(consequence => consequence.object === address);
+	if (key === 'ownerReferences') {
+		return own.some(({kind}) => kind === 'orphaned');
+	}
+
+	// The API server hides a stored field that the schema lacks, and serves it again once the schema has it.
+	const schemaPath = `.${path.map(segment => `properties.${segment}`).join('.')}`;
+	const addsToSchema = (field: PrintedField): boolean => field.live === null && field.path.endsWith(schemaPath);
+	if (before === undefined && plan.objects.some(planned => planned.fields.some(field => addsToSchema(field)))) {
+		return true;
+	}
+
 	if (object.kind === 'Widget') {
 		const kind = after === undefined ? 'pruned-fields' : 'new-defaults';
 		return plan.consequences

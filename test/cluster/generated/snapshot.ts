@@ -1,6 +1,5 @@
 /** Reads everything in a case's namespace, once the controllers have nothing left to do. */
 import {once} from 'node:events';
-import {text} from 'node:stream/consumers';
 import {connectToApi} from '../harness/api.ts';
 import {until, type Trial} from '../harness/trial.ts';
 import {getAddress, getAt, type Resource} from './objects.ts';
@@ -79,9 +78,13 @@ export async function openNamespaceReader(trial: Trial, group: string): Promise<
 	];
 
 	const request = async (path: string): Promise<{status: number; body: string}> => {
-		const response = api.get(path);
-		const [headers] = (await once(response, 'response')) as [{':status': number}];
-		return {status: headers[':status'], body: await text(response)};
+		const response = api.get(path).setEncoding('utf8');
+		const reply = {status: 0, body: ''};
+		// Iterating over an HTTP/2 stream sometimes fails with "Premature close" after a complete response.
+		response.on('response', headers => (reply.status = headers[':status'] ?? 0));
+		response.on('data', (chunk: string) => (reply.body += chunk));
+		await once(response, 'close');
+		return reply;
 	};
 
 	const list = async (path: string): Promise<readonly Resource[]> => {
