@@ -137,9 +137,9 @@ const listStatefulSetDeletions = (before: ApiObject, after: ApiObject | null, lo
 export const mergeDeletions = (deletions: readonly Deletion[]): readonly Deletion[] =>
 	Array.from(Map.groupBy(deletions, ({object}) => getAddress(object)).values(), ([first]) => first!);
 
-function explainDeletion({isHook, isRecreated}: ResourceChange): string | null {
+function explainDeletion({before, isHook, isRecreated}: ResourceChange): string | null {
 	if (isRecreated === true) {
-		return 'it must be created again';
+		return textAt(before, 'kind') === 'Job' ? 'it must be created, and run, again' : 'it must be created again';
 	}
 
 	return isHook === true ? 'it is a hook that runs again (skip with --no-hooks)' : null;
