@@ -1,7 +1,7 @@
 /** Checks that each recorded incident gets a recommendation that the runbook considers safe. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
-import {describe, expect, it} from 'vitest';
+import {beforeAll, describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import {formatNeeds} from '../../source/triage/prerequisites.ts';
@@ -142,9 +142,17 @@ describe('recommendations', () => {
 		const bases = new Set(names.map(name => stripHelmSuffix(name)).filter(base => !base.startsWith('healthy-')));
 		expect(Object.keys(safeRecommendations).toSorted()).toEqual([...bases].toSorted());
 	});
+});
 
-	it.each(names)('%s: recommends a safe option', async name => {
-		const {recommended, findings} = await triageScenario(name);
+describe.each(names)('recommendations for %s', name => {
+	let triage: Triage;
+
+	beforeAll(async () => {
+		triage = await triageScenario(name);
+	});
+
+	it('recommends a safe option', () => {
+		const {recommended, findings} = triage;
 		expect(safeRecommendations[stripHelmSuffix(name)] ?? [null]).toContain(recommended?.id ?? null);
 		expect(
 			findings.every(({confidence, recommended: optionId}) => confidence !== 'cannot-tell' || optionId === null),
@@ -160,9 +168,8 @@ describe('recommendations', () => {
 		expect(getInstructions(recommended)).not.toBe('');
 	});
 
-	it.each(names)('%s: gives every rollback an explicit revision and disables pruning', async name => {
-		const {findings} = await triageScenario(name);
-		const rollbacks = findings.flatMap(({options}) => options.filter(({id}) => id === 'rollback'));
+	it('gives every rollback an explicit revision and disables pruning', () => {
+		const rollbacks = triage.findings.flatMap(({options}) => options.filter(({id}) => id === 'rollback'));
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
 			expect(getInstructions(option)).toMatch(

@@ -1,82 +1,6 @@
-/** No command may contradict another about whether a release works. */
-import {readdirSync} from 'node:fs';
 import {expect, it} from 'vitest';
-import {assessRecovery, captureSymptoms} from '../../source/actions/recovery/evaluate.ts';
-import type {Verdict} from '../../source/health/verdict.ts';
-import {collectReleaseFacts} from '../../source/triage/pipeline.ts';
-import {triage} from '../../source/triage/evaluate.ts';
-import {concludeWatch} from '../../source/watch/conclusion.ts';
-import {ReleaseFollower} from '../../source/watch/follow.ts';
 import {runCli} from '../cli/host.ts';
-import {createRealSession} from '../support/builders/session-options.ts';
-import {valueOf} from './value-of.ts';
-
-type Observed = {readonly observed: Verdict};
-type Row = Observed & {readonly namespace: string; readonly name: string};
-
-const recordings = [
-	'fixtures/demo/recording',
-	...['real', 'flux', 'scenarios'].flatMap(folder =>
-		readdirSync(`fixtures/${folder}`).map(name => `fixtures/${folder}/${name}`),
-	),
-];
-
-async function run<T>(from: string, ...line: string[]): Promise<T & {readonly code: number}> {
-	const {code, stdout} = await runCli([...line, `--from=${from}`, '--output=json']);
-	return {...(JSON.parse(stdout) as T), code};
-}
-
-/** The check after an action that changed nothing. */
-async function isRecovered(from: string, {namespace, name}: Row): Promise<boolean> {
-	const session = await createRealSession({from});
-	const {facts} = await valueOf(
-		collectReleaseFacts(session, {namespace, name, live: true}, new AbortController().signal),
-	);
-	const sample = {facts, triage: triage(facts), pods: null};
-	const symptoms = {...captureSymptoms(sample), findings: []};
-	const expectation = {symptoms, action: 'restart', from: null, revision: null, settleSeconds: null};
-	return assessRecovery(sample, expectation).verdict === 'recovered';
-}
-
-/** How `watch` ends after a command that succeeded. */
-async function watch(from: string, {namespace, name}: Row) {
-	const session = await createRealSession({from});
-	const follower = new ReleaseFollower(session, {
-		release: {namespace, name},
-		keepsSnapshot: false,
-		report: () => undefined,
-	});
-	return concludeWatch(session, follower, false, new AbortController().signal);
-}
-
-it.each(recordings)('all commands agree on the verdicts in %s', {timeout: 120_000}, async from => {
-	const {releases} = await run<{releases: Row[]}>(from, 'list', '--all-namespaces');
-	for (const row of releases) {
-		const release = `${row.namespace}/${row.name}`;
-		const {observed, workloads, code} = await run<Observed & {workloads: Observed[]}>(from, 'triage', release);
-		const {revisions} = await run<{revisions: Observed[]}>(from, 'history', release);
-		const {summary} = await run<{summary: Observed & {status: string}}>(from, 'report', release);
-
-		// The list and the history read less than triage, so they may not know.
-		expect([observed.status, 'unknown'], `list ${release}`).toContain(row.observed.status);
-		expect([row.observed.status, 'unknown'], `history ${release}`).toContain(revisions[0]!.observed.status);
-		expect(summary.observed, `report ${release}`).toEqual(observed);
-		const watched = await watch(from, row);
-		expect(watched.state, `watch ${release}`).toContain(`Current status: ${observed.status}`);
-
-		const isFailing = observed.status === 'failing';
-		const contradictions = Object.entries({
-			'exit code 0': isFailing && code === 0,
-			'a successful watch': isFailing && !watched.hasFailed,
-			recovered: isFailing && (await isRecovered(from, row)),
-			'reported as healthy': observed.status !== 'working' && ['healthy', 'resolved'].includes(summary.status),
-			'a failing workload': !isFailing && workloads.some(item => item.observed.status === 'failing'),
-			'an unknown workload':
-				observed.status === 'working' && workloads.some(item => item.observed.status === 'unknown'),
-		}).flatMap(([name, applies]) => (applies ? [name] : []));
-		expect(contradictions, `${release} is ${observed.status}`).toEqual([]);
-	}
-});
+import {runOnRecording, type Observed, type Row} from './properties/verdicts.ts';
 
 it.each([
 	['payments/fraud', 'failing', 'OOMKilled'],
@@ -84,12 +8,12 @@ it.each([
 	['shop/orders', 'working', ''],
 	['shop/catalog', 'working', ''],
 ])('finds %s of the demo %s', async (release, status, reason: unknown) => {
-	const {observed} = await run<Observed>('fixtures/demo/recording', 'triage', release);
+	const {observed} = await runOnRecording<Observed>('fixtures/demo/recording', 'triage', release);
 	expect(observed).toEqual({status, reason});
 });
 
 it('does not list a release as working because its pods are ready', async () => {
-	const {releases} = await run<{releases: Row[]}>('fixtures/demo/recording', 'list', '--namespace=shop');
+	const {releases} = await runOnRecording<{releases: Row[]}>('fixtures/demo/recording', 'list', '--namespace=shop');
 	expect(releases.find(({name}) => name === 'reviews')?.observed).toEqual({
 		status: 'unknown',
 		reason: 'pods ready; not triaged',

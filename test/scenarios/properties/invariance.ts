@@ -1,5 +1,5 @@
 /** A diagnosis must not depend on details that are unrelated to the failure. */
-import {expect, it} from 'vitest';
+import {expect} from 'vitest';
 import {
 	addHarmlessChange,
 	crashLoopPhases,
@@ -8,18 +8,17 @@ import {
 	renameEverything,
 	setCrashLoopPhase,
 } from './mutations.ts';
-import {diagnose, loadRecording, recordings, summarize} from './recordings.ts';
+import {diagnose, summarize, type DiagnosedRecording} from './recordings.ts';
 
-it.each(recordings)('keeps the cause and the blame in %s', {timeout: 180_000}, async folder => {
-	const {scenario, releases} = await loadRecording(folder);
+export async function expectInvariantDiagnosis({folder, scenario, diagnoses}: DiagnosedRecording): Promise<void> {
 	const rename = createRenamer(scenario);
 	const renamed = renameEverything(scenario);
 	const withSidecar = injectSidecar(scenario);
 	const phases = crashLoopPhases.map(
 		phase => [`crash loop phase ${phase}`, setCrashLoopPhase(scenario, phase)] as const,
 	);
-	for (const release of releases) {
-		const expected = summarize(await diagnose(folder, scenario, release));
+	for (const {release, triage} of diagnoses) {
+		const expected = summarize(triage);
 		const variants = [
 			['harmless change', addHarmlessChange(scenario, release.namespace, release.name)],
 			['healthy sidecar', withSidecar],
@@ -35,18 +34,4 @@ it.each(recordings)('keeps the cause and the blame in %s', {timeout: 180_000}, a
 			expect.soft(actual, `${release.name}: renamed`).toEqual({...expected, names: rename(expected.names)});
 		}
 	}
-});
-
-it('applies every kind of edit to a crashing release', async () => {
-	const {scenario} = await loadRecording('fixtures/real/missing-driver');
-	const edited = [
-		renameEverything(scenario),
-		addHarmlessChange(scenario, 'payments', 'shop'),
-		injectSidecar(scenario),
-		setCrashLoopPhase(scenario, 'running'),
-	];
-	for (const variant of edited) {
-		expect(variant?.objects).toHaveLength(scenario.objects.length);
-		expect(variant?.objects).not.toEqual(scenario.objects);
-	}
-});
+}

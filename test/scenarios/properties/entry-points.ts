@@ -1,23 +1,26 @@
 /** An alert names a Service or a pod, and must lead to the same diagnosis as its release. */
-import {expect, it} from 'vitest';
+import {expect} from 'vitest';
 import {textAt} from '../../../source/kubernetes/fields.ts';
 import type {ApiObject} from '../../../source/shared/json.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {cli} from '../../cli/command-line.ts';
-import {loadRecording, openRecording, recordings, summarize} from './recordings.ts';
+import {summarize, type DiagnosedRecording} from './recordings.ts';
 
 type Diagnosis = Pick<Triage, 'findings' | 'release'>;
 
-it.each(recordings)('diagnoses the same from a Service or a pod in %s', {timeout: 180_000}, async folder => {
-	const {scenario, releases} = await loadRecording(folder);
-	const backend = await openRecording(folder, scenario);
-	const triage = async (namespace: string, target: string): Promise<Diagnosis> => {
+export async function expectSameDiagnosisFromResources({
+	scenario,
+	backend,
+	diagnoses,
+}: DiagnosedRecording): Promise<void> {
+	const runTriage = async (namespace: string, target: string): Promise<Diagnosis> => {
 		const {stdout, stderr} = await cli(['triage', target, `--namespace=${namespace}`, '--output=json'], backend);
 		expect(stdout, stderr).not.toBe('');
 		return JSON.parse(stdout) as Diagnosis;
 	};
 
-	for (const {namespace, name} of releases) {
+	for (const {release, triage} of diagnoses) {
+		const {namespace, name} = release;
 		const objects = scenario.objects.filter(object => object.namespace === namespace);
 		const owned = objects.filter(({value}) => {
 			const {annotations = {}} = (value as {metadata: {annotations?: Record<string, string>}}).metadata;
@@ -32,12 +35,11 @@ it.each(recordings)('diagnoses the same from a Service or a pod in %s', {timeout
 			return kind === 'Pod' && ownerReferences.some(({uid}) => ownerUids.has(uid));
 		});
 		const targets = [owned.find(({kind}) => kind === 'Service'), pod].filter(target => target !== undefined);
-		if (targets.length > 0) {
-			const expected = summarize(await triage(namespace, name));
-			for (const target of targets) {
-				const address = `${target.kind.toLowerCase()}/${target.name}`;
-				expect.soft(summarize(await triage(namespace, address)), `${name} from ${address}`).toEqual(expected);
-			}
+		for (const target of targets) {
+			const address = `${target.kind.toLowerCase()}/${target.name}`;
+			expect
+				.soft(summarize(await runTriage(namespace, address)), `${name} from ${address}`)
+				.toEqual(summarize(triage));
 		}
 	}
-});
+}
