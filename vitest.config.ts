@@ -1,14 +1,35 @@
 import {defineConfig} from 'vitest/config';
 
+/** Tests that run the built program, and share one build. */
+const bundleTests = ['test/docs.test.ts', 'test/cli/{bundle,mcp,commands/watch}.test.ts'];
+
+/** Tests that repeat one check for every recording, or for every point of failure. */
+const slowTests = [
+	'test/actions/writes/{crashes,races}.test.ts',
+	'test/report/snapshot.test.ts',
+	'test/scenarios/properties/*.test.ts',
+];
+
 export default defineConfig({
 	test: {
-		include: ['test/**/*.test.{ts,tsx}'],
-		exclude: ['test/{cluster,node}/**'],
+		projects: [
+			{
+				extends: true,
+				test: {
+					name: 'unit',
+					include: ['test/**/*.test.{ts,tsx}'],
+					exclude: ['test/{cluster,node}/**', ...bundleTests, ...slowTests],
+				},
+			},
+			{extends: true, test: {name: 'bundle', include: bundleTests, globalSetup: ['test/cli/bundle-setup.ts']}},
+			{extends: true, test: {name: 'slow', include: slowTests}},
+		],
 		// Tests assert on text and glyphs. The few that test color enable it themselves.
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
 		pool: 'forks',
 		// No test mocks a module, so test files can share loaded modules.
 		isolate: false,
+		fsModuleCache: true,
 		maxWorkers: 2,
 		testTimeout: 120_000,
 		hookTimeout: 120_000,

@@ -3,8 +3,7 @@ import {existsSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync} fr
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {describe, expect, it} from 'vitest';
-import {buildBundle} from './cli/bundle.ts';
+import {describe, expect, inject, it} from 'vitest';
 
 const root = path.join(import.meta.dirname, '..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -13,17 +12,12 @@ const pages = ['readme.md', 'security.md', 'docs/readme.md', ...manualPages.map(
 
 describe('documentation', () => {
 	it('has up-to-date generated tables and examples', () => {
-		const bundle = buildBundle();
-		try {
-			expect(() =>
-				execFileSync(process.execPath, ['scripts/docs.ts', '--check', '--cli', bundle.cli], {
-					cwd: root,
-					stdio: 'pipe',
-				}),
-			).not.toThrow();
-		} finally {
-			bundle.remove();
-		}
+		expect(() =>
+			execFileSync(process.execPath, ['scripts/docs.ts', '--check', '--cli', inject('bundle').cli], {
+				cwd: root,
+				stdio: 'pipe',
+			}),
+		).not.toThrow();
 	});
 
 	it('has up-to-date screenshots', () => {

@@ -2,16 +2,13 @@
 import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
-import {afterAll, describe, expect, it} from 'vitest';
+import {describe, expect, inject, it} from 'vitest';
 import {stringify} from 'yaml';
 import {version} from '../../source/cli/version.ts';
-import {buildBundle, runBundle, type ProcessOptions} from './bundle.ts';
+import {runBundle, type ProcessOptions} from './bundle.ts';
 import {createReleaseConfigMap, createReleaseSecret, encodeLayers, releaseText, service} from './records.ts';
 
-const bundle = buildBundle();
-afterAll(() => {
-	bundle.remove();
-});
+const bundle = inject('bundle');
 
 const run = async (argv: readonly string[], options: ProcessOptions = {}) => runBundle(bundle.cli, argv, options);
 

@@ -4,15 +4,15 @@ import path from 'node:path';
 import process from 'node:process';
 import {Client, type VersionNegotiationMode} from '@modelcontextprotocol/client';
 import {StdioClientTransport} from '@modelcontextprotocol/client/stdio';
-import {afterAll, describe, expect, it, onTestFinished} from 'vitest';
+import {afterAll, describe, expect, inject, it, onTestFinished} from 'vitest';
 import {loadCommands} from '../../source/cli/command.ts';
 import {inspectCommands} from '../../source/cli/mcp/inspect-commands.ts';
 import {allCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
-import {buildBundle, runBundle} from './bundle.ts';
+import {runBundle} from './bundle.ts';
 import {createReleaseSecret, releaseText} from './records.ts';
 
-const bundle = buildBundle();
+const bundle = inject('bundle');
 
 const connect = async (flag: string, mode: VersionNegotiationMode = 'legacy') => {
 	const client = new Client({name: 'test', version: '1.0.0'}, {versionNegotiation: {mode}});
@@ -29,7 +29,6 @@ const connect = async (flag: string, mode: VersionNegotiationMode = 'legacy') =>
 const demo = await connect('--demo');
 afterAll(async () => {
 	await demo.close();
-	bundle.remove();
 });
 
 const call = async (name: string, input: Record<string, unknown>, client = demo) => {

@@ -5,17 +5,17 @@ import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
-import {buildBundle} from '../cli/bundle.ts';
 import {releaseText} from '../cli/records.ts';
 import {harmlessLines} from '../redact/harmless.ts';
 import {secretTexts} from '../redact/secrets.ts';
 import {plantedReleaseJson} from '../support/secrets/release.ts';
+import {getBundle} from './harness/built.ts';
 import {installOldestNode} from './harness/package.ts';
 
 type CommandResult = {argv: string[]; code: number; output: string};
 
 const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-oldest-node-'));
-const bundle = buildBundle();
+const bundle = getBundle();
 let oldestNode: string;
 
 beforeAll(async () => {
@@ -23,7 +23,6 @@ beforeAll(async () => {
 }, 600_000);
 
 afterAll(() => {
-	bundle.remove();
 	rmSync(root, {recursive: true});
 });
 

@@ -1,20 +1,12 @@
 import {readFile, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
-import {afterAll, beforeAll, describe, expect, it} from 'vitest';
+import {describe, expect, inject, it} from 'vitest';
 import {openSlowCrash} from '../../support/slow-crash.ts';
-import {buildBundle, runBundle, type Bundle} from '../bundle.ts';
+import {runBundle} from '../bundle.ts';
 import {cli} from '../command-line.ts';
 
-let bundle: Bundle;
-
-beforeAll(() => {
-	bundle = buildBundle();
-}, 120_000);
-
-afterAll(() => {
-	bundle.remove();
-});
+const bundle = inject('bundle');
 
 const node = (script: string) => ['--', process.execPath, '-e', script];
 
