@@ -1,4 +1,5 @@
 /** Plans an option of triage with the action that its command would run. */
+import {isAddressOf} from '../manifest/address.ts';
 import type {Session} from '../session/types.ts';
 import {drainSteps} from '../shared/progress.ts';
 import type {AppError} from '../shared/result.ts';
@@ -15,7 +16,7 @@ function classifyBlocker(blocker: PlanBlocker, {id}: Option): PreflightBlocker['
 	// A fix applies the latest revision again on purpose. An edit of a ConfigMap is shown in the plan and backed up.
 	const isRoutine =
 		(id === 'fix' && ['same-manifest', 'target-not-completed'].includes(code)) ||
-		(code === 'loses-values' && object?.startsWith('ConfigMap/') === true) ||
+		(code === 'loses-values' && isAddressOf('ConfigMap', object)) ||
 		// Adoption is offered without a release only after its install has failed.
 		(id === 'adopt' && code === 'release-missing') ||
 		subcode === 'recreation';

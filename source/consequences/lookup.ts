@@ -3,7 +3,7 @@ import {isControlledBy} from '../graph/owners.ts';
 import type {Edge, NodeName, ReferenceType, ResourceGraph} from '../graph/types.ts';
 import {getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
-import {formatResourceAddress} from '../manifest/address.ts';
+import {formatGroupKind, formatResourceAddress} from '../manifest/address.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {Consequence, RelatedLookup, RelatedQuery} from './types.ts';
 
@@ -11,8 +11,7 @@ export const claimType = {apiVersion: 'v1', kind: 'PersistentVolumeClaim'};
 
 export const getAddress = (object: ApiObject): string => formatResourceAddress(getLiveObjectName(object));
 
-/** Example: `StatefulSet.apps`, or `Pod` for the core group. */
-export const getGroupKind = (object: ApiObject): string => getAddress(object).split('/')[0]!;
+export const getGroupKind = (object: ApiObject): string => formatGroupKind(getLiveObjectName(object));
 
 /** Answers from resources that were already read. Everything else is unknown, never absent. */
 export const createLookup =

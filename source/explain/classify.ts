@@ -1,4 +1,5 @@
 import {getImmutableFields} from '../kubernetes/immutable-fields.ts';
+import {parseResourceAddress} from '../manifest/address.ts';
 import {findErrorCause, normalizeQuotes} from './causes.ts';
 import {extractFieldPath, extractNamespace, extractRelease, extractResourceNamespace} from './extract-names.ts';
 import {errorDepths} from './patterns/pattern.ts';
@@ -12,7 +13,7 @@ import type {ErrorSignature, ExtractedNames, RuleId} from './types.ts';
  * Conflicts list their fields as `- .spec.selector` or `: .roleRef` (verified on Helm 4.3.1).
  */
 const findImmutableConflictField = (object: string | null, text: string): string | null => {
-	const {plain, deep} = getImmutableFields(/^\w+/u.exec(object ?? '')?.[0] ?? '');
+	const {plain, deep} = getImmutableFields(parseResourceAddress(object ?? '').kind);
 	const conflictingFields = Array.from(text.matchAll(/[\s:]\.(?<field>[\w.]+)/gu), ({groups}) => groups!['field']!);
 	return (
 		[...plain, ...deep].find(field =>

@@ -1,3 +1,4 @@
+import {isAddressOf} from '../manifest/address.ts';
 import type {ErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
@@ -45,7 +46,7 @@ const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] 
 
 /** Removes the random suffix that changes when a controller recreates a pod. */
 const stripPodSuffix = (object: string | null): string | null =>
-	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/u, '') : object;
+	isAddressOf('Pod', object) ? object!.replace(/-[0-9a-z]{4,5}$/u, '') : object;
 
 /** Two findings are duplicates if they have the same rule and neither their causes nor their known names conflict. */
 const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>

@@ -52,15 +52,33 @@ export const isNamespaced = (apiVersion: string, kind: string, served: readonly 
 	return found?.namespaced ?? !clusterScopedKinds.has(`${group}/${kind}`);
 };
 
+/** Example: `StatefulSet.apps`, or `Pod` for the core group. */
+export function formatGroupKind({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): string {
+	const group = getApiGroup(apiVersion);
+	return group === '' ? kind : `${kind}.${group}`;
+}
+
 /**
  * Formats `Deployment.apps/NAMESPACE/NAME`. The core group and a null namespace are omitted.
  * The version is left out because Helm matches resources across revisions by group, kind, namespace and name
  * (`pkg/kube/resource.go`).
  */
-export const formatResourceAddress = ({apiVersion, kind, namespace, name}: ObjectName): string => {
-	const group = getApiGroup(apiVersion);
-	return [group === '' ? kind : `${kind}.${group}`, ...(namespace === null ? [] : [namespace]), name].join('/');
-};
+export const formatResourceAddress = ({namespace, name, ...type}: ObjectName): string =>
+	[formatGroupKind(type), ...(namespace === null ? [] : [namespace]), name].join('/');
+
+export type ResourceAddress = Omit<ObjectName, 'apiVersion'> & {readonly group: string};
+
+/** The inverse of `formatResourceAddress`. The name is empty if the text has no slash. */
+export function parseResourceAddress(address: string): ResourceAddress {
+	const [type = '', ...rest] = address.split('/');
+	const [kind = '', ...group] = type.split('.');
+	return {kind, group: group.join('.'), namespace: rest.at(-2) ?? null, name: rest.at(-1) ?? ''};
+}
+
+export function isAddressOf(coreKind: string, address: string | null): boolean {
+	const {group, kind} = parseResourceAddress(address ?? '');
+	return group === '' && kind === coreKind;
+}
 
 const listCrdVersions = (spec: Mapping): readonly string[] => {
 	const listed: JsonValue = spec['versions'] ?? null;

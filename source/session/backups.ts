@@ -3,6 +3,7 @@ import {createHash} from 'node:crypto';
 import {backupResourceFolder, type BackupFile} from '../audit/types.ts';
 import {parseStoredObject, type StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ClusterIdentity} from '../kubernetes/types.ts';
+import {parseResourceAddress} from '../manifest/address.ts';
 import {getRecordPayload} from '../release/record/storage-object.ts';
 import type {PlannedPatch} from '../release/storage/types.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
@@ -70,7 +71,7 @@ export function describeRestorable({writes, configs = []}: SavedPlan): string | 
 		...writes
 			.filter(patch => isReversible(patch))
 			.map(({subject}) => (subject === 'record' ? 'release record' : 'edit')),
-		...configs.map(address => address.split('/', 1)[0]!),
+		...configs.map(address => parseResourceAddress(address).kind),
 	];
 	const counts = [...Map.groupBy(nouns, noun => noun)].map(([noun, {length}]) => formatCount(length, noun));
 	return counts.length === 0 ? null : joinWithAnd(counts);

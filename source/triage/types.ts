@@ -8,6 +8,7 @@ import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {Redactor} from '../redact/types.ts';
+import type {ReleaseAddress} from '../release/address.ts';
 import type {EvaluatedLock} from '../release/history/lock.ts';
 import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
@@ -110,8 +111,6 @@ export type OptionId =
 	| 'finish'
 	| 'undo'
 	| 'fix';
-
-export type ReleaseAddress = {readonly namespace: string; readonly name: string};
 
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {

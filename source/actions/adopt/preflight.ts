@@ -2,6 +2,7 @@ import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {buildActionCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
 import {getLabels} from '../../kubernetes/fields.ts';
 import {dataLossKinds, hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject} from '../../shared/json.ts';
@@ -59,8 +60,7 @@ export const findConflictingRelease = ({
 	}
 
 	const [first] = listedBy;
-	const [namespace = '', name = ''] = first?.split('/') ?? [];
-	return first === undefined ? null : {namespace, name, lists: true};
+	return first === undefined ? null : {...parseReleaseAddress(first), lists: true};
 };
 
 type AdoptBlockers = readonly Blocker[];

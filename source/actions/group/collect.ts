@@ -1,4 +1,5 @@
 import {findTransitiveDependents} from '../../config/types.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
@@ -208,10 +209,7 @@ const listAdditionalDependents = (session: Session, releases: readonly string[])
 	return [...all].filter(release => !known.has(release)).toSorted();
 };
 
-const toGroupMemberRequest = (release: string): GroupMemberRequest => {
-	const slash = release.indexOf('/');
-	return {namespace: release.slice(0, slash), name: release.slice(slash + 1), to: null};
-};
+const toGroupMemberRequest = (release: string): GroupMemberRequest => ({...parseReleaseAddress(release), to: null});
 
 /** `absent` lists dependents that are not installed. */
 type ResolvedGroup = {

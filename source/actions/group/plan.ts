@@ -1,5 +1,6 @@
 import {createHash} from 'node:crypto';
 import {findTransitiveDependencies, findTransitiveDependents, type Dependencies} from '../../config/types.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {getContextToConfirm, listOwnersToConfirm} from '../plan/build.ts';
 import {getPlanVerdict} from '../plan/types.ts';
@@ -9,14 +10,12 @@ import type {GroupAction, GroupMember, GroupPlan} from './types.ts';
 
 const maxListedNamespaces = 3;
 
-const getReleaseNamespace = (release: string): string => release.slice(0, release.indexOf('/'));
-
 /**
  * Returns `5 releases in shop`, `2 releases in pay and shop` or `6 releases in 4 namespaces`. Users type this to
  * confirm a group, which ensures that they have seen the count.
  */
 export const formatGroupScope = (releases: readonly string[]): string => {
-	const namespaces = [...new Set(releases.map(release => getReleaseNamespace(release)))].toSorted();
+	const namespaces = [...new Set(releases.map(release => parseReleaseAddress(release).namespace))].toSorted();
 	return (
 		`${formatCount(releases.length, 'release')} in ` +
 		(namespaces.length > maxListedNamespaces

@@ -1,5 +1,6 @@
 import {filterJournalEntries, type JournalScope} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {History} from '../../release/history/types.ts';
@@ -76,11 +77,6 @@ type GroupRunQuery = {
 	readonly absent: readonly string[];
 };
 
-const splitQualifiedReleaseName = (release: string): {readonly namespace: string; readonly name: string} => {
-	const slash = release.indexOf('/');
-	return {namespace: release.slice(0, slash), name: release.slice(slash + 1)};
-};
-
 /**
  * Finds the most recent run of exactly these releases, or returns null. The journal covers all clusters, so entries are
  * filtered by context and server.
@@ -93,7 +89,7 @@ export const findPreviousGroupRun = (
 	const actionName = getGroupJournalAction(action);
 	const findAttempt = (release: string): MemberAttempt | null =>
 		findLastMemberAttempt(
-			filterJournalEntries(entries, {context, server, ...splitQualifiedReleaseName(release)}),
+			filterJournalEntries(entries, {context, server, ...parseReleaseAddress(release)}),
 			actionName,
 		);
 	const first = findAttempt(releases[0]!);

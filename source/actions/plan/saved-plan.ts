@@ -1,6 +1,7 @@
 import type {AuditEntry} from '../../audit/entries.ts';
 import {isConfig} from '../../consequences/config-data.ts';
 import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
+import {isAddressOf, parseResourceAddress} from '../../manifest/address.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
@@ -49,7 +50,9 @@ export const serializeBackupPlan = (plan: Plan, resources: ReadonlyMap<string, J
 			),
 		],
 		configs: [...resources].flatMap(([address, live]) => (isMapping(live) && isConfig(live) ? [address] : [])),
-		namespaces: [...resources.keys()].flatMap(address => /^Namespace\/(.+)/u.exec(address)?.[1] ?? []),
+		namespaces: [...resources.keys()]
+			.filter(address => isAddressOf('Namespace', address))
+			.map(address => parseResourceAddress(address).name),
 	};
 	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };

@@ -10,7 +10,7 @@ import {
 	type PropagationPolicy,
 } from '../../kubernetes/object-patch.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import {formatResourceAddress} from '../../manifest/address.ts';
+import {formatResourceAddress, parseResourceAddress} from '../../manifest/address.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {rewriteRecord, type RecordChanges} from '../../release/record/encode.ts';
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
@@ -146,7 +146,7 @@ export const formatRecordAddress = ({
 	name,
 }: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
 
-export const getPatchRecordName = ({object}: Pick<RecordPatch, 'object'>): string => object.split('/').at(-1)!;
+export const getPatchRecordName = ({object}: Pick<RecordPatch, 'object'>): string => parseResourceAddress(object).name;
 
 const statusPath = 'info.status';
 const descriptionPath = 'info.description';

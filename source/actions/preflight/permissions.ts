@@ -1,5 +1,6 @@
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
+import {parseResourceAddress} from '../../manifest/address.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
@@ -65,7 +66,7 @@ export const findMissingHelmPermissions = async (
 		...records.flatMap(verb => buildRecordQueries(verb, facts).map(query => ({verb, address: null, query}))),
 		...objects.flatMap(({address, apiVersion, kind, change}) => {
 			const verb = change === 'recreate' ? 'create' : change;
-			const target = {apiVersion, kind, namespace: address.split('/').at(-2)!};
+			const target = {apiVersion, kind, namespace: parseResourceAddress(address).namespace};
 			return verb === 'create' || verb === 'delete'
 				? buildResourceQueries(verb, target, kinds).map(query => ({verb, address, query}))
 				: [];

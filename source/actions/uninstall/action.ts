@@ -2,6 +2,7 @@ import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
 import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
+import {parseResourceAddress} from '../../manifest/address.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, type Flag} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
@@ -25,8 +26,8 @@ const deletionTimeoutSeconds = 60;
 const deletionPollIntervalSeconds = 2;
 
 const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
-	const parts = address.split('/');
-	return {apiVersion, kind, namespace: parts.length > 2 ? parts[1]! : null, name: parts.at(-1)!};
+	const {namespace, name} = parseResourceAddress(address);
+	return {apiVersion, kind, namespace, name};
 };
 
 /**

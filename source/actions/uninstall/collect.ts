@@ -1,5 +1,6 @@
 import type {PolicyFlags} from '../../config/policy.ts';
 import {findTransitiveDependents} from '../../config/types.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
 import {findRelease, type ReleaseQuery} from '../../session/find-release.ts';
 import {withCachedPayload} from '../../session/load-history.ts';
@@ -26,10 +27,7 @@ const findInstalledDependents = async (
 ): Promise<readonly DependentRelease[]> => {
 	const dependents = await Promise.all(
 		releases.map(async (release): Promise<DependentRelease | null> => {
-			const slash = release.indexOf('/');
-			const found = await drainSteps(
-				findRelease(session, {namespace: release.slice(0, slash), name: release.slice(slash + 1)}, signal),
-			);
+			const found = await drainSteps(findRelease(session, parseReleaseAddress(release), signal));
 			if (!found.ok) {
 				return found.problem.code === 'not-found' ? null : {release, seen: false};
 			}

@@ -1,5 +1,6 @@
 import {isInHelmScheme} from '../../drift/predict/apply-method.ts';
 import {isRolloutKind} from '../../kubernetes/workloads.ts';
+import {formatResourceAddress, parseResourceAddress} from '../../manifest/address.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {PlannedObject} from '../plan/types.ts';
@@ -9,8 +10,8 @@ import {selectDeleted} from '../preflight/resources.ts';
 import {getFinalizerKey, type UninstallFacts} from './types.ts';
 
 /** Omits the API group: `Deployment/NAMESPACE/NAME`. */
-const formatWorkloadAddress = ({kind, address}: PlannedObject): string =>
-	`${kind}/${address.split('/').slice(1).join('/')}`;
+const formatWorkloadAddress = ({address}: PlannedObject): string =>
+	formatResourceAddress({...parseResourceAddress(address), apiVersion: 'v1'});
 
 /** Returns the finalizer's likely controllers that have ready pods and will survive the uninstall. */
 const findRunningControllers = (
@@ -73,7 +74,7 @@ const findStuckResources = (facts: UninstallFacts, objects: readonly PlannedObje
 const describeDeletedWorkloads = (objects: readonly PlannedObject[], {apiVersion, kind}: PlannedObject): string => {
 	const releaseWorkloads = selectDeleted(objects)
 		.filter(object => isRolloutKind(object))
-		.map(object => `${object.kind}/${object.address.split('/').at(-1)!}`);
+		.map(object => `${object.kind}/${parseResourceAddress(object.address).name}`);
 	return releaseWorkloads.length === 0
 		? ''
 		: ` Helm deletes this release's ${releaseWorkloads.slice(0, 3).join(', ')}` +

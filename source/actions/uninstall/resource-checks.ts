@@ -1,3 +1,4 @@
+import {parseResourceAddress} from '../../manifest/address.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import type {PlannedObject} from '../plan/types.ts';
@@ -22,7 +23,8 @@ const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: st
 
 export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] =>
 	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object}) => {
-		const releases = code === 'loses-namespace' ? describeReleasesIn(facts, object!.split('/')[1]!) : '';
+		const releases =
+			code === 'loses-namespace' ? describeReleasesIn(facts, parseResourceAddress(object!).name) : '';
 		return {code, message: `${message}${releases} ${storedKeepPolicyHint}`, object};
 	});
 

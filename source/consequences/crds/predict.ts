@@ -1,5 +1,6 @@
 /** Predicts what a change to a CRD does to its existing objects and their clients. */
 import {getUid, textAt} from '../../kubernetes/fields.ts';
+import {parseResourceAddress} from '../../manifest/address.ts';
 import {compareText, formatCount, joinWithAnd} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {crdGroupKind} from '../deletions.ts';
@@ -59,9 +60,10 @@ function describeFindings(crd: ApiObject, kind: string, findings: readonly Field
 			const affected = [...Map.groupBy(group, ({object}) => object)]
 				.map(([object, own]) => ({object, fields: listUnique(own.map(({field}) => field))}))
 				.toSorted((a, b) => compareText(a.object, b.object));
-			const labels = affected.map(
-				({object, fields}) => `${object.slice(object.indexOf('/') + 1)} (${joinWithAnd(fields, maxListed)})`,
-			);
+			const labels = affected.map(({object, fields}) => {
+				const {namespace, name} = parseResourceAddress(object);
+				return `${namespace === null ? '' : `${namespace}/`}${name} (${joinWithAnd(fields, maxListed)})`;
+			});
 			const versions = group.map(({version}) => version);
 			const definition = effects[effect];
 			const message = definition.describe(

@@ -1,5 +1,6 @@
 import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../../explain/types.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
@@ -7,17 +8,7 @@ import type {FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ValueEdit} from '../options/upgrade-options.ts';
 import type {DecodedRevision} from '../revisions.ts';
-import type {
-	Change,
-	Evidence,
-	Facts,
-	Impact,
-	Option,
-	OptionId,
-	ReleaseAddress,
-	ResourceReference,
-	Triage,
-} from '../types.ts';
+import type {Change, Evidence, Facts, Impact, Option, OptionId, ResourceReference, Triage} from '../types.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {

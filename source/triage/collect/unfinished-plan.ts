@@ -1,6 +1,7 @@
 import {buildAuditEntries, isMutation, type AuditEntry} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {findPartialProgress} from '../../audit/unfinished.ts';
+import {parseResourceAddress} from '../../manifest/address.ts';
 import type {History} from '../../release/history/types.ts';
 import {isReversible, parseBackup} from '../../session/backups.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
@@ -25,7 +26,7 @@ function wasDeployedSince({intent}: AuditEntry, written: readonly string[], {rev
 	return revisions.some(
 		({revision, record}) =>
 			(revision ?? 0) > (intent?.latestRevision ?? 0) &&
-			!written.some(address => address.endsWith(`/${record.object.name}`)),
+			!written.some(address => parseResourceAddress(address).name === record.object.name),
 	);
 }
 

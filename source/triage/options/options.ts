@@ -7,7 +7,9 @@ import {
 	validateTriageCommandTarget,
 	type FixCode,
 } from '../../helm/command.ts';
+import {parseResourceAddress} from '../../manifest/address.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
 import {
 	findBlockingRecord,
 	findRecordToRemove,
@@ -19,7 +21,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
 import type {Prerequisite} from '../prerequisites.ts';
 import {formatArguments, getCommandName, type OptionRequest, type RepairArguments} from '../request.ts';
-import type {Facts, Option, ReleaseAddress, Risk} from '../types.ts';
+import type {Facts, Option, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
 
@@ -352,7 +354,7 @@ type AdoptOptionInput = {
 
 /** The adopt action requires a keep policy for the kinds that hold data. */
 const holdsData = (addresses: readonly string[]): boolean =>
-	addresses.some(address => dataLossKinds.has(address.split(/[./]/u, 1)[0]!));
+	addresses.some(address => dataLossKinds.has(parseResourceAddress(address).kind));
 
 /**
  * Offers to adopt live resources by address. The plan shows each owner and blocks resources that are owned elsewhere.

@@ -6,6 +6,7 @@ import type {Release} from '../../helm/types.ts';
 import {getName, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
+import {isResourceAddress, parseResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
 import {belongsToRelease, getTargetNamespace, sortByRevision} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -39,18 +40,14 @@ export const resolveResourceAddress = (
 	kinds: readonly DiscoveredKind[],
 	namespace: string,
 ): ObjectName | null => {
-	const [type = '', ...rest] = address.split('/');
-	const [kind = '', ...group] = type.split('.');
-	const name = rest.at(-1) ?? '';
-	const found = kinds.find(
-		entry => entry.kind === kind && (group.length === 0 || getApiGroup(entry.apiVersion) === group.join('.')),
-	);
-	return found === undefined || name === '' || rest.length > 2
+	const {kind, group, namespace: given, name} = parseResourceAddress(address);
+	const found = kinds.find(entry => entry.kind === kind && (group === '' || getApiGroup(entry.apiVersion) === group));
+	return found === undefined || !isResourceAddress(address)
 		? null
 		: {
 				apiVersion: found.apiVersion,
 				kind,
-				namespace: found.namespaced === false ? null : rest.length === 2 ? rest[0]! : namespace,
+				namespace: found.namespaced === false ? null : (given ?? namespace),
 				name,
 			};
 };

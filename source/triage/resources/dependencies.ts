@@ -5,6 +5,7 @@ import {hasPort} from '../../graph/ports.ts';
 import {listSelectedPods} from '../../graph/queries.ts';
 import type {ResourceGraph, NodeName} from '../../graph/types.ts';
 import {getName, textAt, getNamespace} from '../../kubernetes/fields.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {ApiObject, JsonValue} from '../../shared/json.ts';
@@ -15,7 +16,7 @@ import {
 	nameResolutionErrorPattern,
 } from '../facts/failure-kinds.ts';
 import type {Cause} from '../causes/types.ts';
-import type {Facts, ReleaseAddress, ResourceReference} from '../types.ts';
+import type {Facts, ResourceReference} from '../types.ts';
 import {getLiveGraph, getStoredGraph} from './graphs.ts';
 import {getPreviousRevision, isInManifest} from './lookup.ts';
 

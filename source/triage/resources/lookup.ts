@@ -14,7 +14,7 @@ import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts'
 import {parseTimestamp} from '../../shared/time.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import {getReleaseResources} from '../revisions.ts';
-import type {Facts, ReleaseAddress, ResourceReference, Workload} from '../types.ts';
+import type {Facts, ResourceReference, Workload} from '../types.ts';
 import {getLiveGraph} from './graphs.ts';
 
 export type LiveResource = ObjectName & {readonly live: ApiObject};
@@ -55,8 +55,6 @@ export function getHelmError({history}: Facts): string {
 	const last = getLastRevision(history);
 	return last?.status === 'failed' ? (last.description ?? '') : '';
 }
-
-export const formatReleaseAddress = ({namespace, name}: ReleaseAddress): string => `${namespace}/${name}`;
 
 /** Returns null if the resource does not exist, and undefined if that is unknown. */
 export const findLive = (facts: Facts, target: NodeName): ApiObject | null | undefined =>

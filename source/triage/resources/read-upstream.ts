@@ -7,13 +7,13 @@ import {mayHavePods} from '../../health/owned-pods.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {loadHistory, type LoadedHistory} from '../../session/load-history.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isMapping, type JsonValue, type ApiObject} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {ReleaseAddress} from '../types.ts';
 
 /**
  * Reads the records of a release while listing its resources, pods and logs.

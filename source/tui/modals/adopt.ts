@@ -1,5 +1,6 @@
 import {createAdoptRequest} from '../../actions/adopt/action.ts';
 import {validateCommandTarget} from '../../helm/command.ts';
+import {parseReleaseAddress} from '../../release/address.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {ReleaseName} from '../state/effect.ts';
 import {createFormModal, type Form} from './form.tsx';
@@ -13,11 +14,10 @@ const submitAdoption: Form['submit'] = ([resources = '', manifest = '', log = ''
 		return fail('usage', 'The UI cannot read standard input.', 'Enter the path of a file.');
 	}
 
-	const slash = target.indexOf('/');
-	const release = {namespace: target.slice(0, Math.max(slash, 0)), name: target.slice(slash + 1)};
+	const release = parseReleaseAddress(target);
 	const invalid = validateCommandTarget({release: release.name, namespace: release.namespace, context: null});
 	if (invalid !== null) {
-		return fail('usage', `Enter the release as NAMESPACE/NAME${slash === -1 ? '' : `: ${invalid}`}.`);
+		return fail('usage', `Enter the release as NAMESPACE/NAME${target.includes('/') ? `: ${invalid}` : ''}.`);
 	}
 
 	const request = createAdoptRequest({

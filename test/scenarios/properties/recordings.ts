@@ -2,8 +2,9 @@ import {globSync} from 'node:fs';
 import path from 'node:path';
 import {diagnoseRelease} from '../../../source/actions/diagnose.ts';
 import type {Scenario} from '../../../source/offline/scenario.ts';
+import type {ReleaseAddress} from '../../../source/release/address.ts';
 import {triageRelease} from '../../../source/triage/pipeline.ts';
-import type {ReleaseAddress, Triage} from '../../../source/triage/types.ts';
+import type {Triage} from '../../../source/triage/types.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import {valueOf} from '../value-of.ts';
 

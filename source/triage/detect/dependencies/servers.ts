@@ -2,6 +2,7 @@
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
+import {formatReleaseAddress} from '../../../release/address.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
 import {
 	authenticationErrorPattern,
@@ -10,7 +11,7 @@ import {
 } from '../../facts/failure-kinds.ts';
 import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../options/options.ts';
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
-import {findStored, findWorkload, formatReleaseAddress, isInManifest} from '../../resources/lookup.ts';
+import {findStored, findWorkload, isInManifest} from '../../resources/lookup.ts';
 import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
 import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
 import {getLogEntries} from '../pods/crash-output.ts';

@@ -1,6 +1,7 @@
 import {summarizeError} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
+import {parseResourceAddress} from '../../../manifest/address.ts';
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
 import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../options/options.ts';
@@ -24,7 +25,10 @@ import type {Cause} from '../../causes/types.ts';
 const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
 
 /** Whether the error's namespace is that of a resource, which may differ from the release namespace. */
-const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => object?.split('/')[1] === namespace;
+const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => {
+	const address = parseResourceAddress(object ?? '');
+	return (address.namespace ?? address.name) === namespace;
+};
 
 /** Matches release storage errors, which always concern the release namespace (`pkg/storage/driver`, Helm 3 and 4). */
 const storageErrorPattern =
@@ -253,9 +257,8 @@ function offerUpgradeAfterFailure(
 
 /** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
 export const formatResourceForTitle = (object: string | null, fallback: string): string => {
-	const [kind = '', ...rest] = object?.split('/') ?? [];
-	const name = rest.at(-1) ?? '';
-	const short = `${kind.split('.')[0]} ${name}`;
+	const {kind, name} = parseResourceAddress(object ?? '');
+	const short = `${kind} ${name}`;
 	return name === '' || short.length > 50 ? fallback : short;
 };
 

@@ -2,6 +2,7 @@
 import {getLabels, getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import {isRolloutKind} from '../../../kubernetes/workloads.ts';
+import {parseResourceAddress} from '../../../manifest/address.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {asMapping} from '../../../shared/json.ts';
@@ -128,9 +129,10 @@ function offerForRevision(facts: Facts, failed: Revision): Option | null {
 		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/u.test(text));
 	// Server-side apply reports a conflict instead if another manager owns the immutable field.
 	const parsed = parseRevisionError(failed);
-	const named = parsed?.row === 'immutable-field' && !parsed.isBroad ? (parsed.object?.split('/') ?? []) : [];
+	const named =
+		parsed?.row === 'immutable-field' && !parsed.isBroad ? parseResourceAddress(parsed.object ?? '') : null;
 	const isRejected = ({kind, name}: ResourceReference): boolean =>
-		(named[0]?.split('.')[0] === kind && named.at(-1) === name) ||
+		(named?.kind === kind && named.name === name) ||
 		errors.some(text =>
 			text.matchAll(/(\w+)[\w.]* "([^"]+)" is invalid/gu).some(match => match[1] === kind && match[2] === name),
 		);

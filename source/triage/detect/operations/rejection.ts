@@ -1,5 +1,6 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import type {RuleId} from '../../../explain/types.ts';
+import {parseResourceAddress} from '../../../manifest/address.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
 import type {Cause, Detector, ChangeSearch} from '../../causes/types.ts';
@@ -8,16 +9,14 @@ import {findOperationFailure, type OperationFailure} from './failure.ts';
 
 /** Errors often omit the namespace, which the failed revision's manifest supplies. */
 export function findRejectedResource({release}: Facts, {parsed, revision}: OperationFailure): ResourceReference {
-	const [type = '', ...rest] = parsed.object?.split('/') ?? [];
-	const name = rest.at(-1);
-	if (name === undefined) {
+	const {kind, namespace, name} = parseResourceAddress(parsed.object ?? '');
+	if (name === '') {
 		return {kind: 'Release', namespace: release.namespace, name: release.name};
 	}
 
-	const kind = type.split('.')[0]!;
 	const failed = revision?.record.decoded?.release;
 	const stored = (failed ? getReleaseResources(failed) : []).find(item => item.kind === kind && item.name === name);
-	return {kind, namespace: rest.at(-2) ?? stored?.namespace ?? null, name};
+	return {kind, namespace: namespace ?? stored?.namespace ?? null, name};
 }
 
 /** Creates a detector for a request that the API server rejected, and adds the server's reason and the resource. */

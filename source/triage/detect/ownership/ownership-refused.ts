@@ -1,3 +1,4 @@
+import {parseResourceAddress} from '../../../manifest/address.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {
 	createFailureCause,
@@ -73,9 +74,9 @@ const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
 
 /** Helm gives hooks no ownership metadata, so it rejects one that has become a regular resource. */
 function explainFormerHook({history}: Facts, address: string | null): string | null {
-	const [type = '', ...rest] = address?.split('/') ?? [];
+	const {kind, name} = parseResourceAddress(address ?? '');
 	const source = history.revisions.find(({record}) =>
-		record.decoded?.release?.hooks.some(({kind, name}) => kind === type.split('.')[0] && name === rest.at(-1)),
+		record.decoded?.release?.hooks.some(hook => hook.kind === kind && hook.name === name),
 	);
 	return source === undefined
 		? null
