@@ -1,12 +1,12 @@
 import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
-import {getStringField, parseJson, type Mapping} from '../shared/json.ts';
-import type {ChartFiles, Release} from '../helm/types.ts';
+import {getStringField, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
+import type {ChartFiles, HelmInputs, Release} from '../helm/types.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {listChartFiles} from '../release/record/chart-files.ts';
 import {printYaml} from '../shared/print-yaml.ts';
 import {readArchive} from '../release/input/archive.ts';
-import {listLeaves} from './paths.ts';
+import {listLeaves, replaceValue} from './paths.ts';
 import {readStoredChart, type Subchart} from './subcharts.ts';
 
 /** Helm's own limit for a decompressed chart. */
@@ -103,22 +103,46 @@ export const unpackChart = (bytes: Uint8Array): Result<ChartFiles> => {
 	}
 };
 
+type IdentifierReplacer = (identifier: string) => string | undefined;
+
 /** Replaces whole identifiers inside template actions. The result is only ever rendered for comparison. */
-const replaceIdentifiers = (chart: ChartFiles, replace: (identifier: string) => string | undefined): ChartFiles =>
+const replaceInActions = (template: string, replace: IdentifierReplacer): string =>
+	template.replaceAll(/\{\{.*?\}\}/gsu, action =>
+		action.replaceAll(/"(?:\\.|[^"\\])*"?|`[^`]*`?|\)?[\w$.]+/gu, token =>
+			/^[")`]/u.test(token) ? token : (replace(token) ?? token),
+		),
+	);
+
+const replaceIdentifiers = (
+	chart: ChartFiles,
+	replace: IdentifierReplacer,
+	names = /(?:^|\/)templates\//u,
+): ChartFiles =>
 	Object.fromEntries(
 		Object.entries(chart).map(([name, data]) => [
 			name,
-			/(?:^|\/)templates\//u.test(name)
-				? btoa(
-						atob(data).replaceAll(/\{\{.*?\}\}/gsu, action =>
-							action.replaceAll(/"(?:\\.|[^"\\])*"?|`[^`]*`?|\)?[\w$.]+/gu, token =>
-								/^[")`]/u.test(token) ? token : (replace(token) ?? token),
-							),
-						),
-					)
-				: data,
+			names.test(name) ? btoa(replaceInActions(atob(data), replace)) : data,
 		]),
 	);
+
+/** The backticks and the hexadecimal output need no escaping in YAML. */
+const unsaltedFunctions = new Map([
+	['bcrypt', 'sha256sum'],
+	['htpasswd', 'printf `%x:%x`'],
+]);
+
+/** Makes password hashes depend only on their arguments, also in the values and files that a chart passes to `tpl`. */
+export const removeSalts = ({chart, values}: HelmInputs): HelmInputs => {
+	const replace: IdentifierReplacer = identifier => unsaltedFunctions.get(identifier);
+	let replaced: JsonValue = values;
+	for (const {path, value} of listLeaves(values, true)) {
+		if (typeof value === 'string' && value.includes('{{')) {
+			replaced = replaceValue(replaced, path, replaceInActions(value, replace));
+		}
+	}
+
+	return {chart: replaceIdentifiers(chart, replace, /(?<!\.tgz)$/u), values: replaced as Mapping};
+};
 
 /** Two renders within a second would hide a timestamp, so the second one sees another year, day and time. */
 export const shiftChartClock = (chart: ChartFiles): ChartFiles =>

@@ -30,7 +30,7 @@ import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
-import {pinChartRevision, shiftChartClock} from '../../values/chart.ts';
+import {pinChartRevision, removeSalts, shiftChartClock} from '../../values/chart.ts';
 import {readHookDocuments} from '../../manifest/objects.ts';
 import {blockSubchart, checkSubchartResources, checkSubchartValues, listMissingSubcharts} from './subcharts.ts';
 import {floatErrorPattern, missingTemplatePattern} from '../../values/experiment.ts';
@@ -38,6 +38,7 @@ import {joinManifests} from '../../values/fields.ts';
 import {containsAsFloat, isInt64} from '../../values/mistakes.ts';
 import type {Subchart} from '../../values/subcharts.ts';
 import {nameMistypedValues, reviewValues} from './review-values.ts';
+import {describeSaltedHashes, hasSaltedHash, ignoreSalts} from './salted-hashes.ts';
 
 type Rendered = {readonly release: Release; readonly flags: readonly string[]};
 
@@ -203,6 +204,19 @@ const verifyStoredChart = async (
 	);
 };
 
+/** Returns nothing if the chart does not render without salts, so that every difference counts as unstable. */
+const compareWithoutSalts = async (
+	context: RenderContext,
+	inputs: readonly [HelmInputs, HelmInputs],
+	flags: readonly string[],
+): Promise<readonly ObjectDiff[]> => {
+	const [first, second] = await Promise.all([
+		render(context, removeSalts(inputs[0]), flags),
+		render(context, removeSalts(inputs[1]), flags),
+	]);
+	return first.ok && second.ok ? compareReleases(context, second.value.release, first.value.release) : [];
+};
+
 const explainRenderError = (error: AppError, facts: BaseApplyFacts, request: UpgradeRequest): Result<never> => {
 	const hint = error.message.includes('current release manifest')
 		? `Run \`helm-triage repair ${facts.cluster.namespace}/${facts.release.name}\` to fix the stored manifest.`
@@ -243,9 +257,10 @@ const renderPreview = async (
 	const stored = findStoredRelease(facts.history, facts.history.helmView.last);
 	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
 	const flags = getOperation(facts) === 'upgrade' ? ['--reset-values'] : stored === null ? [] : ['--replace'];
+	const shifted = {...inputs, chart: shiftChartClock(inputs.chart)};
 	const [first, second, mismatches] = await Promise.all([
 		renderKeepingIntegers(context, inputs, flags, request),
-		renderKeepingIntegers(context, {...inputs, chart: shiftChartClock(inputs.chart)}, flags, request),
+		renderKeepingIntegers(context, shifted, flags, request),
 		usesStoredChart ? verifyStoredChart(context, stored, inputs.chart) : [],
 	]);
 	if (
@@ -285,13 +300,19 @@ const renderPreview = async (
 	}
 
 	const repeated = await compareReleases(context, repeat.value.release, release);
+	const unsalted = hasSaltedHash(repeated)
+		? await compareWithoutSalts(context, [inputs, second.ok ? shifted : inputs], first.value.flags)
+		: [];
+	const unstable = ignoreSalts(repeated, unsalted);
+	const review = await reviewValues(context, release, usesStoredChart ? undefined : inputs.chart);
 	return ok({
 		...first.value,
 		crds: noPreparation,
 		inputs,
 		repeated,
-		...(await reviewValues(context, release, usesStoredChart ? undefined : inputs.chart)),
-		blockers: [...mismatches, ...checkStableRender(repeated, getOperation(facts) === 'install')],
+		...review,
+		warnings: [...review.warnings, ...describeSaltedHashes(repeated, unstable)],
+		blockers: [...mismatches, ...checkStableRender(unstable, getOperation(facts) === 'install')],
 		changes: await compareReleases(context, stored, release),
 	});
 };
