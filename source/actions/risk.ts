@@ -35,9 +35,15 @@ function assessConsequences({consequences = []}: Plan): readonly RiskReason[] {
 		reasons.push({code: 'data-loss', level, message: `Data in ${describe(losses)} may be lost.`});
 	}
 
-	if (outage.length > 0) {
-		const level = outage.some(({kind}) => kind === 'address') ? 'high' : 'medium';
-		reasons.push({code: 'outage', level, message: `${describe(outage)} may stop serving.`});
+	const stopped = outage.filter(({kind}) => kind !== 'credentials');
+	if (stopped.length > 0) {
+		const level = stopped.some(({kind}) => kind === 'address') ? 'high' : 'medium';
+		reasons.push({code: 'outage', level, message: `${describe(stopped)} may stop serving.`});
+	}
+
+	const revoked = outage.filter(({kind}) => kind === 'credentials');
+	if (revoked.length > 0) {
+		reasons.push({code: 'outage', level: 'medium', message: `The tokens of ${describe(revoked)} stop working.`});
 	}
 
 	if (unknown.length > 0) {

@@ -1,7 +1,7 @@
 /** What a change does to the values in Secrets and ConfigMaps. */
 import {Buffer} from 'node:buffer';
 import type {Release} from '../helm/types.ts';
-import {getName, mapAt, textAt} from '../kubernetes/fields.ts';
+import {getName, mapAt} from '../kubernetes/fields.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
 import {resolveManifestObjects} from '../manifest/objects.ts';
 import {splitManifest} from '../manifest/split.ts';
@@ -9,6 +9,7 @@ import type {History} from '../release/history/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import {isApiObject, type ApiObject} from '../shared/json.ts';
 import {describeEffect} from './lookup.ts';
+import {isTokenSecret} from './service-accounts.ts';
 import type {Consequence, ResourceChange} from './types.ts';
 
 export const isConfig = ({apiVersion, kind}: ApiObject): boolean =>
@@ -62,7 +63,7 @@ export function listUnrecordedKeys(
 	history: History | null,
 ): readonly string[] {
 	// The control plane fills in a token, which is of no use without its ServiceAccount.
-	if (!isConfig(before) || textAt(before, 'type') === 'kubernetes.io/service-account-token') {
+	if (!isConfig(before) || isTokenSecret(before)) {
 		return [];
 	}
 

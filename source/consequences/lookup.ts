@@ -40,6 +40,9 @@ const listEdges = (object: ApiObject, type: ReferenceType): readonly Edge[] => b
 
 export const listClaimEdges = (podOrWorkload: ApiObject): readonly Edge[] => listEdges(podOrWorkload, 'claim');
 
+export const listServiceAccountEdges = (podOrWorkload: ApiObject): readonly Edge[] =>
+	listEdges(podOrWorkload, 'service-account');
+
 export const listControlledResources = (controller: ApiObject): readonly ObjectName[] =>
 	listEdges(controller, 'controls').map(({to}) => to);
 

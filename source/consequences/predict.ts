@@ -31,11 +31,29 @@ import {
 	listMountedClaims,
 	listPodRemovals,
 } from './pods.ts';
+import {describeRevokedTokens, listTokenSecretDeletions} from './service-accounts.ts';
 import {listAutoscalerChanges, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 const getReclaimPolicy = (volume: ApiObject | undefined): string | null =>
 	textAt(volume, 'spec.persistentVolumeReclaimPolicy');
+
+const lookUpVolume = (name: string, lookup: RelatedLookup): readonly ApiObject[] | null =>
+	lookup({apiVersion: 'v1', kind: 'PersistentVolume', namespace: null, name});
+
+/**
+ * No pod can mount a claim before it is bound, and a bound claim never returns to Pending. A claim may name a volume
+ * that it did not get. For a bound claim, the pods that exist now prove nothing about earlier ones.
+ */
+const isNeverBound = (claim: ApiObject, lookup: RelatedLookup): boolean => {
+	if (textAt(claim, 'status.phase') !== 'Pending') {
+		return false;
+	}
+
+	const name = textAt(claim, 'spec.volumeName');
+	const volumes = name === null ? [] : lookUpVolume(name, lookup);
+	return volumes?.every(volume => textAt(volume, 'spec.claimRef.uid') !== getUid(claim)) ?? false;
+};
 
 const describeClaimData = (claim: ApiObject, changes: readonly ResourceChange[], lookup: RelatedLookup): string => {
 	const name = textAt(claim, 'spec.volumeName');
@@ -44,9 +62,7 @@ const describeClaimData = (claim: ApiObject, changes: readonly ResourceChange[],
 	}
 
 	const updated = changes.find(({after}) => after !== null && getAddress(after) === `PersistentVolume/${name}`);
-	const policy =
-		getReclaimPolicy(updated?.after ?? undefined) ??
-		getReclaimPolicy(lookup({apiVersion: 'v1', kind: 'PersistentVolume', namespace: null, name})?.[0]);
+	const policy = getReclaimPolicy(updated?.after ?? undefined) ?? getReclaimPolicy(lookUpVolume(name, lookup)?.[0]);
 	if (policy === null) {
 		return `the reclaim policy of its volume ${name} could not be read, so the data may be lost`;
 	}
@@ -69,8 +85,9 @@ const findLoss = (
 ): (Pick<Consequence, 'kind' | 'keys'> & {readonly detail: string}) | null => {
 	switch (getGroupKind(object)) {
 		case 'PersistentVolumeClaim': {
-			const isEmpty = textAt(object, 'status.phase') === 'Pending' && textAt(object, 'spec.volumeName') === null;
-			return isEmpty ? null : {kind: 'claim', detail: describeClaimData(object, changes, lookup)};
+			return isNeverBound(object, lookup)
+				? null
+				: {kind: 'claim', detail: describeClaimData(object, changes, lookup)};
 		}
 
 		case 'PersistentVolume': {
@@ -202,6 +219,7 @@ export const predictConsequences = (
 	);
 	const deletions = mergeDeletions([
 		...listDeletions(changes, lookup),
+		...listTokenSecretDeletions(changes, lookup),
 		...terminating.deletions,
 		...podClaims,
 	]).filter(({object}) => !ephemeralClaims.has(getAddress(object)));
@@ -213,6 +231,7 @@ export const predictConsequences = (
 		...owners.flatMap(object => (isCustomResource(object) ? describeUnknownDependents(object, lookup) : [])),
 		...describeUnsearchedNamespaces(owners, lookup),
 		...describeOutages(writes, deletions, lookup),
+		...describeRevokedTokens(changes, lookup),
 		...terminating.effects,
 		...checkAvailability(removals, lookup),
 		...describeUnmountedClaims(changes, new Set(deletions.map(({object}) => getAddress(object))), lookup),

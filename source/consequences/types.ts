@@ -38,6 +38,7 @@ export type Consequence = {
 		| 'serving-workload'
 		| 'scale-to-zero'
 		| 'address'
+		| 'credentials'
 		| 'downgrade'
 		| 'pruned-fields'
 		| 'new-defaults'

@@ -124,6 +124,26 @@ describe('false alarms', () => {
 		).toEqual([]);
 	});
 
+	it.each([
+		['does not exist', null, 0],
+		['is bound to another claim', {uid: 'other'}, 0],
+		['is free', {}, 0],
+		['is being bound to it', {uid: 'PersistentVolumeClaim data'}, 1],
+	])('checks a Pending claim that names a volume which %s', (_, claimRef, count) => {
+		const claim = define('v1', 'PersistentVolumeClaim', 'data', {
+			spec: {volumeName: 'pv'},
+			status: {phase: 'Pending'},
+		});
+		const volumes =
+			claimRef === null ? [] : [define('v1', 'PersistentVolume', 'pv', {spec: {claimRef}}, clusterScoped)];
+		expect(listBlockers(remove(claim), ...volumes)).toHaveLength(count);
+	});
+
+	it.each(['Pending', 'Bound', 'Lost'])('blocks on a %s claim whose volume cannot be read', phase => {
+		const claim = define('v1', 'PersistentVolumeClaim', 'data', {spec: {volumeName: 'pv'}, status: {phase}});
+		expect(predictConsequences([remove(claim)])).toMatchObject([{kind: 'claim', impact: 'data-loss'}]);
+	});
+
 	it('blocks on a CRD only while it has custom resources', () => {
 		const spec = {group: 'example.test', names: {kind: 'Widget'}, versions: [{name: 'v1', served: true}]};
 		const crd = define(
