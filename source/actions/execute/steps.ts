@@ -9,7 +9,7 @@ import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatHelmCommand} from '../plan/commands.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
 import type {PlanStep} from '../plan/types.ts';
-import {toNewResource} from '../plan/writes.ts';
+import {changesOnlyManagers, toNewResource} from '../plan/writes.ts';
 import {writeJournal, writeWithJournal} from './audit.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 import {attemptPodStep, describeSkippedPodStep} from './pods.ts';
@@ -32,6 +32,8 @@ export type StepResults<O extends BaseOutcome = BaseOutcome> = Pick<ExpectedWrit
 	readonly outcome: O;
 	/** Why the run stopped at a write, or Helm could not be started. */
 	readonly problem: AppError | null;
+	/** Each resource as the API server returned it from the last write of its values, by address. */
+	readonly responses: ExpectedWriteState['targets'];
 	/** One sentence for each step that waits for Helm's changes. */
 	readonly podSteps: ReadonlyArray<{readonly isDone: boolean; readonly message: string}>;
 };
@@ -77,6 +79,7 @@ export async function* runSteps<O extends BaseOutcome>(
 	let outcome: O = invocation === undefined ? {...start, phase: 'write'} : start;
 	let state: ExpectedWriteState = {pinned: plan.records, targets};
 	let helm: RunningHelm | null = null;
+	const responses = new Map<string, JsonValue>();
 
 	async function* follow<T>(events: AsyncGenerator<HelmProgress, T, void>): AsyncGenerator<TaskUpdate<O>, T, void> {
 		for (;;) {
@@ -103,6 +106,10 @@ export async function* runSteps<O extends BaseOutcome>(
 		}
 
 		state = written.value;
+		if (!changesOnlyManagers(patch)) {
+			responses.set(patch.object, state.targets.get(patch.object) ?? null);
+		}
+
 		outcome = {...outcome, written: [...outcome.written, step.title]};
 		return waitForPrerequisite(session, step);
 	}
@@ -133,6 +140,7 @@ export async function* runSteps<O extends BaseOutcome>(
 		outcome,
 		pinned: state.pinned,
 		problem: result.ok ? null : result.problem,
+		responses,
 		podSteps,
 	});
 

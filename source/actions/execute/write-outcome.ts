@@ -6,7 +6,7 @@ import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
-import {isJsonSuperset, type JsonValue} from '../../shared/json.ts';
+import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {describeSteps, type BaseOutcome} from './helm-outcome.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
@@ -41,6 +41,15 @@ const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => 
 	);
 };
 
+/** The API server adds defaults to a value from a manifest and normalizes it, so its response is what must last. */
+const withStoredValues = (patch: ObjectPatch, response: JsonValue): ObjectPatch => ({
+	...patch,
+	hiddenChanges: (patch.hiddenChanges ?? []).map(change => {
+		const stored = resolveJsonPointer(response, change.pointer)?.value ?? null;
+		return response === null || isJsonEqual(stored, change.from) ? change : {...change, to: stored};
+	}),
+});
+
 /**
  * A terminating resource counts as deleted, since only finalizers keep it. A missing resource counts as patched if the
  * patch removed finalizers, which can delete it immediately.
@@ -57,7 +66,10 @@ const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean
 };
 
 /** Returns the addresses of records and resources that do not show the planned change when read back. */
-export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
+export const findUnappliedWrites = (
+	{plan, after, targetsAfter}: WriteOutcome,
+	responses: WriteOutcome['targets'],
+): readonly string[] => {
 	const patches = plan.steps.flatMap(({patch}) => (patch === null ? [] : [patch]));
 	// Only the last write of values to each resource is verified.
 	const last = new Map(patches.filter(patch => !changesOnlyManagers(patch)).map(patch => [patch.object, patch]))
@@ -67,7 +79,11 @@ export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): 
 		.filter(patch =>
 			patch.subject === 'record'
 				? after !== null && !resumesFlux(plan) && !isRecordPatchApplied(patch, after)
-				: targetsAfter !== null && !isResourcePatchApplied(patch, targetsAfter.get(patch.object) ?? null),
+				: targetsAfter !== null &&
+					!isResourcePatchApplied(
+						withStoredValues(patch, responses.get(patch.object) ?? null),
+						targetsAfter.get(patch.object) ?? null,
+					),
 		)
 		.map(({object}) => object);
 };

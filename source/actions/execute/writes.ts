@@ -109,7 +109,7 @@ const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: StepResults['pinned
 /** Checks that every write took effect, detects concurrent writes, and records any failure in the journal. */
 async function* verifyWriteResults(
 	session: Session,
-	{outcome: writeOutcome, pinned, problem: error}: StepResults<WriteOutcome>,
+	{outcome: writeOutcome, pinned, responses, problem: error}: StepResults<WriteOutcome>,
 ): AsyncGenerator<TaskUpdate<WriteOutcome>, Result<WriteOutcome>, void> {
 	const {plan} = writeOutcome;
 	const additional = await findChangesDuringWrites(session, writeOutcome, pinned);
@@ -117,7 +117,7 @@ async function* verifyWriteResults(
 		...writeOutcome,
 		concurrentWrites: additional.ok ? additional.value.map(what => ({revision: null, what})) : [],
 	});
-	const missing = findUnappliedWrites(checked);
+	const missing = findUnappliedWrites(checked, responses);
 	if (error === null && missing.length === 0) {
 		yield {kind: 'partial', value: checked};
 		return ok(checked);
