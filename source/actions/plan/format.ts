@@ -62,9 +62,10 @@ export const redactPlannedResource = (
 ): DriftRedactors => createDriftRedactors(redactor, {apiVersion, kind, document: {value: desired}, live});
 
 /** Returns null if Helm simply updates a field of its own. */
-export const describeException = ({outcome, taken, owner}: PlannedField): string | null => {
+export const describeException = ({outcome, taken, owner, live}: PlannedField): string | null => {
 	const manager = owner?.label ?? owner?.manager ?? 'an unknown manager';
-	const ownership = (owner?.manager ?? helmManager) === helmManager ? null : `set by ${manager}`;
+	const verb = live === null && owner?.isGuess === true ? 'removed' : 'set';
+	const ownership = (owner?.manager ?? helmManager) === helmManager ? null : `${verb} by ${manager}`;
 	if (outcome !== 'restored') {
 		const label = {survives: 'not restored', fails: 'rejected', unknown: 'outcome unknown'}[outcome];
 		return ownership === null ? label : `${label}; ${ownership}`;
