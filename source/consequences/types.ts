@@ -41,6 +41,7 @@ export type Consequence = {
 		| 'credentials'
 		| 'downgrade'
 		| 'pruned-fields'
+		| 'pruned-defaults'
 		| 'new-defaults'
 		| 'invalid-values'
 		| 'unserved-version'

@@ -9,7 +9,13 @@ import {walkSchema, type SchemaNode} from './schema.ts';
 import {validateNode} from './validation.ts';
 import type {CrdVersion, VersionCheck} from './versions.ts';
 
-export type FieldEffect = 'pruned' | 'defaulted' | 'may-follow-default' | 'invalid' | 'not-validated';
+export type FieldEffect =
+	| 'pruned'
+	| 'pruned-default'
+	| 'defaulted'
+	| 'may-follow-default'
+	| 'invalid'
+	| 'not-validated';
 
 export type FieldFinding = {
 	readonly effect: FieldEffect;
@@ -51,10 +57,10 @@ type Finding = Pick<FieldFinding, 'effect' | 'field'>;
 /** A field that the plan removes from the object anyway is no loss. */
 function checkPruning({live, planned}: ExistingObject, source: CrdVersion, target: CrdVersion): readonly Finding[] {
 	const schemas = {path: '', current: source.pruningSchema, target: target.pruningSchema};
-	const remaining = new Set(findPrunedFields({...schemas, value: planned}));
+	const remaining = new Set(findPrunedFields({...schemas, value: planned}).map(({field}) => field));
 	return findPrunedFields({...schemas, value: live})
-		.filter(field => remaining.has(field))
-		.map(field => ({effect: 'pruned', field}));
+		.filter(({field}) => remaining.has(field))
+		.map(({field, isDefault}) => ({effect: isDefault ? 'pruned-default' : 'pruned', field}));
 }
 
 const checkNode = (node: SchemaNode): readonly Finding[] => [

@@ -24,6 +24,11 @@ const effects: Readonly<Record<FieldEffect, EffectDefinition>> = {
 		describe: (schema, objects) =>
 			`${schema} prunes fields from ${objects}. Export the objects first: the backup does not include them.`,
 	},
+	'pruned-default': {
+		kind: 'pruned-defaults',
+		impact: 'note',
+		describe: (schema, objects) => `${schema} prunes fields that have their default value from ${objects}.`,
+	},
 	invalid: {
 		kind: 'invalid-values',
 		impact: 'note',

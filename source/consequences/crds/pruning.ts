@@ -25,8 +25,10 @@ export function isNarrower(current: Mapping | null, target: Mapping | null): boo
 	);
 }
 
-/** Fields at their default value are left out, because the current schema would restore them. */
-export function findPrunedFields({path, value, current, target}: SchemaNode): readonly string[] {
+/** A field that has its default value is no loss of data, because the current schema would restore it. */
+type PrunedField = {readonly field: string; readonly isDefault: boolean};
+
+export function findPrunedFields({path, value, current, target}: SchemaNode): readonly PrunedField[] {
 	if (target === anySchema) {
 		return [];
 	}
@@ -39,7 +41,8 @@ export function findPrunedFields({path, value, current, target}: SchemaNode): re
 	return Object.entries(isMapping(value) ? value : {}).flatMap(([key, child]) => {
 		const schema = getPruningSchema(target, key);
 		if (schema === null) {
-			return child === null || isJsonEqual(child, getDefault(current, key)) ? [] : [joinPath(path, key)];
+			const isDefault = isJsonEqual(child, getDefault(current, key));
+			return child === null ? [] : [{field: joinPath(path, key), isDefault}];
 		}
 
 		const before = getPruningSchema(current, key) ?? {};

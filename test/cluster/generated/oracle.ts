@@ -157,9 +157,9 @@ function isExplained(
 	}
 
 	if (object.kind === 'Widget') {
-		const kind = after === undefined ? 'pruned-fields' : 'new-defaults';
+		const kinds = after === undefined ? ['pruned-fields', 'pruned-defaults'] : ['new-defaults'];
 		return plan.consequences
-			.flatMap(consequence => (consequence.kind === kind ? (consequence.affected ?? []) : []))
+			.flatMap(consequence => (kinds.includes(consequence.kind) ? (consequence.affected ?? []) : []))
 			.some(affected => affected.object === address && affected.fields.includes(path.join('.')));
 	}
 

@@ -13,10 +13,9 @@ it.each<[string, Mapping, Mapping, string[]]>([
 	['prunes within a declared field of an open object', {a: {b: 1}}, {...open, properties: {a: {}}}, ['a.b']],
 	['keeps embedded metadata', {metadata: {name: 'a'}}, embedded, []],
 	['keeps declared metadata', {metadata: {name: 'a'}}, {...embedded, properties: {metadata: {}}}, []],
-	['ignores a field at its default', {retries: 3}, {}, []],
+	['marks a field at its default', {retries: 3}, {}, ['retries (default)']],
 	['finds a field that overrides its default', {retries: 0}, {}, ['retries']],
 ])('%s', (_, value, target, expected) => {
-	expect(findPrunedFields({path: '', value, current: {properties: {retries: {default: 3}}}, target})).toEqual(
-		expected,
-	);
+	const pruned = findPrunedFields({path: '', value, current: {properties: {retries: {default: 3}}}, target});
+	expect(pruned.map(({field, isDefault}) => (isDefault ? `${field} (default)` : field))).toEqual(expected);
 });
