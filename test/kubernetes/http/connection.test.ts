@@ -3,7 +3,7 @@ import http from 'node:http';
 import net, {type AddressInfo} from 'node:net';
 import process from 'node:process';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Connection} from '../../../source/kubernetes/http/connection.ts';
+import type {Connection} from '../../../source/kubernetes/connection/connection.ts';
 import type {RequestTrace} from '../../../source/kubernetes/http/options.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
@@ -80,7 +80,10 @@ describe('requests', () => {
 		const plain = await get(
 			openConnection(server.url, {cluster: {disableCompression: true}, options: {onExchange}}),
 		);
-		expect(compressed).toEqual(plain);
+		// The two responses can be dated in different seconds.
+		expect(compressed).toEqual(
+			plain.ok && {ok: true, value: {...plain.value, serverTime: expect.any(Number) as unknown}},
+		);
 		expect(traced[0]!.bytes).toBeLessThan(traced[1]!.bytes / 10);
 		expect(server.requests[1]!.headers['accept-encoding']).toBeUndefined();
 	});
