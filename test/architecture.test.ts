@@ -36,13 +36,13 @@ const layers = [
 
 /** Each stage of a diagnosis may import only earlier ones. The first entry includes what all stages share. */
 const triageStages = [
-	/^triage\/(?:(?:causes|collect|facts|options|ownership|resources)\/|(?:changes|prerequisites|request|revisions|types)\.ts)/v,
+	/^triage\/(?:(?:causes|collect|edits|facts|options|ownership|resources)\/|(?:changes|owners|prerequisites|request|revisions|types)\.ts)/v,
 	/^triage\/detect\//v,
 	/^triage\/link\//v,
 	/^triage\/blame\//v,
 	/^triage\/recommend\//v,
 	/^triage\/render\//v,
-	/^triage\/(?:target\/|(?:evaluate|pipeline|watch-lock)\.ts)/v,
+	/^triage\/(?:target\/|(?:evaluate|pipeline|queries|repairs|watch-lock)\.ts)/v,
 ];
 
 /** A folder of `actions/` may import only earlier ones. The first six are shared by the actions that follow. */
@@ -94,6 +94,44 @@ const imports = files.flatMap(from =>
 const getLayer = (file: string) => layers.indexOf(file.split('/')[0]!);
 const getStage = (file: string) => triageStages.findIndex(stage => stage.test(file));
 
+type Edge = {readonly from: string; readonly to: string};
+
+/** The one exception: the type of "open a screen" is derived from the registries, so that a new screen is one line. */
+const acyclicImports = imports.filter(
+	({from, to, isLocal}) => isLocal && !(from === 'tui/state/intent.ts' && to.endsWith('/registry.ts')),
+);
+
+/** Turns `a/b/c/x.ts → a/d/y.ts` into `a/b → a/d`. Empty unless the files are in two sibling folders. */
+function toFolderEdge({from, to}: Edge): readonly Edge[] {
+	const [source, target] = [from.split('/'), to.split('/')];
+	const depth = source.findIndex((segment, index) => segment !== target[index]) + 1;
+	return depth < source.length && depth < target.length
+		? [{from: source.slice(0, depth).join('/'), to: target.slice(0, depth).join('/')}]
+		: [];
+}
+
+function findCycles(edges: readonly Edge[]): readonly string[] {
+	const graph = Map.groupBy(edges, ({from}) => from);
+	const visited = new Set<string>();
+	const cycles = new Set<string>();
+	const visit = (node: string, trail: readonly string[]): void => {
+		if (trail.includes(node)) {
+			cycles.add([...trail.slice(trail.indexOf(node)), node].join(' → '));
+		} else if (!visited.has(node)) {
+			visited.add(node);
+			for (const {to} of graph.get(node) ?? []) {
+				visit(to, [...trail, node]);
+			}
+		}
+	};
+
+	for (const node of graph.keys()) {
+		visit(node, []);
+	}
+
+	return [...cycles];
+}
+
 describe('imports', () => {
 	it('assigns every folder to a layer', () => {
 		expect(files.filter(file => file.includes('/') && getLayer(file) === -1)).toEqual([]);
@@ -130,33 +168,16 @@ describe('imports', () => {
 		expect(imports.filter(({from, to}) => ['react', 'ink'].includes(to) && !from.startsWith('tui/'))).toEqual([]);
 	});
 
-	it('has no cycle, including type imports', () => {
-		// The one exception: the type of "open a screen" is derived from the registries, so that a new screen is one
-		// line.
-		const graph = Map.groupBy(
-			imports.filter(
-				({from, to, isLocal}) => isLocal && !(from === 'tui/state/intent.ts' && to.endsWith('/registry.ts')),
-			),
-			({from}) => from,
-		);
-		const visited = new Set<string>();
-		const cycles: string[] = [];
-		const visit = (file: string, trail: readonly string[]): void => {
-			if (trail.includes(file)) {
-				cycles.push([...trail.slice(trail.indexOf(file)), file].join(' → '));
-			} else if (!visited.has(file)) {
-				visited.add(file);
-				for (const {to} of graph.get(file) ?? []) {
-					visit(to, [...trail, file]);
-				}
-			}
-		};
+	it('lets actions import only the files at the top of triage', () => {
+		expect(imports.filter(({from, to}) => from.startsWith('actions/') && /^triage\/.+\//v.test(to))).toEqual([]);
+	});
 
-		for (const file of files) {
-			visit(file, []);
-		}
+	it('has no cycle between files, including type imports', () => {
+		expect(findCycles(acyclicImports)).toEqual([]);
+	});
 
-		expect(cycles).toEqual([]);
+	it('has no cycle between sibling folders', () => {
+		expect(findCycles(acyclicImports.flatMap(edge => toFolderEdge(edge)))).toEqual([]);
 	});
 });
 

@@ -10,9 +10,8 @@ import {
 	type TriagedRelease,
 	type TriageQuery,
 } from '../triage/pipeline.ts';
-import type {Detector} from '../triage/causes/types.ts';
 import {triage} from '../triage/evaluate.ts';
-import {getRequestKey, type Preflight} from '../triage/recommend/preflight.ts';
+import {getRequestKey, type Detector, type Preflight} from '../triage/queries.ts';
 import {getCommandName, listArguments} from '../triage/request.ts';
 import type {Option, Triage} from '../triage/types.ts';
 import type {DiagnosedSession} from './plan/facts.ts';

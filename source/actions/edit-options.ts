@@ -3,8 +3,8 @@ import type {ReleaseQuery} from '../session/find-release.ts';
 import type {Session} from '../session/types.ts';
 import {forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
 import {ok} from '../shared/result.ts';
-import {detectEdit} from '../triage/detect/ownership/drift.ts';
 import {collectReleaseFacts} from '../triage/pipeline.ts';
+import {detectEdit} from '../triage/repairs.ts';
 import type {Option, Triage} from '../triage/types.ts';
 import {diagnoseFacts} from './diagnose.ts';
 

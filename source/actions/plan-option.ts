@@ -3,7 +3,7 @@ import {isAddressOf} from '../manifest/address.ts';
 import type {Session} from '../session/types.ts';
 import {drainSteps} from '../shared/progress.ts';
 import type {AppError} from '../shared/result.ts';
-import type {OptionPlan, PreflightBlocker} from '../triage/recommend/preflight.ts';
+import type {OptionPlan, PreflightBlocker} from '../triage/queries.ts';
 import type {Option} from '../triage/types.ts';
 import {parseOptionRequest} from './arguments.ts';
 import {getBlockerKind} from './plan/blocker.ts';

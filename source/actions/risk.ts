@@ -5,8 +5,7 @@ import {getRevisionByNumber, getRollbackTarget} from '../release/history/revisio
 import {isPending} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
-import {findStartedHooks} from '../triage/facts/hook-runs.ts';
-import {isSeriousLoss} from '../triage/options/consequences.ts';
+import {findStartedHooks, isSeriousLoss} from '../triage/queries.ts';
 import {getCommandName, listArguments} from '../triage/request.ts';
 import type {Option, Risk, Triage} from '../triage/types.ts';
 import {getBlockerKind} from './plan/blocker.ts';

@@ -22,7 +22,7 @@ import {buildDesiredObject, readHelmOwnership} from './desired.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {builtInNormalizers} from './normalize/registry.ts';
-import type {DriftClusterContext, Normalizer} from './normalize/types.ts';
+import type {DriftClusterContext, Normalizer} from './normalizer.ts';
 import {describeForeignOwner, getDriftState, normalizeOwnership, type UnlistedResource} from './object-state.ts';
 import {isInHelmScheme, predictApplyMethods} from './predict/apply-method.ts';
 import {createApplyPredictor, type ApplyPredictions} from './predict/next-operation.ts';

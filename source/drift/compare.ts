@@ -6,7 +6,7 @@ import {findReleaseManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {matchByKeys, matchByValue, type ListMatchResult} from './match-items.ts';
 import {getListType, inferListTypes} from './merge-keys.ts';
-import type {DriftClusterContext, Normalizer, NormalizerContext} from './normalize/types.ts';
+import type {DriftClusterContext, Normalizer, NormalizerContext} from './normalizer.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {ApplyPredictions} from './predict/next-operation.ts';
 import {findSchemaNode} from './schema/lookup.ts';

@@ -8,7 +8,7 @@ import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {parseLabelSelector} from '../kubernetes/selectors.ts';
 import {isMapping, type ApiObject} from '../shared/json.ts';
 import {findIgnoreRule} from './ignore.ts';
-import type {Normalizer} from './normalize/types.ts';
+import type {Normalizer} from './normalizer.ts';
 
 /** `enabled` corrects drift, `warn` only reports it. */
 export const getDriftDetectionMode = ({live}: LiveHelmRelease): string =>

@@ -12,7 +12,7 @@ import {
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {lookupSegment} from '../shared/field-path.ts';
 import {getObjectField, getStringField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
-import type {Normalizer, NormalizerContext} from './normalize/types.ts';
+import type {Normalizer, NormalizerContext} from './normalizer.ts';
 import type {DriftReport, FieldDifference, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
 
 /**

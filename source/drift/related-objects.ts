@@ -9,7 +9,7 @@ import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts
 import type {ApiVersionKind} from '../session/stored-objects.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {managedByLabel, readHelmOwnership} from './desired.ts';
-import type {DriftClusterContext} from './normalize/types.ts';
+import type {DriftClusterContext} from './normalizer.ts';
 
 export type DriftRelatedResources = {
 	readonly autoscalers: readonly JsonValue[];

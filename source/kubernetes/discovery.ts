@@ -2,7 +2,7 @@ import {getObjectField, getStringField, isApiObject, type ApiObject} from '../sh
 import {fail, ok, type Result} from '../shared/result.ts';
 import {getJson} from './get.ts';
 import type {ApiRequestInfo} from './http/api-errors.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
 import {getApiGroup} from './resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from './types.ts';

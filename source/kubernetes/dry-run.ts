@@ -2,7 +2,7 @@ import {getObjectField, getStringField, isApiObject, type JsonValue} from '../sh
 import {ok, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseObjectResponse} from './get.ts';
-import type {ApiWriteRequest, Connection} from './http/connection.ts';
+import type {ApiWriteRequest, Connection} from './connection/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
 import {buildJsonPatch} from './object-patch.ts';
 import {getLiveObjectName} from './resource-name.ts';

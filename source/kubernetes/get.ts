@@ -1,7 +1,7 @@
 import {isApiObject, truncateToDisplayDepth, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {checkResponseStatus, parseApiStatus, type ApiRequestInfo} from './http/api-errors.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import {parseJsonResponse, type ApiResponse} from './http/exchange.ts';
 import {buildObjectPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 import type {ResourceLookup, ServedKind} from './types.ts';

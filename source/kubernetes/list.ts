@@ -2,7 +2,7 @@ import {isApiObject, isList, parseJson, type JsonValue} from '../shared/json.ts'
 import {fail, ok, type Result} from '../shared/result.ts';
 import {normalizeLiveObject} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import {parseJsonResponse, type ApiResponse} from './http/exchange.ts';
 import {buildCollectionPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 import type {ListQuery} from './types.ts';

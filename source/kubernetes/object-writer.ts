@@ -14,7 +14,7 @@ import {
 	type ApiRequestInfo,
 	type WriteVerifier,
 } from './http/api-errors.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import {buildJsonPatch, getPatchState} from './object-patch.ts';

@@ -3,7 +3,7 @@ import {fail, ok, type AppError, type AppErrorCode, type Result} from '../shared
 import type {DiscoveryCache} from './discovery.ts';
 import {getName} from './fields.ts';
 import {absentObjectResult, getObject, normalizeLiveObject, type ObjectReadResult} from './get.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import {listPages} from './list.ts';
 import type {ObjectName} from './resource-name.ts';
 import {buildCollectionPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';

@@ -1,7 +1,7 @@
 import {getObjectField, getStringField, isApiObject, parseJson, type ApiObject} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {checkResponseStatus} from './http/api-errors.ts';
-import type {Connection} from './http/connection.ts';
+import type {Connection} from './connection/connection.ts';
 import {listPages} from './list.ts';
 import {buildCollectionPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 

@@ -2,7 +2,7 @@ import type {SavedDiagnosis} from '../actions/plan/saved-plan.ts';
 import type {AuditEntry} from '../audit/entries.ts';
 import type {Verdict} from '../health/verdict.ts';
 import type {History, ReleaseReference} from '../release/history/types.ts';
-import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/ownership/owner.ts';
+import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/owners.ts';
 
 /** A revision in the report's before-and-after table. */
 export type ReportedRevision = {

@@ -22,7 +22,7 @@ const resolveDriverFilter = async ({driver}: SessionOptions): Promise<Result<Ses
 		return ok(null);
 	}
 
-	const {resolveDriver} = await import('../kubernetes/kubeconfig/context.ts');
+	const {resolveDriver} = await import('../kubernetes/connection/context.ts');
 	return resolveDriver(driver, {});
 };
 

@@ -22,7 +22,7 @@ import type {UnfinishedPlanFacts} from './facts/unfinished-plan.ts';
 import type {ValuesSubjectFacts} from './facts/values.ts';
 import type {UnfinishedHelmRun} from './facts/locks/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts';
-import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
+import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './owners.ts';
 import type {Prerequisite} from './prerequisites.ts';
 import type {OptionRequest, ValueSetting} from './request.ts';
 import type {RelatedResources} from './resources/types.ts';

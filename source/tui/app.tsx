@@ -4,7 +4,7 @@ import {RegionsContext} from './components/lines.tsx';
 import {createFrameSelector, type ModelSanitizer} from './frame-model.ts';
 import {Frame} from './frame.tsx';
 import {splitKeystrokes} from './keys/keystroke.ts';
-import {mouseToKeys, type MouseEvent, type Region} from './keys/mouse.ts';
+import {mouseToKeys, type MouseEvent, type Region} from './components/mouse.ts';
 import {getFooterHeight, type RootState, type UiMessage} from './root/state.ts';
 import {relaxHeapWhileTyping} from './runtime/heap.ts';
 import type {TerminalInput} from './runtime/terminal-input.ts';

@@ -5,7 +5,7 @@ import {render} from 'ink';
 import type {Session} from '../session/types.ts';
 import {App, type AppControls} from './app.tsx';
 import {createModelSanitizer} from './frame-model.ts';
-import {buildMouseSequence} from './keys/mouse.ts';
+import {buildMouseSequence} from './components/mouse.ts';
 import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
 import {updateRoot} from './root/update.ts';
 import {copyToSystemClipboard} from './runtime/clipboard.ts';

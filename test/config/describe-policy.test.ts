@@ -6,7 +6,7 @@ import {emptyReleasePolicies, type PolicyFlags, type ReleasePolicies} from '../.
 import {resolveAllPolicies, resolvePolicy, type PolicyRelease} from '../../source/config/resolve-policy.ts';
 import {notRequested, toKnown} from '../../source/shared/result.ts';
 import {formatGoDuration} from '../../source/shared/time.ts';
-import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
+import type {ExternalOwner} from '../../source/triage/owners.ts';
 import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {assessOption} from '../../source/triage/recommend/assess.ts';
 import {buildUpgradeOption} from '../../source/triage/options/options.ts';

@@ -1,11 +1,7 @@
 import {compareObjects, type ObjectComparison} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
-import {
-	emptyDriftClusterContext,
-	type DriftClusterContext,
-	type Normalizer,
-} from '../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext, type DriftClusterContext, type Normalizer} from '../../source/drift/normalizer.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import {parseHelmYaml} from '../../source/shared/go-yaml/read.ts';
 import type {JsonValue} from '../../source/shared/json.ts';

@@ -3,7 +3,7 @@ import {parseConfig} from '../../source/config/parse.ts';
 import {compareObjects} from '../../source/drift/compare.ts';
 import {createIgnoreNormalizer} from '../../source/drift/ignore.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../source/drift/normalizer.ts';
 import {compareWithDryRun} from '../../source/drift/server-diff.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import type {JsonValue} from '../../source/shared/json.ts';

@@ -2,7 +2,7 @@
 import type {ObjectComparison} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {inferListTypes} from '../../source/drift/merge-keys.ts';
-import type {DriftClusterContext} from '../../source/drift/normalize/types.ts';
+import type {DriftClusterContext} from '../../source/drift/normalizer.ts';
 import {walkLeafFields} from '../../source/drift/walk.ts';
 import {textAt} from '../../source/kubernetes/fields.ts';
 import {parseQuantity} from '../../source/kubernetes/quantity.ts';

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {compareObjects} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../source/drift/normalizer.ts';
 import {revertEdits} from '../../source/drift/revert.ts';
 import type {ObjectDrift} from '../../source/drift/types.ts';
 import type {JsonValue, Mapping} from '../../source/shared/json.ts';

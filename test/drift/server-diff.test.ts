@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../source/drift/normalizer.ts';
 import {compareWithDryRun, findOwnerInConflicts, formatServerPath} from '../../source/drift/server-diff.ts';
 import type {ApplyConflict} from '../../source/kubernetes/types.ts';
 import {summarizeComparison, yaml} from './comparison.ts';

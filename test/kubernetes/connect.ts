@@ -1,5 +1,5 @@
 import process from 'node:process';
-import {connect, type Connection} from '../../source/kubernetes/http/connection.ts';
+import {connect, type Connection} from '../../source/kubernetes/connection/connection.ts';
 import type {ConnectOptions} from '../../source/kubernetes/http/options.ts';
 import type {ClusterAccess} from '../../source/kubernetes/kubeconfig/access.ts';
 import {

@@ -1,7 +1,7 @@
 /** When several rules match, the cause comes first and its symptoms are suppressed. */
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
-import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
+import type {ExternalOwner} from '../../source/triage/owners.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildLog} from '../support/builders/log.ts';

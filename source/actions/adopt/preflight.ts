@@ -6,7 +6,7 @@ import {parseReleaseAddress} from '../../release/address.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getObjectField, getStringField, getStringMapField, isApiObject} from '../../shared/json.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import type {AdoptFacts, AdoptTarget, OtherRelease} from './types.ts';
 

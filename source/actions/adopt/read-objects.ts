@@ -20,7 +20,7 @@ import {lookupField} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
-import {determineResourceOwner, stripReleaseAnnotations, type ObjectOwner} from '../../triage/ownership/owner.ts';
+import {determineResourceOwner, stripReleaseAnnotations, type ObjectOwner} from '../../triage/owners.ts';
 import type {RequestedResource} from './sources.ts';
 import type {AdoptTarget, OtherRelease} from './types.ts';
 

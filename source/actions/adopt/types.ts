@@ -1,7 +1,7 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Lock} from '../../release/history/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {ExternalOwner, ObjectOwner} from '../../triage/ownership/owner.ts';
+import type {ExternalOwner, ObjectOwner} from '../../triage/owners.ts';
 import type {Plan} from '../plan/types.ts';
 import type {WritePlanContext} from '../plan/writes.ts';
 

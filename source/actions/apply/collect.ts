@@ -1,7 +1,7 @@
 /** Reads what a rollback or an upgrade is predicted from. */
 import {collectRelated} from '../../consequences/collect.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
-import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../drift/normalizer.ts';
 import {indexAutoscalers} from '../../drift/related-objects.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster} from '../../kubernetes/types.ts';

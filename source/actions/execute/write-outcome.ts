@@ -7,7 +7,7 @@ import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../shared/json.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import {describeSteps, type BaseOutcome} from './helm-outcome.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';

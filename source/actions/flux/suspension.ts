@@ -2,13 +2,13 @@
 import {formatHelmRelease} from '../../gitops/helm-release.ts';
 import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {Session} from '../../session/types.ts';
-import {checkRedeployment} from '../../triage/detect/gitops/spec-changes.ts';
+import {checkRedeployment} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
 import {buildBasePlan, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
 import {toPlanBlocker} from '../plan/blocker.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
-import {resumeInstructions} from '../../triage/ownership/owner.ts';
+import {resumeInstructions} from '../../triage/owners.ts';
 import {readConfigsToBackUp} from './backup.ts';
 import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
 import {whileSuspended} from '../plan/flux-steps.ts';

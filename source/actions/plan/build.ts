@@ -14,7 +14,7 @@ import type {Session} from '../../session/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {compareText, joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
+import {resumeInstructions, type ExternalOwner} from '../../triage/owners.ts';
 import {validateHelmArguments, type HelmContext} from './context.ts';
 import {listConfigBackups} from './backup.ts';
 import {completeCommands} from './commands.ts';

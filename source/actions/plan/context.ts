@@ -11,8 +11,8 @@ import type {History, Lock, ReleaseReference} from '../../release/history/types.
 import type {JsonValue} from '../../shared/json.ts';
 import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
-import type {UnfinishedHelmRun} from '../../triage/facts/locks/local-helm.ts';
-import type {ExternalOwner} from '../../triage/ownership/owner.ts';
+import type {ExternalOwner} from '../../triage/owners.ts';
+import type {UnfinishedHelmRun} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
 
 /** What every plan that runs Helm knows before it reads a manifest. */

@@ -10,7 +10,7 @@ import {hasConfiguredSettings} from '../../config/resolve-policy.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import {capitalize, joinWithAnd} from '../../shared/format.ts';
 import {formatDuration} from '../../shared/time.ts';
-import {toolDisplayNames} from '../../triage/ownership/owner.ts';
+import {toolDisplayNames} from '../../triage/owners.ts';
 import type {HelmContext} from './context.ts';
 import type {Plan} from './types.ts';
 

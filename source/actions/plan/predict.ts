@@ -4,7 +4,7 @@ import {compareObjects} from '../../drift/compare.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {controllerAnnotationsNormalizer} from '../../drift/normalize/controller-fields.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../drift/normalizer.ts';
 import type {FieldDifference, IgnoredDifference} from '../../drift/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {asMapping, isList, type JsonValue, type Mapping} from '../../shared/json.ts';

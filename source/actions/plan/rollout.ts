@@ -3,7 +3,7 @@ import {listOwnedPods} from '../../consequences/lookup.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
 import {compareObjects} from '../../drift/compare.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../drift/normalizer.ts';
 import {findOwner} from '../../graph/owners.ts';
 import {
 	getLabels,

@@ -1,4 +1,4 @@
-import type {DriftClusterContext} from '../../drift/normalize/types.ts';
+import type {DriftClusterContext} from '../../drift/normalizer.ts';
 import {predictApplyMethods, type HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
 import type {Release} from '../../helm/types.ts';

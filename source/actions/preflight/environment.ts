@@ -1,7 +1,7 @@
 import {formatPolicySource} from '../../config/describe-policy.ts';
 import {notRequested} from '../../shared/result.ts';
-import {wasAbandonedByLocalHelm} from '../../triage/facts/locks/local-helm.ts';
-import {pauseInstructions, toolDisplayNames} from '../../triage/ownership/owner.ts';
+import {pauseInstructions, toolDisplayNames} from '../../triage/owners.ts';
+import {wasAbandonedByLocalHelm} from '../../triage/queries.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import type {HelmContext} from '../plan/context.ts';
 import {

@@ -1,7 +1,7 @@
 import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
 import type {History} from '../../release/history/types.ts';
-import {isWithinFluxTimeout} from '../../triage/detect/gitops/attempt.ts';
+import {isWithinFluxTimeout} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';

@@ -2,7 +2,7 @@ import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
-import {getLiveHookOutcome} from '../../triage/facts/hook-runs.ts';
+import {getLiveHookOutcome} from '../../triage/queries.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {resolveResources} from '../plan/context.ts';
 import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';

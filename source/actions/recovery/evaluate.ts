@@ -9,11 +9,19 @@ import {isPending} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
-import {formatResource} from '../../triage/causes/cause.ts';
-import {getLogEntries} from '../../triage/detect/pods/crash-output.ts';
-import {doubtLabels, findDoubt} from '../../triage/facts/doubts.ts';
-import {getWorkloadReadErrors, getWorkloads, isSameResource, listLiveResources} from '../../triage/facts/workloads.ts';
-import {affectsUsers, isFailure, isOnlyFailedStatus} from '../../triage/render/verdict.ts';
+import {
+	affectsUsers,
+	doubtLabels,
+	findDoubt,
+	formatResource,
+	getLogEntries,
+	getWorkloadReadErrors,
+	getWorkloads,
+	isFailure,
+	isOnlyFailedStatus,
+	isSameResource,
+	listLiveResources,
+} from '../../triage/queries.ts';
 import type {Finding, ResourceReference} from '../../triage/types.ts';
 import {findOutstandingRestart, findUnfinishedUninstall} from './outstanding.ts';
 import type {Assessment, Expectation, Sample, Symptoms} from './types.ts';

@@ -5,7 +5,7 @@ import {findRolloutObstacle, getDesiredPods} from '../../kubernetes/workloads.ts
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import {formatResource} from '../../triage/causes/cause.ts';
+import {formatResource} from '../../triage/queries.ts';
 import type {Assessment, Expectation, Sample} from './types.ts';
 import {getPodUid, listActivePods, listLongRunning} from './uptime.ts';
 

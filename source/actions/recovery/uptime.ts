@@ -15,8 +15,7 @@ import {
 import {getIntegerField} from '../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {findMaxOrNull} from '../../shared/time.ts';
-import {formatResource} from '../../triage/causes/cause.ts';
-import {evaluateWorkloadPods, getWorkloads} from '../../triage/facts/workloads.ts';
+import {evaluateWorkloadPods, formatResource, getWorkloads} from '../../triage/queries.ts';
 import type {Facts, Workload} from '../../triage/types.ts';
 import type {PodProgress, Symptoms, Uptime} from './types.ts';
 

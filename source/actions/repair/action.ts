@@ -6,7 +6,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../../shared/flags.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
+import type {RepairOptions} from '../../triage/repairs.ts';
 import type {Action} from '../action.ts';
 import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
 import type {Replan} from '../execute/verify.ts';

@@ -14,7 +14,7 @@ import type {Session} from '../../session/types.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import type {RepairOptions, RepairSuggestion} from '../../triage/repairs.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import {
 	getControllerKeywords,

@@ -1,6 +1,6 @@
 import {joinWithAnd} from '../../shared/format.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
-import {describeFinalizerPurpose, finalizerOffers} from '../../triage/detect/records/repairs/finalizer.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
+import {describeFinalizerPurpose, finalizerOffers} from '../../triage/repairs.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {listThirdPartyFinalizers} from '../preflight/finalizer-controller.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';

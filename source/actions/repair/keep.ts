@@ -14,12 +14,8 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {asMapping, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
-import {getForeignOwnedResources} from '../../triage/detect/foreign-resources.ts';
-import {
-	createRepairSuggestion,
-	formatRepairRecordLabel,
-	isDecodedRevision,
-} from '../../triage/detect/records/repairs/offer.ts';
+import {getForeignOwnedResources} from '../../triage/queries.ts';
+import {createRepairSuggestion, formatRepairRecordLabel, isDecodedRevision} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {buildRecordPatch, createWriteStep} from '../plan/writes.ts';

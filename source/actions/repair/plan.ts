@@ -1,5 +1,5 @@
 import type {FixCode} from '../../helm/command.ts';
-import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import type {RepairSuggestion} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import {
 	buildClientDeadNotes,

@@ -2,26 +2,25 @@ import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
-import {getMatchScore} from '../../triage/detect/live-state.ts';
-import {
-	describeLabelMismatch,
-	findMismatchedRecords,
-	getTrustedSide,
-	labelsOffers,
-	listMismatchEvidence,
-	type MismatchedRecord,
-} from '../../triage/detect/records/repairs/labels.ts';
-import {formatRepairRecordLabel, type RepairOptions} from '../../triage/detect/records/repairs/offer.ts';
+import {getMatchScore} from '../../triage/queries.ts';
 import {
 	deployedOffers,
+	describeLabelMismatch,
 	describeLiveMatch,
+	findMismatchedRecords,
 	findProtectedRevisions,
 	findPrunableRevisions,
+	formatRepairRecordLabel,
 	formatRevisionNumbers,
+	getTrustedSide,
+	labelsOffers,
 	listDeployedRecords,
+	listMismatchEvidence,
 	pruneOffers,
 	selectRevisionToKeep,
-} from '../../triage/detect/records/repairs/records.ts';
+	type MismatchedRecord,
+	type RepairOptions,
+} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';

@@ -1,14 +1,15 @@
 import {findBlockingRecord} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
+import {findRecordRemovalBlocker} from '../../triage/queries.ts';
 import {
 	createRepairSuggestion,
 	findMatchingRecords,
+	findUnusableRecords,
 	formatRepairRecordLabel,
 	type RepairSuggestion,
-} from '../../triage/detect/records/repairs/offer.ts';
-import {findUnusableRecords, type UnusableRecord} from '../../triage/detect/records/repairs/records.ts';
+	type UnusableRecord,
+} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {buildRecordDeletion, createWriteStep} from '../plan/writes.ts';

@@ -11,13 +11,14 @@ import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
 import {getOwnField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {
+	canMigrateInNewRevision,
 	createRepairSuggestion,
 	findMatchingRecords,
 	formatRepairRecordLabel,
 	isDecodedRevision,
-} from '../../triage/detect/records/repairs/offer.ts';
+	listDeployedRecords,
+} from '../../triage/repairs.ts';
 import {findUnreachedTarget} from '../../triage/revisions.ts';
-import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/detect/records/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';

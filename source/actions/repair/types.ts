@@ -1,7 +1,7 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ServedApiSnapshot} from '../../manifest/map-api-versions.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {RepairOptions, RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
+import type {RepairOptions, RepairSuggestion} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker, BlockerCode} from '../plan/blocker.ts';

@@ -4,7 +4,7 @@ import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
 import {fail} from '../../shared/result.ts';
 import {triage} from '../../triage/evaluate.ts';
 import type {ReleaseFacts} from '../../triage/pipeline.ts';
-import {refineRollbackTarget} from '../../triage/recommend/undo.ts';
+import {refineRollbackTarget} from '../../triage/queries.ts';
 import {collectApplyFacts, collectBaseFacts, readRunningImages, runPreflight} from '../apply/collect.ts';
 import {addFluxSteps} from '../flux/rollback.ts';
 import {collectFactsForPlan, isDiagnosed, openPlanningSession} from '../plan/facts.ts';

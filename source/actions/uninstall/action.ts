@@ -7,7 +7,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, type Flag} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import type {Action} from '../action.ts';
 import {describeToggle} from '../toggles.ts';
 import type {RemainingResource} from '../execute/helm-outcome.ts';

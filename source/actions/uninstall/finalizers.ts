@@ -2,7 +2,7 @@ import {isInHelmScheme} from '../../drift/predict/apply-method.ts';
 import {isRolloutKind} from '../../kubernetes/workloads.ts';
 import {formatResourceAddress, parseResourceAddress} from '../../manifest/address.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {listThirdPartyFinalizers, type ThirdPartyFinalizer} from '../preflight/finalizer-controller.ts';

@@ -8,7 +8,7 @@ import {getUninstallPolicy, isKeptAtUninstall, type ManifestObject} from '../../
 import {splitManifest} from '../../manifest/split.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
 import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';

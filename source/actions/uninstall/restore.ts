@@ -1,7 +1,7 @@
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
-import {getPendingDeletion} from '../../triage/ownership/owner.ts';
+import {getPendingDeletion} from '../../triage/owners.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';
 import {createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
 import type {PlanStep} from '../plan/types.ts';

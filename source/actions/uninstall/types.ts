@@ -5,7 +5,7 @@ import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import type {NamespaceState} from '../../triage/collect/cluster-conditions.ts';
+import type {NamespaceState} from '../../triage/queries.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import type {Plan} from '../plan/types.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';

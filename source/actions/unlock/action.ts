@@ -3,7 +3,7 @@ import type {Session} from '../../session/types.ts';
 import {defineChoiceFlag} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
-import {checkCompletion, findRecordRemovalBlocker} from '../../triage/detect/locks/pending-revision.ts';
+import {checkCompletion, findRecordRemovalBlocker} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Action} from '../action.ts';
 import {createWriteExecutor} from '../execute/writes.ts';

@@ -3,7 +3,7 @@ import {findRecordToRemove, getLastRevision, isMarkedDeployed} from '../../relea
 import {isPending, parseDescription} from '../../release/history/status.ts';
 import type {History, Lock, Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import type {ExternalOwner} from '../../triage/ownership/owner.ts';
+import type {ExternalOwner} from '../../triage/owners.ts';
 import {
 	buildClientDeadNotes,
 	buildClusterIdentityNotes,

@@ -22,7 +22,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
-import {serializeFieldManager} from '../commands/drift.ts';
+import {serializeFieldManager} from '../output/field-manager.ts';
 import {serializeHistory} from '../output/history.ts';
 import {serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';

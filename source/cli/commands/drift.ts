@@ -7,7 +7,6 @@ import type {
 	DriftChange,
 	DriftReport,
 	ExtraField,
-	FieldOwner,
 	IgnoredDifference,
 	IgnoreRuleUsage,
 	ObjectDrift,
@@ -24,6 +23,7 @@ import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
+import {serializeFieldManager} from '../output/field-manager.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
@@ -86,23 +86,6 @@ const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): Sa
 type FieldSerializer = (path: FieldPath, value: JsonValue) => SafeJson;
 
 type FieldSerializers = {readonly stored: FieldSerializer; readonly live: FieldSerializer};
-
-const unknownFieldManager: FieldOwner = {manager: null, operation: null, subresource: null, time: null, label: null};
-
-/** Describes a field's manager, using the same keys in every JSON output. */
-export const serializeFieldManager = (
-	blame: FieldOwner | null,
-	context: Pick<RenderContext, 'output'>,
-): Readonly<Record<string, SafeJson>> => {
-	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
-	return {
-		manager: context.output.text(manager),
-		operation: context.output.text(operation),
-		subresource: context.output.text(subresource),
-		time: context.output.text(time),
-		writer: context.output.text(label),
-	};
-};
 
 const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({
 	outcome: safeLiteral(outcome),

@@ -9,7 +9,7 @@ import {parseTimestamp} from '../../shared/time.ts';
 import {isPersonManager} from '../managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {FieldDifference} from '../types.ts';
-import {findOwningManagers, type Normalizer, type NormalizerContext} from './types.ts';
+import {findOwningManagers, type Normalizer, type NormalizerContext} from '../normalizer.ts';
 
 const hasAggregationRule = (role: JsonValue): boolean =>
 	listAt(role, 'aggregationRule.clusterRoleSelectors').length > 0;

@@ -4,7 +4,7 @@ import {decodeBase64} from '../../release/record/base64.ts';
 import type {FieldPathSegment} from '../../shared/field-path.ts';
 import {getChildMapping, isEmptyMapping, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {findSchemaNode, isEquivalentToOmitted} from '../schema/lookup.ts';
-import type {Normalizer, NormalizerContext} from './types.ts';
+import type {Normalizer, NormalizerContext} from '../normalizer.ts';
 
 const tryDecodeBase64 = (value: JsonValue): Uint8Array | null => {
 	const decoded = typeof value === 'string' ? decodeBase64(value) : null;

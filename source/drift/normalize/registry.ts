@@ -26,7 +26,7 @@ import {
 	unknownFieldNormalizer,
 	volumeClaimTemplatesNormalizer,
 } from './server-fields.ts';
-import type {Normalizer} from './types.ts';
+import type {Normalizer} from '../normalizer.ts';
 
 /** The first match wins. Specific normalizers come before general ones, so users see the most helpful reason. */
 export const builtInNormalizers: readonly Normalizer[] = [

@@ -3,7 +3,7 @@ import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../s
 import {isApiDefault} from '../schema/defaults.ts';
 import {findGoType, findSchemaNode, hasSchemaField, isEquivalentToOmitted, isSchemaVersion} from '../schema/lookup.ts';
 import type {FieldDifference} from '../types.ts';
-import {findOwningManagers, type Normalizer, type NormalizerContext} from './types.ts';
+import {findOwningManagers, type Normalizer, type NormalizerContext} from '../normalizer.ts';
 
 /** Fields that the API server or a Kubernetes controller assigns once, keyed by `group/kind`. */
 const allocatedFieldsByKind: Readonly<Record<string, readonly string[]>> = {

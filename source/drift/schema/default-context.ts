@@ -1,6 +1,6 @@
 import {lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {asMapping, asNonEmptyString, getOwnField, type JsonValue, type Mapping} from '../../shared/json.ts';
-import type {NormalizerContext} from '../normalize/types.ts';
+import type {NormalizerContext} from '../normalizer.ts';
 
 /** The inputs for computing the default of a live-only field. */
 export type DefaultingContext = {

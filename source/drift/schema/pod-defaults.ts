@@ -1,5 +1,5 @@
 import {getOwnField, type JsonValue} from '../../shared/json.ts';
-import {findOwningManagers} from '../normalize/types.ts';
+import {findOwningManagers} from '../normalizer.ts';
 import {
 	getEnclosingPodSpec,
 	getStringOr,

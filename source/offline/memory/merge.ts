@@ -2,7 +2,7 @@ import type {ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {matchByKeys, matchByPosition, matchByValue, type ListMatchResult} from '../../drift/match-items.ts';
 import {getListType, inferListTypes, isAtomicMap} from '../../drift/merge-keys.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
-import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalize/types.ts';
+import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalizer.ts';
 import type {FieldDifference} from '../../drift/types.ts';
 import type {SchemaContext} from '../../drift/walk.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';

@@ -1,5 +1,5 @@
 import {getJson} from '../../kubernetes/get.ts';
-import type {Connection} from '../../kubernetes/http/connection.ts';
+import type {Connection} from '../../kubernetes/connection/connection.ts';
 import {listPages} from '../../kubernetes/list.ts';
 import {
 	compareResourceVersions,

@@ -7,7 +7,7 @@ import {
 	type ApiRequestInfo,
 	type WriteVerifier,
 } from '../../kubernetes/http/api-errors.ts';
-import type {Connection} from '../../kubernetes/http/connection.ts';
+import type {Connection} from '../../kubernetes/connection/connection.ts';
 import {parseJsonResponse, type ApiResponse} from '../../kubernetes/http/exchange.ts';
 import {triageFieldManager, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {

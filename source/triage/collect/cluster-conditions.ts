@@ -5,7 +5,7 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {includesOrWildcard, labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import {getPendingDeletion, type PendingDeletion} from '../ownership/owner.ts';
+import {getPendingDeletion, type PendingDeletion} from '../owners.ts';
 
 /** The release namespace, with its True conditions and the finalizers from both metadata and spec. */
 export type NamespaceState = {

@@ -18,7 +18,7 @@ import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown, type AppError, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {listRequiredPermissions, parseGroupResource} from '../facts/rbac.ts';
 import {readManagingControllers, readOwnership} from '../ownership/collect.ts';
-import {getPendingDeletion, type ReleaseAnnotatedResource} from '../ownership/owner.ts';
+import {getPendingDeletion, type ReleaseAnnotatedResource} from '../owners.ts';
 import type {Facts, LogFacts} from '../types.ts';
 import {
 	findExhaustedQuotas,

@@ -14,7 +14,7 @@ import {getTrialKey} from '../options/upgrade-options.ts';
 import {getValueChanges, type ValueChange} from '../request.ts';
 import type {Facts, Option, Triage} from '../types.ts';
 import type {ValuesSubjectFacts} from '../facts/values.ts';
-import {getValuesSubject, listCorrections} from '../options/value-corrections.ts';
+import {getValuesSubject, listCorrections} from '../edits/value-corrections.ts';
 
 const maxTracedValues = 24;
 

@@ -1,4 +1,4 @@
-import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion} from '../ownership/owner.ts';
+import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion} from '../owners.ts';
 import type {Evidence, Facts} from '../types.ts';
 import {formatNames, formatResource} from '../causes/cause.ts';
 import {describeTermination} from './cluster/conditions.ts';

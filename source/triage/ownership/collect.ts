@@ -25,7 +25,7 @@ import {
 	type ExternalOwner,
 	type ObjectOwner,
 	type OwnedObject,
-} from './owner.ts';
+} from '../owners.ts';
 
 type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
 

@@ -7,7 +7,7 @@ import {parseDescription} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {helmSdkFieldManagers} from '../../release/history/writers.ts';
 import {isApiObject, isMapping, parseJson, type JsonValue, type Mapping} from '../../shared/json.ts';
-import {findToolMarkers, toolTrackingKeys, type DeploymentTool, type ExternalOwner} from './owner.ts';
+import {findToolMarkers, toolTrackingKeys, type DeploymentTool, type ExternalOwner} from '../owners.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
 type ReleaseControllerKind = {

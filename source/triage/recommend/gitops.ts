@@ -5,7 +5,7 @@ import {wouldRollbackMisplaceResources} from '../../gitops/target-namespace.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
 import {formatValuePath} from '../../values/paths.ts';
 import {lockRuleIds} from '../link/rank.ts';
-import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../ownership/owner.ts';
+import {pauseInstructions, toolDisplayNames, type ExternalOwner} from '../owners.ts';
 import {hasKind} from '../prerequisites.ts';
 import {formatSetting, getValueChanges} from '../request.ts';
 import {runsRollback} from './assess.ts';

@@ -19,7 +19,7 @@ import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.
 import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {isSeriousLoss, predictDamage} from '../options/consequences.ts';
 import {buildRollbackOption, buildTriageCommand, warnAboutHooks} from '../options/options.ts';
-import {offerEditRevert} from '../options/revert-edits.ts';
+import {offerEditRevert} from '../edits/revert-edits.ts';
 import {offerValueRestore} from '../options/upgrade-options.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */

@@ -17,7 +17,7 @@ import {ok} from '../../shared/result.ts';
 import {collectFactsForHistory} from '../pipeline.ts';
 import {formatResource} from '../causes/cause.ts';
 import {triage} from '../evaluate.ts';
-import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../ownership/owner.ts';
+import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../owners.ts';
 import type {Finding, Triage} from '../types.ts';
 import {formatName, hasPods, type TriageTarget} from './resolve.ts';
 import {readBackends, createSearch} from './search.ts';

@@ -3,7 +3,7 @@ import {Box, measureElement, Text, Transform, type DOMElement} from 'ink';
 import {createContext, memo, useContext, useLayoutEffect, useRef, type ReactElement} from 'react';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
-import type {Region} from '../keys/mouse.ts';
+import type {Region} from './mouse.ts';
 import type {Tone} from '../state/model.ts';
 import {useGlyphs, usePalette, type Glyphs, type TextStyle} from '../theme.ts';
 import {

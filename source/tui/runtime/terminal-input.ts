@@ -1,6 +1,6 @@
 import {Buffer} from 'node:buffer';
 import {Readable} from 'node:stream';
-import {extractMouseReports, type MouseEvent} from '../keys/mouse.ts';
+import {extractMouseReports, type MouseEvent} from '../components/mouse.ts';
 
 export type TerminalInput = {
 	/** The input without mouse reports, for Ink. It reads the terminal only while it is in raw mode. */

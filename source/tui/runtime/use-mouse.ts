@@ -1,6 +1,6 @@
 import {useStdout} from 'ink';
 import {useEffect} from 'react';
-import {buildMouseSequence, type MouseEvent} from '../keys/mouse.ts';
+import {buildMouseSequence, type MouseEvent} from '../components/mouse.ts';
 import type {TerminalInput} from './terminal-input.ts';
 
 /** Makes the terminal report mouse events while enabled. */

@@ -4,7 +4,7 @@ import {gzipSync} from 'node:zlib';
 import {findStoredRevision, type ApplyFacts} from '../../../source/actions/preflight/apply-facts.ts';
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {defaultProtection} from '../../../source/config/protected.ts';
-import {emptyDriftClusterContext} from '../../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../../source/drift/normalizer.ts';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import {splitManifest} from '../../../source/manifest/split.ts';
 import {buildHistory} from '../../../source/release/history/build.ts';

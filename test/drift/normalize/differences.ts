@@ -6,7 +6,7 @@ import {
 	type DriftClusterContext,
 	type Normalizer,
 	type NormalizerContext,
-} from '../../../source/drift/normalize/types.ts';
+} from '../../../source/drift/normalizer.ts';
 import type {FieldDifference} from '../../../source/drift/types.ts';
 import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';

@@ -7,7 +7,7 @@ import * as controllerFields from '../../../source/drift/normalize/controller-fi
 import * as equivalentValues from '../../../source/drift/normalize/equivalent-values.ts';
 import {builtInNormalizers} from '../../../source/drift/normalize/registry.ts';
 import * as serverFields from '../../../source/drift/normalize/server-fields.ts';
-import {emptyDriftClusterContext, type Normalizer} from '../../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext, type Normalizer} from '../../../source/drift/normalizer.ts';
 import {formatFieldPath} from '../../../source/shared/field-path.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {findIgnoreReason, listDifferences, type ResourcePair} from './differences.ts';

@@ -1,5 +1,5 @@
 /** Runs one normalizer on a single differing field of a generated resource. */
-import type {DriftClusterContext, Normalizer} from '../../../source/drift/normalize/types.ts';
+import type {DriftClusterContext, Normalizer} from '../../../source/drift/normalizer.ts';
 import type {FieldPath} from '../../../source/shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import {buildNormalizerContext} from './differences.ts';

@@ -1,5 +1,5 @@
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Connection} from '../../../source/kubernetes/http/connection.ts';
+import type {Connection} from '../../../source/kubernetes/connection/connection.ts';
 import type {KubeconfigCluster, KubeconfigUser} from '../../../source/kubernetes/kubeconfig/parse.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';

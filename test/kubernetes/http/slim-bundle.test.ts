@@ -3,7 +3,7 @@ import {pathToFileURL} from 'node:url';
 import {build} from 'esbuild';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {slimKubernetesClient} from '../../../scripts/slim-kubernetes-client.ts';
-import type {connect as sourceConnect} from '../../../source/kubernetes/http/connection.ts';
+import type {connect as sourceConnect} from '../../../source/kubernetes/connection/connection.ts';
 import {startApiServer} from '../../support/contracts/api-server.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
 import {buildClusterAccess} from '../connect.ts';
@@ -18,7 +18,7 @@ let bytes: number;
 beforeAll(async () => {
 	const outfile = path.join(folder.path, 'connection.js');
 	const {metafile} = await build({
-		entryPoints: ['source/kubernetes/http/connection.ts'],
+		entryPoints: ['source/kubernetes/connection/connection.ts'],
 		bundle: true,
 		format: 'esm',
 		platform: 'node',

@@ -4,7 +4,7 @@ import {
 	resolveKubernetesTarget,
 	type ClusterSelectionFlags,
 	type KubernetesTarget,
-} from '../../../source/kubernetes/kubeconfig/context.ts';
+} from '../../../source/kubernetes/connection/context.ts';
 import {resolveKubeconfigSource} from '../../../source/kubernetes/kubeconfig/load.ts';
 import {temporaryFolder, type TemporaryFolder} from '../auth/temporary-folder.ts';
 

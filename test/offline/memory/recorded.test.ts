@@ -6,7 +6,7 @@ import {compareObjects} from '../../../source/drift/compare.ts';
 import {buildDesiredObject} from '../../../source/drift/desired.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../../source/drift/normalize/registry.ts';
-import {emptyDriftClusterContext} from '../../../source/drift/normalize/types.ts';
+import {emptyDriftClusterContext} from '../../../source/drift/normalizer.ts';
 import {isInHelmScheme} from '../../../source/drift/predict/apply-method.ts';
 import {createApplyPredictor} from '../../../source/drift/predict/next-operation.ts';
 import type {Release} from '../../../source/helm/types.ts';

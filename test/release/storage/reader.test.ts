@@ -1,5 +1,5 @@
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import type {Connection} from '../../../source/kubernetes/http/connection.ts';
+import type {Connection} from '../../../source/kubernetes/connection/connection.ts';
 import {createKubernetesReleaseStore, metadataPageSize} from '../../../source/release/storage/reader.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing} from '../../../source/release/storage/types.ts';
 import type {TaskUpdate} from '../../../source/shared/progress.ts';

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {findExternalOwners, releaseControllerKinds} from '../../../source/triage/ownership/gitops.ts';
-import {findToolByFieldManager, findToolMarkers, type ExternalOwner} from '../../../source/triage/ownership/owner.ts';
+import {findToolByFieldManager, findToolMarkers, type ExternalOwner} from '../../../source/triage/owners.ts';
 import {buildHistory, type RecordInput} from '../../support/builders/record.ts';
 
 const web = {name: 'web', namespace: 'shop'};

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {determineResourceOwner, getPendingDeletion} from '../../../source/triage/ownership/owner.ts';
+import {determineResourceOwner, getPendingDeletion} from '../../../source/triage/owners.ts';
 
 const thisRelease = {release: 'web', namespace: 'shop'};
 

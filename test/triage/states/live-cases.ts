@@ -9,7 +9,7 @@ import type {
 	OwnedObject,
 	PendingDeletion,
 	ReleaseAnnotatedResource,
-} from '../../../source/triage/ownership/owner.ts';
+} from '../../../source/triage/owners.ts';
 import type {Facts, Finding} from '../../../source/triage/types.ts';
 import {buildFacts, helm3} from '../../support/builders/facts.ts';
 import {buildLiveFacts, buildObject} from '../../support/builders/live.ts';

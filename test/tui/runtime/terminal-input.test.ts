@@ -3,7 +3,7 @@ import {once} from 'node:events';
 import {Readable} from 'node:stream';
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {afterEach, beforeEach, describe, expect, it, vi} from 'vitest';
-import type {MouseEvent} from '../../../source/tui/keys/mouse.ts';
+import type {MouseEvent} from '../../../source/tui/components/mouse.ts';
 import {splitTerminalInput} from '../../../source/tui/runtime/terminal-input.ts';
 
 function openInput() {

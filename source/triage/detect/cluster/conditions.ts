@@ -1,6 +1,6 @@
 import {joinWithAnd} from '../../../shared/format.ts';
 import type {ExhaustedQuota, NamespaceState, UnavailableWebhook} from '../../collect/cluster-conditions.ts';
-import type {PendingDeletion} from '../../ownership/owner.ts';
+import type {PendingDeletion} from '../../owners.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 

@@ -5,7 +5,7 @@ import {isBlocking} from '../../../sequence/evaluate.ts';
 import {describeBatch, describeCause, describeWaiting, summarizeSequence} from '../../../sequence/format.ts';
 import {formatCondition} from '../../../sequence/readiness.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import {getPendingDeletion} from '../../ownership/owner.ts';
+import {getPendingDeletion} from '../../owners.ts';
 import {buildUpgradeOption, offerLastGoodRevision} from '../../options/options.ts';
 import type {Facts} from '../../types.ts';
 import {formatResource, reportState} from '../../causes/cause.ts';

@@ -1,4 +1,3 @@
-import type {EventRecord} from '../../../health/types.ts';
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {Revision} from '../../../release/history/types.ts';
@@ -6,29 +5,14 @@ import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {createRecordEvidence} from '../../causes/evidence.ts';
+import {isAbout} from '../../facts/events.ts';
 import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listStored} from '../../resources/lookup.ts';
 import {findUndoneUpgrade, maxRollbackDelayMs} from '../../revisions.ts';
-import type {Evidence, Facts, Option, ResourceReference} from '../../types.ts';
+import type {Evidence, Facts, Option} from '../../types.ts';
 import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
 import {offerRecreation} from './recreate.ts';
-
-/** The suffixes that controllers append to the names of ReplicaSets and pods. */
-const generatedSuffixes: Readonly<Record<string, RegExp>> = {
-	Deployment: /^-[\db-df-hj-np-tv-z]{6,10}(?:-[\da-z]{5})?$/u,
-	StatefulSet: /^-\d+$/u,
-	DaemonSet: /^-[\da-z]{5}$/u,
-	Job: /^-[\da-z]{5}$/u,
-};
-
-/** The pods are gone, so only their names connect their events to a workload. */
-export const isAbout = ({about}: EventRecord, {kind, namespace, name}: ResourceReference): boolean =>
-	about.namespace === namespace &&
-	((about.kind === kind && about.name === name) ||
-		(['Pod', 'ReplicaSet'].includes(about.kind) &&
-			about.name.startsWith(name) &&
-			generatedSuffixes[kind]?.test(about.name.slice(name.length)) === true));
 
 /** Most specific first. Probes and scheduling also fail briefly during healthy rollouts. */
 const eventPriority = [

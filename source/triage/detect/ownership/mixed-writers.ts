@@ -16,7 +16,7 @@ import {
 	summarizeDescription,
 } from '../../causes/evidence.ts';
 import {buildUpgradeOption} from '../../options/options.ts';
-import {toolDisplayNames} from '../../ownership/owner.ts';
+import {toolDisplayNames} from '../../owners.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
 

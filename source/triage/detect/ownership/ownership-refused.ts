@@ -9,7 +9,7 @@ import {
 import {formatResourceOwner} from '../foreign-resources.ts';
 import {buildAdoptOption, buildUpgradeOption} from '../../options/options.ts';
 import {offerUpgrade, whyUnrecordedChart} from '../../options/upgrade-options.ts';
-import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
+import type {ObjectOwner, OwnedObject} from '../../owners.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
 

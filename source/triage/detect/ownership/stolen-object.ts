@@ -5,7 +5,7 @@ import {reportState} from '../../causes/cause.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../foreign-resources.ts';
 import {createEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
 import {buildAdoptOption, buildRepairOption, buildUpgradeOption, formatKeepSuggestion} from '../../options/options.ts';
-import type {ObjectOwner, OwnedObject} from '../../ownership/owner.ts';
+import type {ObjectOwner, OwnedObject} from '../../owners.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
 

@@ -1,5 +1,5 @@
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
-import type {ReleaseAnnotatedResource} from '../../ownership/owner.ts';
+import type {ReleaseAnnotatedResource} from '../../owners.ts';
 import {buildRepairOption, buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
 import {finalizerOffers} from './repairs/finalizer.ts';
 import type {Evidence, Facts, Option} from '../../types.ts';

@@ -3,7 +3,7 @@ import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import {isPending} from '../../../release/history/status.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {capitalize, formatCount} from '../../../shared/format.ts';
-import {offerKeepAllEdits} from '../../options/keep-edits.ts';
+import {offerKeepAllEdits} from '../../edits/keep-edits.ts';
 import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '../../options/options.ts';
 import {offerRetry} from '../../options/upgrade-options.ts';
 import {isPartialHistory} from '../../revisions.ts';

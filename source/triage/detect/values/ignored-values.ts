@@ -11,7 +11,7 @@ import {buildChartFix, createCause, formatResource} from '../../causes/cause.ts'
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause, PodFailure} from '../../causes/types.ts';
 import {touchesFailure} from './fields.ts';
-import {getValuesSubject, formatKeys, offerCorrection} from '../../options/value-corrections.ts';
+import {getValuesSubject, formatKeys, offerCorrection} from '../../edits/value-corrections.ts';
 
 const maxListedValues = 12;
 

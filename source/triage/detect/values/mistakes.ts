@@ -25,7 +25,7 @@ import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import type {ValuesSubject} from '../../../values/ignored.ts';
 import {touchesFailure} from './fields.ts';
-import {getValuesSubject} from '../../options/value-corrections.ts';
+import {getValuesSubject} from '../../edits/value-corrections.ts';
 
 const rejectionSymptoms = [
 	'object-invalid',

@@ -7,7 +7,7 @@ import {offerUpgrade} from '../../options/upgrade-options.ts';
 import {createCause} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Detector} from '../../causes/types.ts';
-import {getValuesSubject} from '../../options/value-corrections.ts';
+import {getValuesSubject} from '../../edits/value-corrections.ts';
 
 const hasVersion = (text: string, version: string | null): boolean =>
 	text.match(/\d+(?:\.\d+)*/gu)?.includes(/\d+(?:\.\d+)*/u.exec(version ?? '')?.[0] ?? '') ?? false;

@@ -1,6 +1,6 @@
 import {collectRenderedValues} from '../../collect/values.ts';
 import type {Subject} from '../../causes/types.ts';
-import {getValuesSubject} from '../../options/value-corrections.ts';
+import {getValuesSubject} from '../../edits/value-corrections.ts';
 import {traceIgnoredValues} from './ignored-values.ts';
 import {detectRejectedTypes, traceValueMistakes} from './mistakes.ts';
 import {detectStaleDefaults} from './stale-defaults.ts';

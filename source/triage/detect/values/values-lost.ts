@@ -9,6 +9,7 @@ import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../shared/js
 import {parseTimestamp} from '../../../shared/time.ts';
 import {findSuspects, isReportable} from '../../../values/ignored.ts';
 import {listLeaves, overlaps, type ValuePath} from '../../../values/paths.ts';
+import {isAbout} from '../../facts/events.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 import {
@@ -27,7 +28,6 @@ import {
 	createUncheckedEvidence,
 	summarizeDescription,
 } from '../../causes/evidence.ts';
-import {isAbout} from '../operations/rolled-back.ts';
 import type {Detector} from '../../causes/types.ts';
 
 /** A user-supplied value that a later revision no longer sets. It may be secret. */

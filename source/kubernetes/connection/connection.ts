@@ -2,10 +2,10 @@ import {setTimeout as wait} from 'node:timers/promises';
 import {getFileErrorCode} from '../../shared/files.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {createLogin, type Login} from '../auth/login.ts';
-import type {ApiResponse, BodyStream, HttpResult} from './exchange.ts';
-import {createRequestError, type RequestDestination} from './network-errors.ts';
-import type {ConnectOptions} from './options.ts';
-import {chooseProxy, createHttpTransport} from './proxy.ts';
+import type {ApiResponse, BodyStream, HttpResult} from '../http/exchange.ts';
+import {createRequestError, type RequestDestination} from '../http/network-errors.ts';
+import type {ConnectOptions} from '../http/options.ts';
+import {chooseProxy, createHttpTransport} from '../http/proxy.ts';
 import {applyPatchContentType, createRequestSender, isWriteRequest, type ApiRequest} from './request.ts';
 import {createOutageTracker, createRestartAwareSender} from './restart.ts';
 

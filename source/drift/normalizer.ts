@@ -1,9 +1,9 @@
-import type {ResourceGraph} from '../../graph/types.ts';
-import type {FieldPath} from '../../shared/field-path.ts';
-import type {JsonValue} from '../../shared/json.ts';
-import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
-import {ownsFieldOrDescendant} from '../predict/conflicts.ts';
-import type {FieldDifference} from '../types.ts';
+import type {ResourceGraph} from '../graph/types.ts';
+import type {FieldPath} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
+import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
+import {ownsFieldOrDescendant} from './predict/conflicts.ts';
+import type {FieldDifference} from './types.ts';
 
 export type NormalizerContext = {
 	/** Empty for the core group. */

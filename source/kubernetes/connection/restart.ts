@@ -1,8 +1,8 @@
 /** Keeps requests from failing, or from being reported as forbidden, while the API server restarts. */
 import {getFileErrorCode} from '../../shared/files.ts';
 import type {Result} from '../../shared/result.ts';
-import type {HttpResult} from './exchange.ts';
-import type {ConnectOptions} from './options.ts';
+import type {HttpResult} from '../http/exchange.ts';
+import type {ConnectOptions} from '../http/options.ts';
 import {isWriteRequest, type RequestSender} from './request.ts';
 
 type Send = RequestSender['send'];

@@ -3,7 +3,7 @@ import type {ObjectDrift} from '../../drift/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Facts, Option} from '../types.ts';
-import {buildRepairOption} from './options.ts';
+import {buildRepairOption} from '../options/options.ts';
 
 /** Any field manager but a known command-line tool may be a controller, which usually writes its value again. */
 export const isController = (manager: string | null | undefined): boolean =>

@@ -1,12 +1,12 @@
-import {readHelmOwnership, releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
-import type {ExpectedOwner} from '../../drift/object-state.ts';
-import {findOwner} from '../../graph/owners.ts';
-import {objectAt} from '../../kubernetes/fields.ts';
-import {getStringList} from '../../kubernetes/object-fields.ts';
-import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
-import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import type {ManifestObject} from '../../manifest/objects.ts';
-import {helmSdkFieldManagers} from '../../release/history/writers.ts';
+import {readHelmOwnership, releaseNameAnnotation, releaseNamespaceAnnotation} from '../drift/desired.ts';
+import type {ExpectedOwner} from '../drift/object-state.ts';
+import {findOwner} from '../graph/owners.ts';
+import {objectAt} from '../kubernetes/fields.ts';
+import {getStringList} from '../kubernetes/object-fields.ts';
+import {parseFieldManagerEntries} from '../kubernetes/object-metadata.ts';
+import type {ObjectName} from '../kubernetes/resource-name.ts';
+import type {ManifestObject} from '../manifest/objects.ts';
+import {helmSdkFieldManagers} from '../release/history/writers.ts';
 import {
 	getNonEmptyStringField,
 	getObjectField,
@@ -14,7 +14,7 @@ import {
 	isMapping,
 	type ApiObject,
 	type JsonValue,
-} from '../../shared/json.ts';
+} from '../shared/json.ts';
 
 /** A tool other than the Helm CLI that manages releases or their resources. */
 export type DeploymentTool = 'flux' | 'argocd' | 'terraform' | 'rancher' | 'fleet' | 'pulumi' | 'crossplane' | 'k3s';

@@ -10,10 +10,10 @@ import type {CredentialSource} from '../auth/credentials.ts';
 import type {LoginState} from '../auth/login.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
 import type {Impersonation} from '../kubeconfig/parse.ts';
-import {sendHttpRequest, type BodyStream, type HttpResult} from './exchange.ts';
-import {untrustedCertificateCodes} from './network-errors.ts';
-import type {ConnectOptions} from './options.ts';
-import {maxSockets, type HttpTransport} from './proxy.ts';
+import {sendHttpRequest, type BodyStream, type HttpResult} from '../http/exchange.ts';
+import {untrustedCertificateCodes} from '../http/network-errors.ts';
+import type {ConnectOptions} from '../http/options.ts';
+import {maxSockets, type HttpTransport} from '../http/proxy.ts';
 
 const percentEncode = (character: string): string =>
 	[...Buffer.from(character)].map(byte => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');

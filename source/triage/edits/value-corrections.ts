@@ -5,7 +5,7 @@ import {isJsonEqual, isList} from '../../shared/json.ts';
 import {findSuspects, isReportable, type IgnoredValue, type ValuesSubject} from '../../values/ignored.ts';
 import {formatValuePath} from '../../values/paths.ts';
 import {createValuesSubject} from '../../values/revisions.ts';
-import {getLatestRelease, offerAssignments} from './upgrade-options.ts';
+import {getLatestRelease, offerAssignments} from '../options/upgrade-options.ts';
 import type {Facts, Option} from '../types.ts';
 import {formatNames} from '../causes/cause.ts';
 

@@ -3,7 +3,13 @@ import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
-import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
+import {
+	chooseContext,
+	readKubeconfigOverrides,
+	resolveAccess,
+	validateAccess,
+	type ClusterAccess,
+} from '../kubeconfig/access.ts';
 import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-connection.ts';
 import {
 	buildInClusterAccess,
@@ -13,7 +19,7 @@ import {
 	resolveKubeconfigSource,
 	serviceAccountFolder,
 	type KubeconfigSource,
-} from './load.ts';
+} from '../kubeconfig/load.ts';
 
 const storageDriverAliases: Readonly<Record<string, StorageDriver>> = {
 	'': 'secret',

@@ -1,4 +1,4 @@
-import {measurePieces, type LineSpec} from '../components/span.ts';
+import {measurePieces, type LineSpec} from './span.ts';
 
 /** Zero-based cell coordinates. */
 export type MouseEvent = {readonly action: 'click' | 'up' | 'down'; readonly x: number; readonly y: number};

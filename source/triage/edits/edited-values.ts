@@ -7,7 +7,13 @@ import {mentionsValue, type FieldChange} from '../../values/fields.ts';
 import {formatValuePath, type Assignment, type ValuePath} from '../../values/paths.ts';
 import type {ValueSetting} from '../request.ts';
 import type {Facts} from '../types.ts';
-import {createSetting, findTrial, findValuePath, getLatestRelease, listSettableValues} from './upgrade-options.ts';
+import {
+	createSetting,
+	findTrial,
+	findValuePath,
+	getLatestRelease,
+	listSettableValues,
+} from '../options/upgrade-options.ts';
 
 type Scalar = string | number | boolean;
 

@@ -8,8 +8,8 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Credential} from '../auth/exec-credential.ts';
 import {readPem, type LoginState} from '../auth/login.ts';
 import {reloadOidcConfig, saveOidcTokens} from '../auth/oidc.ts';
-import type {ClusterAccess, KubeconfigOverrides} from './access.ts';
-import {parseKubeconfig, type AuthProvider, type ExecPlugin} from './parse.ts';
+import type {ClusterAccess, KubeconfigOverrides} from '../kubeconfig/access.ts';
+import {parseKubeconfig, type AuthProvider, type ExecPlugin} from '../kubeconfig/parse.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type Environment = Readonly<Record<string, string | undefined>>;

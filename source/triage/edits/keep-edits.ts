@@ -7,9 +7,9 @@ import {buildChartFix, formatNames, formatResource} from '../causes/cause.ts';
 import {formatSetting, type ValueSetting} from '../request.ts';
 import type {Facts, Option} from '../types.ts';
 import {findEditedValues, isSameField, type EditedValue} from './edited-values.ts';
-import {postpone} from './options.ts';
+import {postpone} from '../options/options.ts';
 import {isController} from './revert-edits.ts';
-import {listUniqueChanges, offerUpgrade} from './upgrade-options.ts';
+import {listUniqueChanges, offerUpgrade} from '../options/upgrade-options.ts';
 
 /** Beyond this, a command is too long to review, and finding its values takes too many renders. */
 const maxKeptFields = 8;
