@@ -1,6 +1,6 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import {parseSync, Visitor, type ESTree} from 'vite';
 import {describe, expect, it} from 'vitest';
 
 /** A folder may import only the folders after it. See docs/contributing/architecture.md. */
@@ -83,10 +83,48 @@ const files = readdirSync(root, {recursive: true, encoding: 'utf8'})
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const readCode = (file: string) => read(file).replaceAll(/^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*)/gmv, '');
 
-const imports = files.flatMap(from =>
-	ts.preProcessFile(read(from), true, true).importedFiles.map(({fileName}) => {
-		const isLocal = fileName.startsWith('.');
-		return {from, isLocal, to: isLocal ? path.posix.join(path.posix.dirname(from), fileName) : fileName};
+/** Lists what a file imports, and the flags of its regular expressions. Computed flags are null. */
+function scanFile(file: string) {
+	const specifiers: string[] = [];
+	const regexFlags: Array<string | null> = [];
+	const getString = (node: ESTree.Node | null) =>
+		node?.type === 'Literal' && typeof node.value === 'string' ? node.value : null;
+	const addImport = ({source}: {source: ESTree.Node | null}) => {
+		const specifier = getString(source);
+		if (specifier !== null) {
+			specifiers.push(specifier);
+		}
+	};
+
+	const addConstructor = ({callee, arguments: [, flags]}: ESTree.CallExpression | ESTree.NewExpression) => {
+		if (callee.type === 'Identifier' && callee.name === 'RegExp' && flags !== undefined) {
+			regexFlags.push(getString(flags));
+		}
+	};
+
+	new Visitor({
+		ImportDeclaration: addImport,
+		ImportExpression: addImport,
+		TSImportType: addImport,
+		ExportAllDeclaration: addImport,
+		ExportNamedDeclaration: addImport,
+		CallExpression: addConstructor,
+		NewExpression: addConstructor,
+		Literal(node) {
+			if ('regex' in node) {
+				regexFlags.push(node.regex.flags);
+			}
+		},
+	}).visit(parseSync(file, read(file)).program);
+	return {file, specifiers, regexFlags};
+}
+
+const scanned = files.map(file => scanFile(file));
+
+const imports = scanned.flatMap(({file: from, specifiers}) =>
+	specifiers.map(specifier => {
+		const isLocal = specifier.startsWith('.');
+		return {from, isLocal, to: isLocal ? path.posix.join(path.posix.dirname(from), specifier) : specifier};
 	}),
 );
 
@@ -201,23 +239,9 @@ describe('purity', () => {
 describe('Node 20', () => {
 	// Node 20 inverts a negated class inside a repeated group under the `v` flag: `/(?:[^a]b)+/v` does not match `xb`.
 	it('uses no regular expression with the v flag, or with flags that are computed', () => {
-		const hasUnsafeFlags = (node: ts.Node): boolean => {
-			if (ts.isRegularExpressionLiteral(node)) {
-				return /\/[a-z]*v[a-z]*$/v.test(node.text);
-			}
-
-			const isConstructor =
-				(ts.isNewExpression(node) || ts.isCallExpression(node)) &&
-				ts.isIdentifier(node.expression) &&
-				node.expression.text === 'RegExp';
-			const flags = isConstructor ? node.arguments?.[1] : undefined;
-			return flags === undefined
-				? (ts.forEachChild(node, hasUnsafeFlags) ?? false)
-				: !ts.isStringLiteral(flags) || flags.text.includes('v');
-		};
-
-		expect(
-			files.filter(file => hasUnsafeFlags(ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest))),
-		).toEqual([]);
+		const unsafe = scanned.filter(({regexFlags}) =>
+			regexFlags.some(flags => flags === null || flags.includes('v')),
+		);
+		expect(unsafe.map(({file}) => file)).toEqual([]);
 	});
 });
