@@ -4,7 +4,6 @@ import {getDisplayWidth} from '../../source/shared/text-layout.ts';
 import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {open} from '../support/ui/drive.ts';
-import {readGoldenFrame} from '../support/ui/golden.ts';
 import {visitAllScreens} from '../support/ui/walk.ts';
 
 const captureFrames = async (size: TerminalSize, locale: string): Promise<ReadonlyMap<string, string>> => {
@@ -32,18 +31,20 @@ const splitLines = (frame: string): readonly string[] => frame.split('\n');
 const wideLayouts = new Set(['releases', 'decision', 'decision-evidence', 'history-long', 'object', 'runbook', 'help']);
 
 describe.each([
-	{columns: 80, rows: 24, locale: 'C.UTF-8', hasGoldenFiles: true},
-	{columns: 160, rows: 50, locale: 'C.UTF-8', hasGoldenFiles: true},
-	{columns: 80, rows: 23, locale: 'C', hasGoldenFiles: false},
-	{columns: 100, rows: 30, locale: 'C', hasGoldenFiles: false},
-])('screens at $columns columns and $rows rows in locale $locale', ({locale, hasGoldenFiles, ...size}) => {
+	{columns: 80, rows: 24, locale: 'C.UTF-8', hasSnapshots: true},
+	{columns: 160, rows: 50, locale: 'C.UTF-8', hasSnapshots: true},
+	{columns: 80, rows: 23, locale: 'C', hasSnapshots: false},
+	{columns: 100, rows: 30, locale: 'C', hasSnapshots: false},
+])('screens at $columns columns and $rows rows in locale $locale', ({locale, hasSnapshots, ...size}) => {
 	it('fit, and keep the header, hints and warnings visible', async () => {
 		const frames = await captureFrames(size, locale);
 		expect(frames.size).toBeGreaterThan(25);
 		for (const [name, frame] of frames) {
-			if (hasGoldenFiles) {
+			if (hasSnapshots) {
 				if (size.columns === 80 || wideLayouts.has(name)) {
-					expect(frame, name).toBe(readGoldenFrame(name, size, frame));
+					await expect(`${frame}\n`, name).toMatchFileSnapshot(
+						`frames/${size.columns}x${size.rows}/${name}.txt`,
+					);
 				}
 			} else {
 				expect(frame, name).toMatch(/^\p{ASCII}*$/v);
