@@ -11,9 +11,27 @@ on:
 permissions:
   contents: read
 
-# The tests on real containers need root on Debian 12 with cgroup v1 and micromamba, which GitHub's hosted runners do
-# not offer. Register such a machine as a disposable runner. Pull requests from forks never run on it.
 jobs:
+  unit:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci
+      - run: npm test
+
+  # The tests on real containers need root on Debian 12 with cgroup v1 and micromamba, which GitHub's hosted runners do
+  # not offer. Register such a machine as a disposable runner. Pull requests from forks never run on it.
   test:
     if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name == github.repository
     runs-on: [self-hosted, linux]
