@@ -3,11 +3,13 @@ import {defineConfig} from 'vitest/config';
 /** Tests that run the built program, and share one build. */
 const bundleTests = ['test/docs.test.ts', 'test/cli/{bundle,mcp,commands/watch}.test.ts'];
 
-/** Tests that repeat one check for every recording, or for every point of failure. */
+/** Tests that repeat one check for every recording, screen or point of failure. */
 const slowTests = [
-	'test/actions/writes/{crashes,races}.test.ts',
+	'test/actions/writes/{crashes,races*}.test.ts',
 	'test/report/snapshot.test.ts',
-	'test/scenarios/properties/*.test.ts',
+	'test/scenarios/**/*.test.ts',
+	'test/session/round-trips.test.ts',
+	'test/tui/frames.test.ts',
 ];
 
 export default defineConfig({
@@ -29,6 +31,8 @@ export default defineConfig({
 		pool: 'forks',
 		// No test mocks a module, so test files can share loaded modules.
 		isolate: false,
+		// A missing snapshot fails. `npm run renew` writes it.
+		update: 'none',
 		fsModuleCache: true,
 		maxWorkers: 2,
 		testTimeout: 120_000,
