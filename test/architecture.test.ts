@@ -38,7 +38,7 @@ const layers = [
 const triageStages = [
 	/^triage\/(?:(?:causes|collect|edits|facts|options|ownership|resources)\/|(?:changes|owners|prerequisites|request|revisions|types)\.ts)/v,
 	/^triage\/detect\//v,
-	/^triage\/link\//v,
+	/^triage\/(?:link\/|verdict\.ts)/v,
 	/^triage\/blame\//v,
 	/^triage\/recommend\//v,
 	/^triage\/render\//v,

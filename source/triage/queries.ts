@@ -28,4 +28,3 @@ export {isSeriousLoss} from './options/consequences.ts';
 export {buildTriageCommand} from './options/options.ts';
 export {getRequestKey, type OptionPlan, type Preflight, type PreflightBlocker} from './recommend/preflight.ts';
 export {refineRollbackTarget} from './recommend/undo.ts';
-export {affectsUsers, isFailure, isOnlyFailedStatus} from './render/verdict.ts';

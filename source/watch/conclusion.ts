@@ -1,5 +1,4 @@
 import {diagnoseRelease} from '../actions/diagnose.ts';
-import {listProblems} from '../actions/recovery/evaluate.ts';
 import {formatVerdict} from '../health/verdict.ts';
 import type {Session} from '../session/types.ts';
 import {createMarkdownWriter} from '../shared/markdown.ts';
@@ -8,6 +7,7 @@ import {fail, type AppError, type Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
 import type {Triage} from '../triage/types.ts';
+import {listProblems} from '../triage/verdict.ts';
 import {
 	describeFailure,
 	findFailure,

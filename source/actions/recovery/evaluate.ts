@@ -10,19 +10,17 @@ import type {Revision} from '../../release/history/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {findMaxOrNull, formatDuration} from '../../shared/time.ts';
 import {
-	affectsUsers,
 	doubtLabels,
 	findDoubt,
 	formatResource,
 	getLogEntries,
 	getWorkloadReadErrors,
 	getWorkloads,
-	isFailure,
-	isOnlyFailedStatus,
 	isSameResource,
 	listLiveResources,
 } from '../../triage/queries.ts';
 import type {Finding, ResourceReference} from '../../triage/types.ts';
+import {affectsUsers, isFailingOrBlocked, isOnlyFailedStatus, listProblems} from '../../triage/verdict.ts';
 import {findOutstandingRestart, findUnfinishedUninstall} from './outstanding.ts';
 import type {Assessment, Expectation, Sample, Symptoms} from './types.ts';
 import {
@@ -35,9 +33,6 @@ import {
 } from './uptime.ts';
 
 const fadedErrorMs = 12_000;
-
-export const listProblems = ({findings}: Sample['triage']): readonly Finding[] =>
-	findings.filter(({severity}) => severity !== 'info');
 
 /** A single restart of a healthy pod, as after a node reboot, is not a symptom. */
 export function captureSymptoms({facts, triage}: Omit<Sample, 'pods'>): Symptoms {
@@ -200,10 +195,10 @@ function findRemainingProblem(sample: Sample, expectation: Expectation): Assessm
 	const sameErrors = sample.triage.findings.find(
 		({cause}) => original?.row === 'log-errors' && cause?.code === 'log-errors',
 	);
-	// Flux is suspended on purpose after `rollback --suspend`.
-	const isSerious = (finding: Finding): boolean =>
-		isFailure(sample.facts, finding) || (finding.impact.level === 'blocked' && finding.row !== 'gitops-suspended');
-	const problem = same ?? sameErrors ?? problems.find(finding => isSerious(finding) && !isIntended(finding));
+	const problem =
+		same ??
+		sameErrors ??
+		problems.find(finding => isFailingOrBlocked(sample.facts, finding) && !isIntended(finding));
 	if (problem?.cause?.code === 'dependency-restarted') {
 		return notConfirmed('pending', 'unsettled', problem.title);
 	}
@@ -390,17 +385,6 @@ export function assessRecovery(sample: Sample, expectation: Expectation): Assess
 		? assessUndo(sample, expectation, assessment)
 		: assessRevert(sample, expectation, assessment);
 }
-
-/** Whether the revision fails, even if older pods still serve. Manual edits and dependencies do not count. */
-export const findRevisionFailure = (triage: Sample['triage']): Finding | undefined =>
-	listProblems(triage).find(
-		finding =>
-			(affectsUsers(finding) || (finding.row === 'not-ready' && finding.cause !== undefined)) &&
-			finding.row !== 'dependency-failed' &&
-			// A CronJob's failed run may be that of an earlier revision.
-			(finding.cause?.resource.kind !== 'CronJob' || (finding.changes ?? []).length > 0) &&
-			finding.changes?.[0]?.revision !== null,
-	);
 
 /** Whether every workload is ready and has not crashed recently. One good sample between crashes is not enough. */
 export const isRunningSteadily = ({facts, triage}: Omit<Sample, 'pods'>): boolean =>

@@ -1,9 +1,9 @@
 import {buildAuditEntries, formatAuditResult} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
+import {getRowVerdict} from '../../health/release-state.ts';
 import {collectHealthFacts} from '../../health/releases/collect.ts';
 import {buildHealthIndex, unknownHealth, type HealthFacts} from '../../health/releases/evaluate.ts';
-import {getRowVerdict} from '../../health/releases/rows.ts';
 import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';

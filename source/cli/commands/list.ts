@@ -1,11 +1,11 @@
 import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
 import type {HelmRelease} from '../../gitops/helm-release.ts';
+import {getRowVerdict} from '../../health/release-state.ts';
 import {buildHealthIndex, formatReadyPods, isUnhealthy} from '../../health/releases/evaluate.ts';
 import {collectListFacts} from '../../health/releases/list-status.ts';
 import {
 	createStatusLookup,
 	describeFluxStatus,
-	getRowVerdict,
 	listFluxOnlyRows,
 	listFluxReadErrors,
 	maxReleasesToCheck,

@@ -2,7 +2,6 @@ import {once, setMaxListeners} from 'node:events';
 import {appendFile} from 'node:fs/promises';
 import process from 'node:process';
 import {formatErrorDetails} from '../../actions/execute/audit.ts';
-import {listProblems} from '../../actions/recovery/evaluate.ts';
 import {isPending} from '../../release/history/status.ts';
 import {packSnapshot} from '../../report/snapshot/archive.ts';
 import {takeSnapshot} from '../../report/snapshot/collect.ts';
@@ -14,6 +13,7 @@ import {drainSteps} from '../../shared/progress.ts';
 import {fail, getErrorExitCode, ok, type Result} from '../../shared/result.ts';
 import {safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatDuration} from '../../shared/time.ts';
+import {listProblems} from '../../triage/verdict.ts';
 import {isRollingOut} from '../../watch/attempt.ts';
 import {toCiLogLines} from '../../watch/ci-log.ts';
 import {

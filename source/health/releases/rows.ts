@@ -6,8 +6,7 @@ import {isWrittenByFlux} from '../../release/record/flux-origin.ts';
 import type {FluxListing} from '../../session/helm-releases.ts';
 import type {AppError} from '../../shared/result.ts';
 import {formatApiTimestamp} from '../../shared/time.ts';
-import {failing, unknown, type Verdict} from '../verdict.ts';
-import {getReleaseHealth, isUnhealthy, unknownHealth, type HealthIndex, type ReleaseHealth} from './evaluate.ts';
+import {getReleaseHealth, unknownHealth, type HealthIndex, type ReleaseHealth} from './evaluate.ts';
 
 export type ListStatus = {
 	readonly index: HealthIndex;
@@ -98,14 +97,6 @@ export function createStatusLookup(
 			fluxProblem: (helmRelease && summarizeFluxProblem(helmRelease, now)) ?? undefined,
 		};
 	};
-}
-
-/** Ready pods do not show that a release works, so the list's own checks can only find that it fails. */
-export function getRowVerdict({health, fluxProblem}: Pick<RowWithHealth, 'health' | 'fluxProblem'>): Verdict {
-	const problem = isUnhealthy(health) ? health.problem : fluxProblem;
-	return typeof problem === 'string'
-		? failing(problem)
-		: unknown(health.problem ?? (health.status === 'ready' ? 'pods ready; not triaged' : 'not triaged'));
 }
 
 /** What a row says about Flux. Empty if there is nothing to say. */

@@ -7,10 +7,10 @@ import type {Diagnosis} from '../link/types.ts';
 import type {Preflight} from '../recommend/preflight.ts';
 import {refineRollbackTarget} from '../recommend/undo.ts';
 import type {Facts, Triage} from '../types.ts';
+import {judgeRelease} from '../verdict.ts';
 import {renderFinding} from './finding.ts';
 import {describeLastUpgrade} from './last-upgrade.ts';
 import {listUncheckedItems} from './not-checked.ts';
-import {judgeRelease} from './verdict.ts';
 
 const countLiveResources = ({drift}: Facts): Triage['live'] => {
 	if (!drift.known) {

@@ -1,35 +1,34 @@
+import type {ReleaseState, TriagedState} from '../../health/release-state.ts';
 import {getRevisionVerdict} from '../../health/verdict.ts';
 import {doubtLabels} from '../../triage/facts/doubts.ts';
 import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {describeChecks, getHealthVerdict} from '../../triage/render/view.ts';
-import type {Option, Triage} from '../../triage/types.ts';
+import type {Finding, Option, Triage} from '../../triage/types.ts';
+import {getTriagedState} from '../../triage/verdict.ts';
 import type {Glyph} from './model.ts';
 
 /** What the list, the header and the tabs show of one diagnosis, so that they agree. */
 
-const getHealthGlyph = ({observed}: Triage): Glyph | null => verdictGlyphs[observed.status];
+export const glyphsByState: Readonly<Record<ReleaseState, Glyph | null>> = {
+	needs: 'broken',
+	findings: 'attention',
+	running: 'progress',
+	fine: 'fine',
+	gone: 'gone',
+	helm2: 'unreadable',
+	ready: null,
+	empty: null,
+	unchecked: null,
+};
 
 const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as const;
 
-/** Without a problem, the icon shows the state of the release: in progress, uninstalled or healthy. */
-export function getFindingGlyph({triage, history}: TriagedRelease, finding = triage.findings[0]): Glyph | null {
-	if (finding !== undefined && finding.severity !== 'info') {
-		const isFailing = finding === triage.findings[0] && triage.observed.status === 'failing';
-		return isFailing || (finding.severity === 'critical' && finding.confidence !== 'cannot-tell')
-			? 'broken'
-			: 'attention';
-	}
-
-	if (triage.verdict === 'held') {
-		return 'progress';
-	}
-
-	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : getHealthGlyph(triage);
-}
+export const getFindingGlyph = ({triage, history}: TriagedRelease, finding?: Finding): Glyph | null =>
+	glyphsByState[getTriagedState(triage, history, finding)];
 
 /** `requests` is the number of API requests that it took. */
 export type Diagnosis = {
-	readonly glyph: Glyph | null;
+	readonly state: TriagedState;
 	/** Empty if nothing is wrong. */
 	readonly problem: string;
 	readonly title: string;
@@ -55,15 +54,14 @@ export const previewedRevisions = 5;
 
 /** Keeps only what the list shows, because it holds a diagnosis for every release that was on screen. */
 export function summarizeRelease(
-	release: TriagedRelease,
+	{triage, history}: TriagedRelease,
 	changes: ReadonlyMap<number | null, string>,
 	requests = 0,
 ): Diagnosis {
-	const {triage, history} = release;
 	const verdict = getHealthVerdict(triage);
 	const finding = verdict === null ? triage.findings[0] : undefined;
 	return {
-		glyph: getFindingGlyph(release),
+		state: getTriagedState(triage, history),
 		problem: finding?.title ?? describeDoubt(triage),
 		title: finding?.title ?? `${verdict}.`,
 		impact: [

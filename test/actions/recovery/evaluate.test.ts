@@ -1,9 +1,10 @@
 import {expect, it} from 'vitest';
-import {assessRecovery, captureSymptoms, findRevisionFailure} from '../../../source/actions/recovery/evaluate.ts';
+import {assessRecovery, captureSymptoms} from '../../../source/actions/recovery/evaluate.ts';
 import type {Sample} from '../../../source/actions/recovery/types.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import type {Finding} from '../../../source/triage/types.ts';
+import {findRevisionFailure} from '../../../source/triage/verdict.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {buildTestHistory} from '../plan/release.ts';
 

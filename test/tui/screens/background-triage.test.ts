@@ -21,7 +21,7 @@ const context: ScreenContext = {
 };
 
 const drifted: Diagnosis = {
-	glyph: 'attention',
+	state: 'findings',
 	problem: 'drift',
 	title: 'drift',
 	impact: [],

@@ -1,8 +1,9 @@
 import {describe, expect, it} from 'vitest';
+import {decideReleaseState} from '../../../source/health/release-state.ts';
 import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
 import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts';
-import {categorizeRelease, evaluateReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
+import {describeReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
 import {sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {createReleaseRow} from '../root/rows.ts';
 
@@ -55,8 +56,8 @@ describe('release list status', () => {
 	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)(
 		'summarizes a release with %j',
 		(changes, expected) => {
-			expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
-			expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
+			expect(describeReleaseRow(row(changes), clock)).toMatchObject(expected);
+			expect(decideReleaseState(row(changes), clock)).toBe(describeReleaseRow(row(changes), clock).kind);
 		},
 	);
 
@@ -69,13 +70,13 @@ describe('release list status', () => {
 		['pending-upgrade', 'down', 'OOMKilled', {what: 'OOMKilled'}],
 	] as const)('summarizes a %s release whose health is %s', (status, health, problem, expected) => {
 		const release = row({status, health: {...row({}).health, status: health, problem}});
-		expect(evaluateReleaseRow(release, clock)).toMatchObject(expected);
-		expect(categorizeRelease(release, clock)).toBe(evaluateReleaseRow(release, clock).kind);
+		expect(describeReleaseRow(release, clock)).toMatchObject(expected);
+		expect(decideReleaseState(release, clock)).toBe(describeReleaseRow(release, clock).kind);
 	});
 
 	it('does not assume a pending release is stuck when its age is unknown', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
-		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
+		expect(describeReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
 			glyph: 'attention',
 			what: 'interrupted or still running, last OK rev 3',
 		});

@@ -1,9 +1,10 @@
 /** Combines the rows of the list with their diagnoses, and counts them by category. */
+import {decideReleaseState, type ReleaseState} from '../../../health/release-state.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {Result} from '../../../shared/result.ts';
 import type {Diagnosis} from '../../state/diagnosis.ts';
-import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory, type ReleaseRowStatus} from './row-status.ts';
+import {describeReleaseRow, type ReleaseRowStatus} from './row-status.ts';
 import {findDiagnosis, getWatchStatus, type ReleasesState} from './state.ts';
 
 /** What was healthy before the connection was lost may not be any more. */
@@ -15,11 +16,11 @@ export const getResult = (state: ReleasesState, row: RowWithHealth): Result<Diag
 
 export const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
 	const result = getResult(state, row);
-	const status = evaluateReleaseRow(row, clock, result?.ok === true ? result.value : null);
+	const status = describeReleaseRow(row, clock, result?.ok === true ? result.value : null);
 	return status.kind === 'ready' && isListOffline(state) ? {...status, what: ''} : status;
 };
 
-type UntriagedRow = {readonly name: string; readonly kind: ReleaseCategory; readonly width: number};
+type UntriagedRow = {readonly name: string; readonly kind: ReleaseState; readonly width: number};
 
 /**
  * Caches categories, because typing a filter recounts thousands of rows. Only deployed releases are cached: a pending
@@ -29,7 +30,7 @@ const deployedRows = new WeakMap<RowWithHealth, UntriagedRow>();
 
 function describeUntriagedRow(row: RowWithHealth, clock: LockClock): UntriagedRow {
 	const {name, namespace, status, health} = row;
-	const category = categorizeRelease(row, clock);
+	const category = decideReleaseState(row, clock);
 	// Most rows of a large cluster are unchecked only because nobody has looked at them.
 	const kind = category === 'unchecked' && health.status === 'ready' ? 'ready' : category;
 	const described = {name, kind, width: (namespace ?? '').length + name.length + 1};
@@ -42,7 +43,7 @@ function describeUntriagedRow(row: RowWithHealth, clock: LockClock): UntriagedRo
 
 export type ReleaseListCounts = {
 	readonly timeBucket: number;
-	readonly kinds: Readonly<Partial<Record<ReleaseCategory, number>>>;
+	readonly kinds: Readonly<Partial<Record<ReleaseState, number>>>;
 	readonly widest: number;
 };
 
@@ -57,7 +58,7 @@ export function countReleases(state: ReleasesState, clock: LockClock): ReleaseLi
 		return cached;
 	}
 
-	const kinds: Partial<Record<ReleaseCategory, number>> = {};
+	const kinds: Partial<Record<ReleaseState, number>> = {};
 	let widest = 0;
 	for (const row of rows) {
 		const untriaged = deployedRows.get(row) ?? describeUntriagedRow(row, clock);

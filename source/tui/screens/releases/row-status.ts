@@ -1,30 +1,16 @@
+import {decideReleaseState, getRowVerdict, isHelm2, type ReleaseState} from '../../../health/release-state.ts';
 import {isUnhealthy} from '../../../health/releases/evaluate.ts';
-import {describeFluxStatus, getRowVerdict, type RowWithHealth} from '../../../health/releases/rows.ts';
+import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
-import {getReleaseUrgency, type Urgency} from '../../../release/history/summaries.ts';
+import {getReleaseUrgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
 import {formatDuration, parseTimestamp} from '../../../shared/time.ts';
-import type {Diagnosis} from '../../state/diagnosis.ts';
+import {glyphsByState, type Diagnosis} from '../../state/diagnosis.ts';
 import type {Glyph} from '../../state/model.ts';
 
-/**
- * The category of a release in the summary line. `needs` needs attention, `findings` works but has a warning,
- * `ready` has ready pods but was not triaged, and `empty` has no workloads.
- */
-export type ReleaseCategory =
-	| 'needs'
-	| 'findings'
-	| 'running'
-	| 'fine'
-	| 'ready'
-	| 'unchecked'
-	| 'empty'
-	| 'gone'
-	| 'helm2';
-
 export type ReleaseRowStatus = {
-	readonly kind: ReleaseCategory;
+	readonly kind: ReleaseState;
 	/** Null if nothing is known to be wrong, but no workload was seen to be ready. */
 	readonly glyph: Glyph | null;
 	readonly status: string;
@@ -59,12 +45,13 @@ const formatLastGoodRevision = ({lastGood}: ReleaseSummary): string =>
 
 const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
-const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
+type RowText = Omit<ReleaseRowStatus, 'kind'>;
+
+const describeBrokenRecords = (row: ReleaseSummary, clock: LockClock): RowText => {
 	const status = row.status ?? '·';
 	const decodeError = row.newest?.decoded?.decodeError ?? null;
 	if (decodeError !== null) {
 		return {
-			kind: 'needs',
 			glyph: 'unreadable',
 			status: row.newest?.decoded?.ok === true ? status : 'unreadable',
 			what: decodeError.message,
@@ -75,7 +62,6 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 	if (isPending(status)) {
 		const isStale = exceedsStaleThreshold(parseTimestamp(row.created), clock) === true;
 		return {
-			kind: 'needs',
 			glyph: isStale ? 'broken' : 'attention',
 			status,
 			what: joinNonEmpty(isStale ? 'stuck' : 'interrupted or still running', formatLastGoodRevision(row)),
@@ -84,7 +70,6 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 
 	if (status === 'failed') {
 		return {
-			kind: 'needs',
 			glyph: 'broken',
 			status,
 			what:
@@ -104,80 +89,45 @@ const evaluateBrokenRelease = (row: ReleaseSummary, clock: LockClock): ReleaseRo
 			: description === ''
 				? `latest revision is ${status}`
 				: description);
-	return {kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what};
+	return {glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what};
 };
 
-const isHelm2 = ({errors}: ReleaseSummary): boolean => errors.some(({code}) => code === 'helm2');
-
-const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
-	broken: 'needs',
-	running: 'running',
-	fine: 'fine',
-	gone: 'gone',
-};
-
-const healthStyles = {
-	down: {kind: 'needs', glyph: 'broken'},
-	degraded: {kind: 'needs', glyph: 'broken'},
-	progressing: {kind: 'running', glyph: 'progress'},
-	unknown: {kind: 'unchecked', glyph: null},
-	ready: {kind: 'ready', glyph: null},
-	none: {kind: 'empty', glyph: null},
-} as const;
-
-/** Ready pods do not rule out a deleted workload or a corrupt record. */
-const getHealthStyle = ({health: {status, isVerified}}: RowWithHealth): Pick<ReleaseRowStatus, 'kind' | 'glyph'> =>
-	healthStyles[(status === 'ready' || status === 'none') && !isVerified ? 'unknown' : status];
-
-/** Categorizes a release without formatting any text, because this runs for thousands of rows. */
-export const categorizeRelease = (row: RowWithHealth, clock: LockClock): ReleaseCategory => {
-	const category = isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
-	return category === 'fine' || isUnhealthy(row.health) ? getHealthStyle(row).kind : category;
-};
-
-/**
- * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
- * check live resources.
- */
-const evaluateRecords = (row: ReleaseSummary, clock: LockClock): ReleaseRowStatus => {
+/** Describes the latest record, its age on the server clock, and decode errors. */
+function describeRecords(row: ReleaseSummary, clock: LockClock): RowText {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
-		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.errors[0]!.message};
+		return {glyph: 'unreadable', status: status.toLowerCase(), what: row.errors[0]!.message};
 	}
 
 	switch (getReleaseUrgency(row, clock)) {
 		case 'broken': {
-			return evaluateBrokenRelease(row, clock);
+			return describeBrokenRecords(row, clock);
 		}
 
 		case 'running': {
-			return {
-				kind: 'running',
-				glyph: 'progress',
-				status,
-				what:
-					status === 'uninstalling' ? 'may be running' : `may be running${formatTimeUntilStale(row, clock)}`,
-			};
+			const deadline = status === 'uninstalling' ? '' : formatTimeUntilStale(row, clock);
+			return {glyph: 'progress', status, what: `may be running${deadline}`};
 		}
 
 		case 'gone': {
-			return {kind: 'gone', glyph: 'gone', status, what: 'history kept'};
+			return {glyph: 'gone', status, what: 'history kept'};
 		}
 
 		case 'fine': {
-			return {kind: 'fine', glyph: 'fine', status, what: ''};
+			return {glyph: null, status, what: ''};
 		}
 	}
-};
+}
 
-const evaluateUntriagedRow = (row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
+function describeUntriagedRow(row: RowWithHealth, clock: LockClock, state: ReleaseState): RowText {
 	const flux = describeFluxStatus(row);
-	const stored = evaluateRecords(row, clock);
-	const isFluxFirst = row.fluxProblem !== undefined || row.newest === null || (stored.kind === 'fine' && flux !== '');
+	const stored = describeRecords(row, clock);
+	const urgency = isHelm2(row) ? null : getReleaseUrgency(row, clock);
+	const isFluxFirst = row.fluxProblem !== undefined || row.newest === null || (urgency === 'fine' && flux !== '');
 	const records = isFluxFirst ? {...stored, status: row.status ?? 'no record', what: flux} : stored;
 	const {status, problem} = row.health;
-	if (records.kind === 'fine') {
-		return {...records, ...getHealthStyle(row), what: problem ?? records.what};
+	if (urgency === 'fine') {
+		return {...records, glyph: glyphsByState[state], what: problem ?? records.what};
 	}
 
 	if (!isUnhealthy(row.health)) {
@@ -185,41 +135,28 @@ const evaluateUntriagedRow = (row: RowWithHealth, clock: LockClock): ReleaseRowS
 	}
 
 	// While some pods still serve, a stale lock matters more, because it blocks the fix.
-	const isLockFirst = status === 'degraded' && records.kind === 'needs' && isPending(row.status);
-	return {...records, ...healthStyles[status], what: isLockFirst ? records.what : (problem ?? '')};
-};
+	const isLockFirst = status === 'degraded' && urgency === 'broken' && isPending(row.status);
+	return {...records, glyph: 'broken', what: isLockFirst ? records.what : (problem ?? '')};
+}
 
-/** Only a diagnosis makes a release `fine`. It can add a problem, but never hides one that the row shows. */
-export const evaluateReleaseRow = (
+export function describeReleaseRow(
 	row: RowWithHealth,
 	clock: LockClock,
 	diagnosis: Diagnosis | null = null,
-): ReleaseRowStatus => {
-	const listed = evaluateUntriagedRow(row, clock);
-	const {kind, what} = listed;
+): ReleaseRowStatus {
+	const untriaged = decideReleaseState(row, clock);
+	const kind = decideReleaseState(row, clock, diagnosis?.state);
+	const listed = {kind, ...describeUntriagedRow(row, clock, untriaged)};
+	const {what} = listed;
 	if (diagnosis === null || kind === 'helm2' || kind === 'gone') {
 		return kind === 'ready' && what === '' ? {...listed, what: getRowVerdict(row).reason} : listed;
 	}
 
-	const {glyph, problem} = diagnosis;
-	if (glyph === 'broken' || glyph === 'attention') {
-		const isListed = kind === 'needs';
-		return {
-			...listed,
-			kind: isListed || glyph === 'broken' ? 'needs' : 'findings',
-			glyph: listed.glyph === 'unreadable' ? listed.glyph : glyph,
-			what: isListed ? what : problem,
-		};
+	const {state, problem} = diagnosis;
+	const glyph = listed.glyph === 'unreadable' ? listed.glyph : glyphsByState[state];
+	if (state === 'needs' || state === 'findings') {
+		return {...listed, glyph, what: untriaged === 'needs' ? what : problem};
 	}
 
-	if (kind === 'needs' || kind === 'running') {
-		return listed;
-	}
-
-	return {
-		...listed,
-		kind: glyph === 'fine' ? 'fine' : kind === 'empty' ? kind : 'unchecked',
-		glyph,
-		what: what === '' ? problem : what,
-	};
-};
+	return kind === 'needs' || kind === 'running' ? listed : {...listed, glyph, what: what === '' ? problem : what};
+}

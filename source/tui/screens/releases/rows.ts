@@ -1,4 +1,5 @@
 /** Merges listings, decoded records and health into the sorted rows of the release list. */
+import {decideReleaseState} from '../../../health/release-state.ts';
 import type {ReleaseHealth} from '../../../health/releases/evaluate.ts';
 import {
 	createStatusLookup,
@@ -15,7 +16,6 @@ import type {ReleaseName} from '../../state/effect.ts';
 import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {filterReleaseRows, findBestMatch} from './filter.ts';
-import {categorizeRelease} from './row-status.ts';
 import {
 	affectsSortOrder,
 	findDiagnosis,
@@ -92,7 +92,7 @@ const raiseFindings = (
 		return rows;
 	}
 
-	const isUrgent = (row: RowWithHealth): boolean => categorizeRelease(row, clock) === 'needs';
+	const isUrgent = (row: RowWithHealth): boolean => decideReleaseState(row, clock) === 'needs';
 	const hasFinding = (row: RowWithHealth): boolean => hasProblem(findDiagnosis(state, row));
 	const {top} = state.position;
 	const isScrolledPast = state.rows.slice(0, top).some(row => !isUrgent(row) && !hasFinding(row));

@@ -110,7 +110,7 @@ export function findDiagnosis(
 }
 
 export const hasProblem = (entry: DiagnosisEntry | undefined): boolean =>
-	entry?.result.ok === true && ['broken', 'attention'].includes(entry.result.value.glyph ?? '');
+	entry?.result.ok === true && ['needs', 'findings'].includes(entry.result.value.state);
 
 /** Returns at most two lines of warnings about data that could not be read. */
 export const getListWarnings = (state: ReleasesState): readonly string[] => {

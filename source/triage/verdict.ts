@@ -1,13 +1,18 @@
-/** Decides whether a release and each of its workloads is failing, working or unknown. */
-import {failing, findWorstVerdict, unknown, working, type Verdict} from '../../health/verdict.ts';
-import {getLastRevision} from '../../release/history/revisions.ts';
-import {capitalize, joinWithAnd} from '../../shared/format.ts';
-import {formatResource, toReference} from '../causes/cause.ts';
-import type {Cause} from '../causes/types.ts';
-import {doubtLabels, findDoubt} from '../facts/doubts.ts';
-import {getWorkloads, isSameResource} from '../facts/workloads.ts';
-import type {Diagnosis} from '../link/types.ts';
-import type {Facts, Finding, Triage} from '../types.ts';
+/** Decides what the findings mean for a release and each of its workloads: failing, working or unknown. */
+import type {TriagedState} from '../health/release-state.ts';
+import {failing, findWorstVerdict, unknown, working, type Verdict} from '../health/verdict.ts';
+import {getLastRevision} from '../release/history/revisions.ts';
+import type {History} from '../release/history/types.ts';
+import {capitalize, joinWithAnd} from '../shared/format.ts';
+import {formatResource, toReference} from './causes/cause.ts';
+import type {Cause} from './causes/types.ts';
+import {doubtLabels, findDoubt} from './facts/doubts.ts';
+import {getWorkloads, isSameResource} from './facts/workloads.ts';
+import type {Diagnosis} from './link/types.ts';
+import type {Facts, Finding, Triage} from './types.ts';
+
+export const listProblems = ({findings}: Pick<Triage, 'findings'>): readonly Finding[] =>
+	findings.filter(({severity}) => severity !== 'info');
 
 export const affectsUsers = ({impact}: Pick<Finding, 'impact'>): boolean =>
 	impact.level === 'outage' || impact.level === 'degraded';
@@ -28,7 +33,7 @@ const bookkeepingRuleIds: ReadonlySet<Finding['row']> = new Set([
 ]);
 
 /** Whether users are affected, a workload fails, or the latest deploy has not taken effect. Drift is only a risk. */
-export function isFailure(facts: Pick<Facts, 'drift'>, finding: Finding): boolean {
+function isFailure(facts: Pick<Facts, 'drift'>, finding: Finding): boolean {
 	const {row, severity, impact, cause} = finding;
 	if (severity !== 'warning') {
 		// While Helm is running there is nothing to do but wait, even if its pods fail.
@@ -48,6 +53,21 @@ export function isFailure(facts: Pick<Facts, 'drift'>, finding: Finding): boolea
 		(!bookkeepingRuleIds.has(row) && !isOnlyFailedStatus(facts, finding) && impact.level === 'blocked')
 	);
 }
+
+/** A suspended Flux release does not count, because `rollback --suspend` leaves it so on purpose. */
+export const isFailingOrBlocked = (facts: Pick<Facts, 'drift'>, finding: Finding): boolean =>
+	isFailure(facts, finding) || (finding.impact.level === 'blocked' && finding.row !== 'gitops-suspended');
+
+/** Whether the revision fails, even if older pods still serve. Manual edits and dependencies do not count. */
+export const findRevisionFailure = (triage: Pick<Triage, 'findings'>): Finding | undefined =>
+	listProblems(triage).find(
+		finding =>
+			(affectsUsers(finding) || (finding.row === 'not-ready' && finding.cause !== undefined)) &&
+			finding.row !== 'dependency-failed' &&
+			// A CronJob's failed run may be that of an earlier revision.
+			(finding.cause?.resource.kind !== 'CronJob' || (finding.changes ?? []).length > 0) &&
+			finding.changes?.[0]?.revision !== null,
+	);
 
 /** Kubernetes' reason is the shortest label, but some reasons say nothing by themselves. */
 const labelCause = ({reason, summary}: Pick<Cause, 'reason' | 'summary'>): string =>
@@ -136,4 +156,25 @@ export function judgeRelease(
 				)}.`,
 		),
 	};
+}
+
+const statesByVerdict = {failing: 'needs', unknown: 'unchecked', working: 'fine'} as const;
+
+/** The state that a finding implies. By default this is the first one, and so the state of the release. */
+export function getTriagedState(
+	{findings, observed, verdict}: Triage,
+	history: History,
+	finding = findings[0],
+): TriagedState {
+	if (finding !== undefined && finding.severity !== 'info') {
+		const isFailing = finding === findings[0] && observed.status === 'failing';
+		const isCritical = finding.severity === 'critical' && finding.confidence !== 'cannot-tell';
+		return isFailing || isCritical ? 'needs' : 'findings';
+	}
+
+	if (verdict === 'held') {
+		return 'running';
+	}
+
+	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : statesByVerdict[observed.status];
 }
