@@ -4,11 +4,13 @@ import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {isHelmRecordManager} from '../../release/history/writers.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
+import {asMapping} from '../../shared/json.ts';
 import {buildClusterIdentityNotes, buildResumeNotes, formatTruncatedList} from '../plan/build.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject} from '../plan/types.ts';
 import {getOperation, listTargetHooks, type ApplyFacts} from '../preflight/apply-facts.ts';
+import {isPassive} from '../writes/recreate.ts';
 import {describeWaitStrategy} from './wait.ts';
 
 /** Reports fields that will still differ from the target after a successful rollback. */
@@ -124,8 +126,10 @@ export const describeRollbackEffect = (
 	{hooks, prunes}: SideEffectCounts,
 ): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
+	// An earlier step has already created these again.
+	const remaining = objects.filter(({change, live}) => change !== 'recreate' || !isPassive(asMapping(live)));
 	const countChanges = (change: PlannedObject['change']): number =>
-		objects.filter(object => object.change === change && object.refusal === null).length;
+		remaining.filter(object => object.change === change && object.refusal === null).length;
 	const parts = [
 		...(rejectedCount > 0 ? [`fails on ${formatCount(rejectedCount, 'resource')}`] : []),
 		...(countChanges('patch') > 0 ? [`patches ${formatCount(countChanges('patch'), 'resource')}`] : []),

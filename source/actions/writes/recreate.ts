@@ -141,7 +141,8 @@ export type Recreation = {
 };
 
 /** Creating a workload or a custom resource would start something ahead of the hooks that must run first. */
-const isPassive = (resource: Mapping): boolean => getPodSpecPath(resource) === null && !isCustomResource(resource);
+export const isPassive = (resource: Mapping): boolean =>
+	getPodSpecPath(resource) === null && !isCustomResource(resource);
 
 /** `method` is Helm's apply method, or null if another client creates the resource. */
 export function planRecreation(
