@@ -91,6 +91,7 @@ describe('--dry-run', () => {
 		expect(plan).toEqual({
 			action: 'rollback',
 			chart: {from: 'web 1.0.3', to: 'web 1.0.2'},
+			risk: {level: 'low', reasons: []},
 			rollouts: [],
 			warnings: [],
 			release: {namespace: 'shop', name: 'web', revision: 3, driver: 'secret'},
