@@ -1,6 +1,6 @@
-import {buildGraph} from '../graph/graph.ts';
+import {buildGraph, listEdges} from '../graph/graph.ts';
 import {isControlledBy} from '../graph/owners.ts';
-import type {Edge, NodeName, ReferenceType, ResourceGraph} from '../graph/types.ts';
+import type {NodeName, ResourceGraph} from '../graph/types.ts';
 import {getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {formatGroupKind, formatResourceAddress} from '../manifest/address.ts';
@@ -34,14 +34,6 @@ export const getOrAssume = (lookup: RelatedLookup, query: RelatedQuery): readonl
 	const {apiVersion, kind, namespace, name} = query;
 	return lookup(query) ?? [{apiVersion, kind, metadata: {namespace, name}}];
 };
-
-/** References are read from the resource alone, so this graph needs no nodes. */
-const listEdges = (object: ApiObject, type: ReferenceType): readonly Edge[] => buildGraph([]).edgesFrom(object, type);
-
-export const listClaimEdges = (podOrWorkload: ApiObject): readonly Edge[] => listEdges(podOrWorkload, 'claim');
-
-export const listServiceAccountEdges = (podOrWorkload: ApiObject): readonly Edge[] =>
-	listEdges(podOrWorkload, 'service-account');
 
 export const listControlledResources = (controller: ApiObject): readonly ObjectName[] =>
 	listEdges(controller, 'controls').map(({to}) => to);

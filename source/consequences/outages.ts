@@ -1,11 +1,12 @@
 /** Changes that Helm applies without error, but that take an application away from its users. */
+import {getClaimsByVolume} from '../graph/claims.ts';
 import {getAllContainers, getContainerStatuses, getPodTemplate, listAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../kubernetes/object-fields.ts';
 import {formatWorkload, getDesiredPods} from '../kubernetes/workloads.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {Deletion} from './deletions.ts';
-import {describeEffect, getGroupKind, listClaimEdges, listOwnedPods} from './lookup.ts';
+import {describeEffect, getGroupKind, listOwnedPods} from './lookup.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 const countReadyPods = (workload: ApiObject): number =>
@@ -65,17 +66,8 @@ function hasNeverBeenPulled(workload: ApiObject, name: unknown, lookup: RelatedL
 }
 
 function describeDowngrades(before: ApiObject, after: ApiObject, lookup: RelatedLookup): readonly Consequence[] {
-	const listClaims = (workload: ApiObject): ReadonlyArray<{volume: unknown; claim: unknown}> => [
-		...listClaimEdges(workload).map(({to, path}) => ({
-			volume: listAt(getPodTemplate(workload), 'spec.volumes')[Number(path.at(-2))]?.['name'],
-			claim: to.name,
-		})),
-		...listAt(workload, 'spec.volumeClaimTemplates')
-			.map(template => textAt(template, 'metadata.name'))
-			.map(name => ({volume: name, claim: name})),
-	];
-	const existing = new Set(listClaims(before).map(({claim}) => claim));
-	const volumes = new Set(listClaims(after).flatMap(({volume, claim}) => (existing.has(claim) ? [volume] : [])));
+	const existing = new Set<string | undefined>(getClaimsByVolume(before).values());
+	const claims = getClaimsByVolume(after);
 	const current = getAllContainers(getPodTemplate(before));
 	return getAllContainers(getPodTemplate(after)).flatMap(container => {
 		const old = current.find(({name}) => name === container['name']);
@@ -84,7 +76,9 @@ function describeDowngrades(before: ApiObject, after: ApiObject, lookup: Related
 			from &&
 			to?.name === from.name &&
 			to.major < from.major &&
-			listAt(container, 'volumeMounts').some(({name, readOnly}) => volumes.has(name) && readOnly !== true) &&
+			listAt(container, 'volumeMounts').some(
+				({name, readOnly}) => existing.has(claims.get(name)) && readOnly !== true,
+			) &&
 			!hasNeverBeenPulled(before, container['name'], lookup);
 		if (!isDowngrade) {
 			return [];

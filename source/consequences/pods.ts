@@ -1,9 +1,10 @@
 /** What is lost with pods: their local storage, the terminating claims that they hold, and availability. */
+import {listClaimNames, listClaimPrefixes} from '../graph/claims.ts';
+import {appliesTo} from '../graph/graph.ts';
 import {findOwner, isOwnedByKind} from '../graph/owners.ts';
 import {stableRunMs} from '../health/containers.ts';
 import {
 	getContainerStatuses,
-	getLabels,
 	getName,
 	getNamespace,
 	getPodTemplate,
@@ -16,13 +17,12 @@ import {
 	timeAt,
 } from '../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../kubernetes/object-fields.ts';
-import {labelSelectorMatches} from '../kubernetes/selectors.ts';
 import {findRolloutObstacle, formatWorkload, getDesiredPods, isBelowPartition} from '../kubernetes/workloads.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {isApiObject, type ApiObject} from '../shared/json.ts';
 import {isCustomResource, type Deletion} from './deletions.ts';
-import {claimType, describeEffect, getAddress, getOrAssume, listClaimEdges, listOwnedPods, listPods} from './lookup.ts';
-import {hasReplica, isStatefulSet, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
+import {claimType, describeEffect, getAddress, getOrAssume, listOwnedPods, listPods} from './lookup.ts';
+import {hasReplica, isStatefulSet, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 /** The pods that a change to `source` removes. Null if they could not be listed. */
@@ -34,9 +34,6 @@ type PodRemoval = {
 
 const listVolumes = (podOrWorkload: ApiObject): readonly ApiObject[] =>
 	listAt(getPodTemplate(podOrWorkload), 'spec.volumes');
-
-export const listMountedClaims = (podOrWorkload: ApiObject): readonly string[] =>
-	listClaimEdges(podOrWorkload).map(({to}) => to.name);
 
 export const listPodRemovals = (changes: readonly ResourceChange[], lookup: RelatedLookup): readonly PodRemoval[] =>
 	changes.flatMap(({before: source, after, restarts = false, orphans = false}): PodRemoval[] => {
@@ -65,7 +62,7 @@ export const listPodRemovals = (changes: readonly ResourceChange[], lookup: Rela
 	});
 
 const listHeldClaims = ({source, pods}: PodRemoval, lookup: RelatedLookup): readonly ApiObject[] => [
-	...[...new Set((pods ?? [source]).flatMap(pod => listMountedClaims(pod)))].flatMap(name =>
+	...[...new Set((pods ?? [source]).flatMap(pod => listClaimNames(pod)))].flatMap(name =>
 		getOrAssume(lookup, {...claimType, namespace: getNamespace(source), name}),
 	),
 	...(pods === null ? listTemplateClaims(lookup, source) : []),
@@ -83,7 +80,7 @@ export const checkTerminatingClaims = (
 				!removed.has(getAddress(pod)) &&
 				isPodActive(pod) &&
 				textAt(pod, 'spec.nodeName') !== null &&
-				listMountedClaims(pod).includes(getName(claim)),
+				listClaimNames(pod).includes(getName(claim)),
 		);
 	const deletions: Deletion[] = [];
 	const effects: Consequence[] = [];
@@ -178,7 +175,7 @@ const checkDisruptionBudgets = (ready: readonly ApiObject[], lookup: RelatedLook
 
 	return budgets.flatMap(budget => {
 		const {selector} = getSpec(budget);
-		const covered = ready.filter(pod => isApiObject(selector) && labelSelectorMatches(selector, getLabels(pod)));
+		const covered = ready.filter(pod => isApiObject(selector) && appliesTo(budget, pod));
 		const allowed = getIntegerField(getResourceStatus(budget), 'disruptionsAllowed') ?? 0;
 		const message =
 			`${formatWorkload(budget)} allows ${formatCount(allowed, 'disruption')}, but this deletes ` +

@@ -1,3 +1,4 @@
+import {listClaimNames, listClaimPrefixes} from '../graph/claims.ts';
 import {getFinalizers, getName, getNamespace, getUid, textAt} from '../kubernetes/fields.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
 import type {History} from '../release/history/types.ts';
@@ -24,15 +25,9 @@ import {
 	listCustomResources,
 } from './lookup.ts';
 import {describeOutages} from './outages.ts';
-import {
-	checkAvailability,
-	checkTerminatingClaims,
-	describePodStorage,
-	listMountedClaims,
-	listPodRemovals,
-} from './pods.ts';
+import {checkAvailability, checkTerminatingClaims, describePodStorage, listPodRemovals} from './pods.ts';
 import {describeRevokedTokens, listTokenSecretDeletions} from './service-accounts.ts';
-import {listAutoscalerChanges, listClaimPrefixes, listTemplateClaims} from './stateful-sets.ts';
+import {listAutoscalerChanges, listTemplateClaims} from './stateful-sets.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 const getReclaimPolicy = (volume: ApiObject | undefined): string | null =>
@@ -168,9 +163,7 @@ const describeUnmountedClaims = (
 	lookup: RelatedLookup,
 ): readonly Consequence[] => {
 	const stillUsed = new Set(
-		changes.flatMap(({after}) =>
-			after === null ? [] : [...listClaimPrefixes(after), ...listMountedClaims(after)],
-		),
+		changes.flatMap(({after}) => (after === null ? [] : [...listClaimPrefixes(after), ...listClaimNames(after)])),
 	);
 	const selectUnused = (names: readonly string[]): readonly string[] => names.filter(name => !stillUsed.has(name));
 	return changes.flatMap(({before, after, orphans}) => {
@@ -180,7 +173,7 @@ const describeUnmountedClaims = (
 
 		const names = [
 			...listTemplateClaims(lookup, before, selectUnused(listClaimPrefixes(before))),
-			...selectUnused(after === null ? [] : listMountedClaims(before)).flatMap(name =>
+			...selectUnused(after === null ? [] : listClaimNames(before)).flatMap(name =>
 				getOrAssume(lookup, {...claimType, namespace: getNamespace(before), name}),
 			),
 		]

@@ -1,18 +1,12 @@
 /** The credentials that end with a ServiceAccount or a token Secret. A token is bound to the UID of its account. */
+import {listEdges} from '../graph/graph.ts';
 import {isControlledBy} from '../graph/owners.ts';
 import {getAnnotations, getName, getNamespace, getUid, isPodActive, listAt, textAt} from '../kubernetes/fields.ts';
 import {findRolloutObstacle, formatWorkload, isBelowPartition} from '../kubernetes/workloads.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {Deletion} from './deletions.ts';
-import {
-	buildOwnerGraph,
-	describeEffect,
-	getAddress,
-	getGroupKind,
-	listPods,
-	listServiceAccountEdges,
-} from './lookup.ts';
+import {buildOwnerGraph, describeEffect, getAddress, getGroupKind, listPods} from './lookup.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 const tokenSecretType = 'kubernetes.io/service-account-token';
@@ -65,7 +59,7 @@ export const listTokenSecretDeletions = (
 		);
 
 const usesAccount = (podOrWorkload: ApiObject, account: ApiObject): boolean =>
-	listServiceAccountEdges(podOrWorkload).some(({to}) => to.name === getName(account));
+	listEdges(podOrWorkload, 'service-account').some(({to}) => to.name === getName(account));
 
 /** Returns the addresses of the pod and of all its owners. */
 function listOwnerChain(pod: ApiObject, lookup: RelatedLookup): ReadonlySet<string> {

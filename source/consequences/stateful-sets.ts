@@ -1,4 +1,5 @@
-import {getName, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
+import {listClaimPrefixes} from '../graph/claims.ts';
+import {getName, getNamespace, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../kubernetes/object-fields.ts';
 import {getDesiredPods, getFirstOrdinal, getOrdinal} from '../kubernetes/workloads.ts';
 import type {ApiObject} from '../shared/json.ts';
@@ -17,10 +18,6 @@ export const hasReplica = (statefulSet: ApiObject, member: ApiObject): boolean =
 	const index = getOrdinal(member) - getFirstOrdinal(statefulSet);
 	return index >= 0 && index < getDesiredPods(statefulSet);
 };
-
-/** The controller names a claim `TEMPLATE-STATEFULSET-ORDINAL`. */
-export const listClaimPrefixes = (statefulSet: ApiObject): readonly string[] =>
-	listAt(statefulSet, 'spec.volumeClaimTemplates').map(template => `${getName(template)}-${getName(statefulSet)}-`);
 
 /** If claims cannot be listed, assumes one per template and replica. */
 export const listTemplateClaims = (

@@ -12,24 +12,33 @@ import {getStringList, getSpec} from '../kubernetes/object-fields.ts';
 import {parseQuantity} from '../kubernetes/quantity.ts';
 import {labelSelectorMatches} from '../kubernetes/selectors.ts';
 import type {ApiObject} from '../shared/json.ts';
+import {listEdges} from './graph.ts';
 
-export const listClaimNames = (pod: ApiObject): readonly string[] =>
-	listAt(pod, 'spec.volumes').flatMap(volume => textAt(volume, 'persistentVolumeClaim.claimName') ?? []);
+export const listClaimNames = (podOrWorkload: ApiObject): readonly string[] =>
+	listEdges(podOrWorkload, 'claim').map(({to}) => to.name);
+
+/** The controller names a claim `TEMPLATE-STATEFULSET-ORDINAL`. */
+export const listClaimPrefixes = (statefulSet: ApiObject): readonly string[] =>
+	listAt(statefulSet, 'spec.volumeClaimTemplates').map(template => `${getName(template)}-${getName(statefulSet)}-`);
+
+export const isTemplateClaim = (statefulSet: ApiObject, claim: string): boolean =>
+	listClaimPrefixes(statefulSet).includes(claim.replace(/\d+$/u, ''));
+
+/** Maps the names of a pod's or workload's volumes to their claims. A StatefulSet's claim has the name of its template. */
+export const getClaimsByVolume = (workload: ApiObject): ReadonlyMap<unknown, string> =>
+	new Map([
+		...listAt(getPodTemplate(workload), 'spec.volumes').flatMap(volume => {
+			const claim = textAt(volume, 'persistentVolumeClaim.claimName');
+			return claim === null ? [] : [[volume['name'], claim] as const];
+		}),
+		...listAt(workload, 'spec.volumeClaimTemplates').map(item => [getName(item), getName(item)] as const),
+	]);
 
 type ClaimMount = {readonly container: string; readonly path: string; readonly claim: string};
 
-/** Lists where the containers of a pod or workload mount claims. A StatefulSet's claim has the name of its template. */
 export function listClaimMounts(workload: ApiObject): readonly ClaimMount[] {
-	const pod = getPodTemplate(workload);
-	const claims = new Map<unknown, string | null>([
-		...listAt(pod, 'spec.volumes').map(
-			volume => [volume['name'], textAt(volume, 'persistentVolumeClaim.claimName')] as const,
-		),
-		...listAt(workload, 'spec.volumeClaimTemplates').map(
-			template => [getName(template), getName(template)] as const,
-		),
-	]);
-	return getAllContainers(pod).flatMap(container =>
+	const claims = getClaimsByVolume(workload);
+	return getAllContainers(getPodTemplate(workload)).flatMap(container =>
 		listAt(container, 'volumeMounts').flatMap(mount => {
 			const claim = claims.get(mount['name']);
 			return claim

@@ -8,9 +8,11 @@ import {
 	textAt,
 	isPodActive,
 	listAt,
+	objectAt,
 	type Labels,
 } from '../kubernetes/fields.ts';
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import {labelSelectorMatches} from '../kubernetes/selectors.ts';
 import {getOwnField, isApiObject, type ApiObject} from '../shared/json.ts';
 import {referenceKinds, type ReferenceKind} from './reference-kinds.ts';
 import type {Edge, NodeName, ObjectPath, Reference, ReferenceType, ResourceGraph} from './types.ts';
@@ -74,6 +76,13 @@ function createSelector(service: ApiObject | null): (labels: Labels) => boolean 
 /** Whether a Service's selector matches a pod or pod template. An empty selector matches nothing. */
 export const selects = (service: ApiObject | null, pod: ApiObject): boolean => createSelector(service)(getLabels(pod));
 
+export const getSelectorPath = ({kind}: ApiObject): string =>
+	kind === 'NetworkPolicy' ? 'spec.podSelector' : 'spec.selector';
+
+/** Whether the label selector of a workload, policy or monitor matches. An empty selector matches everything. */
+export const appliesTo = (object: ApiObject | null, target: ApiObject): boolean =>
+	object !== null && labelSelectorMatches(objectAt(object, getSelectorPath(object)), getLabels(target));
+
 /** Of two objects with the same name, the first counts. Objects from a manifest must have their namespace set. */
 export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Coverage = {}): ResourceGraph {
 	const objects: ApiObject[] = [];
@@ -115,7 +124,7 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 		return target === undefined ? undefined : target === null || isReplaced ? [] : [target];
 	}
 
-	function listEdges(from: ApiObject, row: ReferenceKind): readonly Edge[] {
+	function readEdges(from: ApiObject, row: ReferenceKind): readonly Edge[] {
 		const {type, at, read, check, mayChange = []} = row;
 		const root = findRoot(from, row);
 		const sources = root === null ? [] : at.flatMap(path => findSources(from, [...root, ...path.split('.')], []));
@@ -142,7 +151,7 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 
 	function getOutgoing(object: ApiObject, type: ReferenceType): readonly Edge[] {
 		const cache = outgoing.get(type) ?? new WeakMap<ApiObject, readonly Edge[]>();
-		const edges = cache.get(object) ?? kindsByType.get(type)!.flatMap(row => listEdges(object, row));
+		const edges = cache.get(object) ?? kindsByType.get(type)!.flatMap(row => readEdges(object, row));
 		outgoing.set(type, cache.set(object, edges));
 		return edges;
 	}
@@ -176,3 +185,8 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 	};
 	return graph;
 }
+
+export const emptyGraph = buildGraph([]);
+
+/** Lists what a resource refers to, without looking for the targets. */
+export const listEdges = emptyGraph.edgesFrom;

@@ -2,11 +2,9 @@
 import {getLabels} from '../kubernetes/fields.ts';
 import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {ApiObject} from '../shared/json.ts';
-import {buildGraph} from './graph.ts';
+import {emptyGraph} from './graph.ts';
 import {findOwnerEdge} from './queries.ts';
 import type {Edge} from './types.ts';
-
-const emptyGraph = buildGraph([]);
 
 /** Finds the reference to an object's controller, or else to its first owner. */
 export const findOwner = (object: ApiObject): Edge | undefined => findOwnerEdge(emptyGraph, object);

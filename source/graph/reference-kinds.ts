@@ -189,6 +189,15 @@ export const referenceKinds: readonly ReferenceKind[] = [
 
 	configRow('ConfigMap', 'configMap'),
 	configRow('Secret', 'secret'),
+	// A pod runs without these, but the output of its ephemeral containers can quote them.
+	{
+		...configRow('Secret', 'secret'),
+		type: 'debug-secret',
+		at: [
+			'spec.ephemeralContainers[].envFrom[].secretRef',
+			'spec.ephemeralContainers[].env[].valueFrom.secretKeyRef',
+		],
+	},
 	{type: 'pull-secret', from: 'pod', at: ['spec.imagePullSecrets[]'], read: named('Secret')},
 	{
 		type: 'service-account',

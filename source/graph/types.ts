@@ -11,6 +11,7 @@ export type ReferenceType =
 	| 'target-port'
 	| 'governing-service'
 	| 'config'
+	| 'debug-secret'
 	| 'pull-secret'
 	| 'claim'
 	| 'service-account'

@@ -40,6 +40,18 @@ describe('log reader', () => {
 		);
 	});
 
+	it.each([
+		{volumes: [{projected: {sources: [{secret: {name: 'login'}}]}}]},
+		{containers: [{envFrom: [{secretRef: {name: 'login'}}]}]},
+		{initContainers: [{env: [{valueFrom: {secretKeyRef: {name: 'login', key: 'phrase'}}}]}]},
+		{ephemeralContainers: [{envFrom: [{secretRef: {name: 'login'}}]}]},
+		{ephemeralContainers: [{env: [{valueFrom: {secretKeyRef: {name: 'login', key: 'phrase'}}}]}]},
+	])('hides a Secret that the pod reads through %j', async spec => {
+		const {reader, redactor, pod} = openReader(['otter lamp desk']);
+		Object.assign(pod, {spec});
+		expect(await reader.read(query, signal)).toMatchObject(ok({lines: [redactor.fingerprint('otter lamp desk')]}));
+	});
+
 	it('teaches the redactor even if the lines are returned unredacted', async () => {
 		const {reader, redactor} = openReader(['password=maple-4471']);
 		expect(await reader.readUnredacted(query, signal)).toMatchObject(ok({lines: ['password=maple-4471']}));

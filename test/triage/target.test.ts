@@ -22,6 +22,7 @@ describe('isNamedAfter', () => {
 
 describe('findRoutes', () => {
 	const ingress = (host: string, path: string, name: string) => ({
+		apiVersion: 'networking.k8s.io/v1',
 		kind: 'Ingress',
 		spec: {rules: [{host, http: {paths: [{path, backend: {service: {name}}}]}}]},
 	});
@@ -30,10 +31,13 @@ describe('findRoutes', () => {
 		ingress('shop.example.test', '/api(/|$)(.*)', 'api'),
 		ingress('*.example.test', '/', 'fallback'),
 		{
+			apiVersion: 'gateway.networking.k8s.io/v1',
 			kind: 'HTTPRoute',
 			spec: {
 				hostnames: ['pay.example.test'],
-				rules: [{matches: [{path: {value: '/'}}], backendRefs: [{name: 'pay'}]}],
+				rules: [
+					{matches: [{path: {value: '/'}}], backendRefs: [{name: 'pay-canary', weight: 0}, {name: 'pay'}]},
+				],
 			},
 		},
 	];

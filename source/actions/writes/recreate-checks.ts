@@ -2,6 +2,7 @@
 import {isConfig} from '../../consequences/config-data.ts';
 import {getAddress, getGroupKind, listOwnedPods} from '../../consequences/lookup.ts';
 import type {RelatedLookup} from '../../consequences/types.ts';
+import {listEdges} from '../../graph/graph.ts';
 import type {Release} from '../../helm/types.ts';
 import {getName, getNamespace, getUid, isPodReady, listAt, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
@@ -73,8 +74,7 @@ function grantsAccess(related: RelatedLookup, resource: ApiObject, user: UserIde
 		bindingKind =>
 			related({apiVersion, kind: bindingKind, namespace})?.some(
 				binding =>
-					textAt(binding, 'roleRef.kind') === kind &&
-					textAt(binding, 'roleRef.name') === name &&
+					listEdges(binding, 'role').some(({to}) => to.kind === kind && to.name === name) &&
 					bindsUser(binding, user),
 			) ?? true,
 	);

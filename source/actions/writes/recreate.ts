@@ -9,10 +9,10 @@ import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {encodeStringData, getPodSpecPath} from '../../drift/predict/documents.ts';
 import {toLivePath} from '../../drift/predict/next-operation.ts';
 import type {IgnoredDifference} from '../../drift/types.ts';
-import {getLabels, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {appliesTo} from '../../graph/graph.ts';
+import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {getDesiredPods, isRolloutKind} from '../../kubernetes/workloads.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
@@ -126,9 +126,7 @@ export function predictRecreation(
 /** Pods that the new workload does not select would run forever, or keep the names that it needs. */
 export const keepsPods = (related: RelatedLookup, live: Mapping, predicted: Mapping): boolean =>
 	isRolloutKind(getLiveObjectName(live)) &&
-	[objectAt(live, 'spec.template'), ...(listOwnedPods(related, live) ?? [])].every(pod =>
-		labelSelectorMatches(objectAt(predicted, 'spec.selector'), getLabels(pod)),
-	);
+	[objectAt(live, 'spec.template'), ...(listOwnedPods(related, live) ?? [])].every(pod => appliesTo(predicted, pod));
 
 export type Recreation = {
 	readonly live: Mapping;

@@ -1,33 +1,11 @@
+import {listEdges} from '../../graph/graph.ts';
+import type {Edge} from '../../graph/types.ts';
 import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {Session} from '../../session/types.ts';
 import type {ApiObject} from '../../shared/json.ts';
 
-type SecretReference = {readonly namespace: string | null; readonly name: string; readonly mayBeAbsent: boolean};
-
-/** The Secrets that a pod's containers can read, through variables or volumes. */
-function listSecretReferences(pod: ApiObject): readonly SecretReference[] {
-	const containers = ['containers', 'initContainers', 'ephemeralContainers'].flatMap(key =>
-		listAt(pod, `spec.${key}`),
-	);
-	const volumes = listAt(pod, 'spec.volumes').flatMap(volume => [volume, ...listAt(volume, 'projected.sources')]);
-	return [
-		...containers
-			.flatMap(container => listAt(container, 'env'))
-			.map(item => objectAt(item, 'valueFrom.secretKeyRef')),
-		...containers.flatMap(container => listAt(container, 'envFrom')).map(item => objectAt(item, 'secretRef')),
-		...volumes.map(volume => objectAt(volume, 'secret')),
-	].flatMap(source => {
-		const name = textAt(source, 'name') ?? textAt(source, 'secretName');
-		return name === null
-			? []
-			: {
-					namespace: textAt(pod, 'metadata.namespace'),
-					name,
-					mayBeAbsent: source['optional'] === true || textAt(pod, 'status.phase') === 'Pending',
-				};
-	});
-}
+const mayBeAbsent = ({from, to}: Edge): boolean => to.isOptional === true || textAt(from, 'status.phase') === 'Pending';
 
 /**
  * Registers the environment and Secrets of pods with the redactor. Call it before showing what a pod has written.
@@ -52,11 +30,13 @@ export async function learnPodSecrets(
 		redactor.keep(getName(pod));
 	}
 
-	const references = new Map(
-		pods.flatMap(pod => listSecretReferences(pod)).map(item => [`${item.namespace}/${item.name}`, item]),
+	const references = Map.groupBy(
+		pods.flatMap(pod => listEdges(pod, 'config', 'debug-secret')).filter(({to}) => to.kind === 'Secret'),
+		({to}) => `${to.namespace}/${to.name}`,
 	);
 	const failures = await Promise.all(
-		references.values().map(async ({namespace, name, mayBeAbsent}) => {
+		references.values().map(async edges => {
+			const {namespace, name} = edges[0]!.to;
 			// A batch would be served by listing every Secret in the namespace, including release records.
 			const [result] = (await cluster?.read([{apiVersion: 'v1', kind: 'Secret', namespace, name}], signal)) ?? [];
 			const subject = `logs may show values of Secret/${name}`;
@@ -70,7 +50,7 @@ export async function learnPodSecrets(
 			}
 
 			const isAbsent = result?.value.found === 'absent';
-			return isAbsent && mayBeAbsent
+			return isAbsent && edges.every(edge => mayBeAbsent(edge))
 				? []
 				: {what: `${subject}: it ${isAbsent ? 'does not exist' : 'is not in the input'}`, verb: null};
 		}),

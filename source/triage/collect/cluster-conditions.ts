@@ -1,3 +1,4 @@
+import {listEdges} from '../../graph/graph.ts';
 import {getName, listAt, mapAt, objectAt, textAt, type Labels} from '../../kubernetes/fields.ts';
 import {getConditions, getStringList, hasStatus} from '../../kubernetes/object-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
@@ -157,14 +158,12 @@ export const findMatchingWebhooks = (
 	configurations
 		.filter(value => isApiObject(value))
 		.flatMap(configuration =>
-			listAt(configuration, 'webhooks').flatMap(webhook => {
-				const service = objectAt(webhook, 'clientConfig.service');
-				const [namespace, name] = [textAt(service, 'namespace'), textAt(service, 'name')];
+			listEdges(configuration, 'backend').flatMap(({to: {namespace, name}, path: [, index]}) => {
+				const webhook = listAt(configuration, 'webhooks')[Number(index)]!;
 				const matchedKinds = kinds
 					.filter(kind => matchesWebhook(webhook, kind, namespaceLabels))
 					.map(({kind}) => kind);
 				return namespace === null ||
-					name === null ||
 					matchedKinds.length === 0 ||
 					(textAt(webhook, 'failurePolicy') ?? 'Fail') !== 'Fail' ||
 					listAt(webhook, 'matchConditions').length > 0

@@ -1,5 +1,5 @@
-import {listClaimNames} from '../../graph/claims.ts';
 import {listConfigUses} from '../../graph/config.ts';
+import {listEdges} from '../../graph/graph.ts';
 import {listControllers} from '../../graph/queries.ts';
 import type {Edge} from '../../graph/types.ts';
 import {
@@ -86,23 +86,20 @@ async function readNetworking(reader: ResourceReader, facts: Facts): Promise<voi
 }
 
 async function readStorage(reader: ResourceReader, facts: Facts): Promise<readonly ApiObject[]> {
-	const mounted = getWorkloads(facts).flatMap(({pods, namespace}) =>
-		(pods ?? [])
-			.flatMap(pod => listClaimNames(pod))
-			.map(name => ({apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name})),
-	);
+	const mounted = getWorkloads(facts)
+		.flatMap(({pods}) => pods ?? [])
+		.flatMap(pod => listEdges(pod, 'claim').map(({to}) => to));
 	const claims = [
 		...new Set(await reader.get([...listReleaseResources(facts, 'PersistentVolumeClaim'), ...mounted])),
 	];
 	const pending = claims.filter(claim => textAt(claim, 'status.phase') === 'Pending');
 	if (pending.length > 0) {
-		const volumes = pending.flatMap(claim => textAt(claim, 'spec.volumeName') ?? []);
 		await Promise.all([
 			reader.list('storage.k8s.io/v1', 'StorageClass'),
 			// A provisioner creates the volume of any other claim.
 			pending.some(claim => !Object.hasOwn(getAnnotations(claim), 'volume.kubernetes.io/storage-provisioner')) &&
 				reader.list('v1', 'PersistentVolume'),
-			reader.get(volumes.map(name => ({apiVersion: 'v1', kind: 'PersistentVolume', namespace: null, name}))),
+			reader.get(pending.flatMap(claim => listEdges(claim, 'volume').map(({to}) => to))),
 		]);
 	}
 

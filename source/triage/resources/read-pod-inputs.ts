@@ -1,5 +1,5 @@
 import type {ObjectDrift} from '../../drift/types.ts';
-import {buildGraph} from '../../graph/graph.ts';
+import {listEdges} from '../../graph/graph.ts';
 import {isPodReady, textAt, getName} from '../../kubernetes/fields.ts';
 import {findCondition} from '../../kubernetes/object-fields.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
@@ -15,8 +15,7 @@ export async function readPodInputs(reader: ResourceReader, pods: readonly ApiOb
 	const unready = pods.filter(
 		pod => !isPodReady(pod) && !['Succeeded', 'Failed'].includes(textAt(pod, 'status.phase') ?? ''),
 	);
-	const graph = buildGraph([]);
-	const edges = unready.flatMap(pod => graph.edgesFrom(pod, 'node', 'config'));
+	const edges = unready.flatMap(pod => listEdges(pod, 'node', 'config'));
 	const select = (kind: string): readonly ObjectName[] =>
 		[...new Map(edges.filter(({to}) => to.kind === kind).map(({to}) => [to.name, to])).values()]
 			// Every pod mounts this one with its token.

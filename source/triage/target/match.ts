@@ -1,10 +1,10 @@
 /** Matches the names in an alert with resources. */
-import {buildGraph} from '../../graph/graph.ts';
+import {buildGraph, listEdges} from '../../graph/graph.ts';
 import {listSelectedListeners} from '../../graph/reference-kinds.ts';
 import type {ResourceGraph} from '../../graph/types.ts';
 import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getStringList} from '../../kubernetes/object-fields.ts';
-import type {Mapping} from '../../shared/json.ts';
+import type {ApiObject, Mapping} from '../../shared/json.ts';
 
 export type NamedResource = {readonly kind: string; readonly name: string};
 
@@ -62,6 +62,10 @@ export const parseHost = (text: string): URL | null => {
 
 type Route = {readonly object: Mapping; readonly host: string; readonly path: string; readonly service: string | null};
 
+/** Names the Service of the first of these entries that sends traffic to one. */
+const findService = (route: Mapping, backends: readonly ApiObject[]): string | null =>
+	listEdges(route, 'backend').find(({source}) => backends.includes(source))?.to.name ?? null;
+
 const listIngressRoutes = (object: Mapping): readonly Route[] =>
 	listAt(object, 'spec.rules').flatMap(rule => {
 		const paths = listAt(rule, 'http.paths');
@@ -70,7 +74,7 @@ const listIngressRoutes = (object: Mapping): readonly Route[] =>
 			host: textAt(rule, 'host') ?? '',
 			// Controllers accept regular expressions, of which only the literal start can be compared.
 			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[([*?$]).*/u, ''),
-			service: textAt(entry, 'backend.service.name'),
+			service: findService(object, [objectAt(entry, 'backend.service')]),
 		}));
 	});
 
@@ -88,7 +92,7 @@ function listGatewayRoutes(graph: ResourceGraph, object: Mapping): readonly Rout
 				object,
 				host,
 				path: textAt(match, 'path.value') ?? '/',
-				service: textAt(listAt(rule, 'backendRefs')[0], 'name'),
+				service: findService(object, listAt(rule, 'backendRefs')),
 			}));
 		}),
 	);

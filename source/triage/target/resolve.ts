@@ -1,7 +1,7 @@
 /** Finds the release behind what an alert names: a pod, another resource or a host. */
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {listAddresses} from '../../graph/addresses.ts';
-import {buildGraph} from '../../graph/graph.ts';
+import {listEdges} from '../../graph/graph.ts';
 import {getLabels, getPodTemplate, listAt, textAt, isPodActive} from '../../kubernetes/fields.ts';
 import {getStringList, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
@@ -176,11 +176,10 @@ const findAddress = async (
 /** A route and its backend can belong to different releases, and either may be at fault. */
 const findHost = async (search: Search, url: URL, namespace: string | null): Promise<readonly TriageTarget[]> => {
 	const objects = await listKinds(search, ['Ingress', 'HTTPRoute', 'GRPCRoute', 'TLSRoute'], namespace);
-	const graph = buildGraph([]);
 	const gateways = await Promise.all(
 		objects
 			.filter(object => getStringList(getSpec(object), 'hostnames').length === 0)
-			.flatMap(object => graph.edgesFrom(object, 'gateway'))
+			.flatMap(object => listEdges(object, 'gateway'))
 			.map(async ({to}) => findObjects(search, to)),
 	);
 	const routes = findRoutes([...objects, ...gateways.flat()], url);

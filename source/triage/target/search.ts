@@ -1,8 +1,8 @@
 /** Reads the resources around what an alert names, by following the edges of the graph. */
 import {commonChartKinds} from '../../drift/related-objects.ts';
-import {buildGraph} from '../../graph/graph.ts';
-import {findOwnerEdge} from '../../graph/queries.ts';
-import {listAt, getName} from '../../kubernetes/fields.ts';
+import {isTemplateClaim} from '../../graph/claims.ts';
+import {buildGraph, listEdges} from '../../graph/graph.ts';
+import {findOwner} from '../../graph/owners.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ResolvableKind} from '../../manifest/address.ts';
 import {createCachedSession} from '../../session/cache.ts';
@@ -79,15 +79,14 @@ export async function readOwners(
 	search: Search,
 	start: Mapping,
 ): Promise<{readonly path: readonly ObjectName[]; readonly objects: readonly Mapping[]}> {
-	const graph = buildGraph([]);
 	const objects = [start];
 	const path = [getLiveObjectName(start)];
-	for (let edge = findOwnerEdge(graph, start); edge !== undefined && path.length < maxOwnerDepth;) {
+	for (let edge = findOwner(start); edge !== undefined && path.length < maxOwnerDepth;) {
 		const {apiVersion, kind, namespace, name} = edge.to;
 		path.push({apiVersion, kind, namespace, name});
 		const found = await findObjects(search, path.at(-1)!);
 		objects.push(...found);
-		edge = findOwnerEdge(graph, found[0] ?? {});
+		edge = findOwner(found[0] ?? {});
 	}
 
 	return {path, objects};
@@ -96,7 +95,7 @@ export async function readOwners(
 /** Lists the Services behind a route, and the workloads behind those, behind a Service or using a claim. */
 export async function readBackends(search: Search, start: Mapping): Promise<readonly Mapping[]> {
 	const resource = getLiveObjectName(start);
-	const edges = buildGraph([]).edgesFrom(start, 'backend');
+	const edges = listEdges(start, 'backend');
 	const found = await Promise.all(edges.map(async ({to}) => findObjects(search, to)));
 	const services = found.flat();
 	if (services.length === 0 && !['Service', 'PersistentVolumeClaim'].includes(resource.kind)) {
@@ -107,13 +106,7 @@ export async function readBackends(search: Search, start: Mapping): Promise<read
 	// The claims of a StatefulSet outlive its pods.
 	const statefulSets = graph
 		.list('StatefulSet')
-		.filter(item =>
-			listAt(item, 'spec.volumeClaimTemplates').some(
-				template =>
-					resource.kind === 'PersistentVolumeClaim' &&
-					resource.name.replace(/-\d+$/u, '') === `${getName(template)}-${getName(item)}`,
-			),
-		);
+		.filter(item => resource.kind === 'PersistentVolumeClaim' && isTemplateClaim(item, resource.name));
 	const users = [
 		...[start, ...services].flatMap(item => graph.edgesFrom(item, 'selector')).flatMap(({targets}) => targets),
 		...graph.edgesTo(resource, 'claim').map(({from}) => from),

@@ -89,6 +89,7 @@ const configMaps: AdmissionTarget = {
 const rule: JsonFields = {apiGroups: [''], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['configmaps']};
 
 const configuration = (webhook: JsonFields): JsonValue => ({
+	apiVersion: 'admissionregistration.k8s.io/v1',
 	kind: 'ValidatingWebhookConfiguration',
 	metadata: {name: 'guard'},
 	webhooks: [

@@ -1,6 +1,6 @@
+import {appliesTo} from '../../../graph/graph.ts';
 import {getLabels, listAt, mapAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
-import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import {listManifestResources, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {
@@ -20,9 +20,7 @@ function findMismatch(
 	{live, namespace}: ReleaseResource,
 	services: readonly ReleaseResource[],
 ): readonly [problem: string, fix: string] | null {
-	const selected = services.filter(item =>
-		labelSelectorMatches(objectAt(live, 'spec.selector'), getLabels(item.live)),
-	);
+	const selected = services.filter(item => appliesTo(live, item.live));
 	if (selected.length === 0) {
 		// A monitor may be meant for the Service of another release, or for one that an operator creates.
 		const labels = mapAt(live, 'spec.selector.matchLabels');

@@ -1,7 +1,7 @@
+import {appliesTo, getSelectorPath} from '../../../graph/graph.ts';
 import {getAutoscalerConditions} from '../../../health/resources.ts';
-import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getContainers, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
-import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {offerValueEdit} from '../../options/upgrade-options.ts';
@@ -123,17 +123,15 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 
 /** A policy for a disabled component is harmless, so it is a risk only if it used to select a workload. */
 function detectUnmatchedSelector(facts: Facts, policy: ReleaseResource): Cause | null {
-	const path = policy.kind === 'NetworkPolicy' ? 'spec.podSelector' : 'spec.selector';
-	const selects = (object: ApiObject | null, pod: ApiObject): boolean =>
-		object !== null && labelSelectorMatches(objectAt(object, path), getLabels(pod));
+	const path = getSelectorPath(policy.live);
 	const pods = listLive(facts, 'Pod', policy.namespace);
 	const templates = listManifestResources(facts).map(({document}) => getPodTemplate(document!.value as ApiObject));
-	if (pods === undefined || [...pods, ...templates].some(pod => selects(policy.live, pod))) {
+	if (pods === undefined || [...pods, ...templates].some(pod => appliesTo(policy.live, pod))) {
 		return null;
 	}
 
 	const former = getWorkloads(facts).filter(workload =>
-		selects(findStored(facts, policy), getPodTemplate(findStored(facts, workload))),
+		appliesTo(findStored(facts, policy), getPodTemplate(findStored(facts, workload))),
 	);
 	// Operators ship policies for pods that they create on demand.
 	const isOperator = listManifestResources(facts).some(({kind}) => kind === 'CustomResourceDefinition');

@@ -1,4 +1,4 @@
-import {selects} from '../../../graph/graph.ts';
+import {appliesTo, selects} from '../../../graph/graph.ts';
 import {
 	findContainerPort,
 	listContainerPorts,
@@ -9,18 +9,9 @@ import {
 } from '../../../graph/ports.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause} from '../../causes/types.ts';
-import {
-	getAnnotations,
-	getContainers,
-	getLabels,
-	getPodTemplate,
-	listAt,
-	objectAt,
-	textAt,
-} from '../../../kubernetes/fields.ts';
+import {getAnnotations, getContainers, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
@@ -197,7 +188,7 @@ export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause 
 	const isolates = (policy: ApiObject, pod: ApiObject): boolean =>
 		getStringList(objectAt(policy, 'spec'), 'policyTypes').includes('Ingress') &&
 		textAt(pod, 'spec.hostNetwork') !== 'true' &&
-		labelSelectorMatches(objectAt(policy, 'spec.podSelector'), getLabels(pod));
+		appliesTo(policy, pod);
 	const isBlocked = (servicePorts: readonly ApiObject[]): boolean =>
 		service.pods.every(pod => {
 			const policies = (listLive(facts, 'NetworkPolicy', service.namespace) ?? []).filter(policy =>

@@ -1,6 +1,6 @@
 /** Gets an upgrade or rollback past an immutable field by deleting the resource, where that loses no data. */
-import {getLabels, getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
-import {labelSelectorMatches} from '../../../kubernetes/selectors.ts';
+import {appliesTo} from '../../../graph/graph.ts';
+import {getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {isRolloutKind} from '../../../kubernetes/workloads.ts';
 import {parseResourceAddress} from '../../../manifest/address.ts';
 import type {Revision} from '../../../release/history/types.ts';
@@ -46,7 +46,7 @@ function planDeletion(resource: ReleaseResource): Deletion | undefined {
 		return undefined;
 	}
 
-	if (labelSelectorMatches(objectAt(desired, 'spec.selector'), getLabels(objectAt(live, 'spec.template')))) {
+	if (appliesTo(desired, objectAt(live, 'spec.template'))) {
 		const volumes =
 			claims.size > 0
 				? ' New volumeClaimTemplates apply only to new PVCs: existing ones keep their size and class.'

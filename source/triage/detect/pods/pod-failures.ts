@@ -1,4 +1,5 @@
 /** Describes each problem that the pod classifier reports, with its fix and the fields that can cause it. */
+import {listEdges} from '../../../graph/graph.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import type {ContainerContext, PodProblem} from '../../../health/types.ts';
@@ -72,9 +73,8 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 function describeMountFailure({pod, reason, detail = ''}: FailureContext): Description {
 	const volume = capture(/for volume "([^"]+)"/u, detail);
 	const key = capture(/non-existent (?:config|secret) key: (\S+)/u, detail);
-	const source = listAt(pod, 'spec.volumes').find(({name}) => name === volume);
-	const secret = textAt(source, 'secret.secretName');
-	const name = secret ?? textAt(source, 'configMap.name');
+	const {secret, configMap} = listAt(pod, 'spec.volumes').find(({name}) => name === volume) ?? {};
+	const target = listEdges(pod, 'config').find(({source}) => source === (secret ?? configMap))?.to;
 	const message = `cannot mount ${volume === null ? 'its volumes' : `volume ${volume}`}`;
 	return (
 		classifyMissingReference(reason, detail) ?? {
@@ -86,7 +86,7 @@ function describeMountFailure({pod, reason, detail = ''}: FailureContext): Descr
 						fix: `Add key ${key}, or correct the volume's items`,
 					}),
 			podFields: ['volumes'],
-			...(name !== null && {dependency: {kind: secret === null ? 'ConfigMap' : 'Secret', name}}),
+			...(target && {dependency: {kind: target.kind, name: target.name}}),
 		}
 	);
 }

@@ -2,15 +2,7 @@
 import {getCommandLine} from '../../../graph/addresses.ts';
 import {listClaimNames} from '../../../graph/claims.ts';
 import type {Hook} from '../../../helm/types.ts';
-import {
-	getContainerStatuses,
-	getName,
-	getPodTemplate,
-	isPodReady,
-	listAt,
-	objectAt,
-	textAt,
-} from '../../../kubernetes/fields.ts';
+import {getContainerStatuses, getName, isPodReady, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {migrationPattern} from '../../facts/failure-kinds.ts';
 import {findRunningInitContainer, listAwaitedServices} from '../../resources/init-containers.ts';
@@ -136,16 +128,16 @@ function detectHookDeadlock(facts: Facts, workload: Workload): Cause | null {
 function detectUnmountedClaim(facts: Facts, claim: ReleaseResource): Cause | null {
 	const className = textAt(claim.live, 'spec.storageClassName');
 	const storageClass = listLive(facts, 'StorageClass')?.find(item => getName(item) === className);
-	const pods = [
+	const users = [
 		...(listLive(facts, 'Pod', claim.namespace) ?? []),
 		...getWorkloads(facts)
 			.filter(({kind}) => kind !== 'CronJob')
-			.map(({live}) => getPodTemplate(live)),
+			.map(({live}) => live),
 	];
 	if (
 		textAt(claim.live, 'status.phase') !== 'Pending' ||
 		textAt(storageClass, 'volumeBindingMode') !== 'WaitForFirstConsumer' ||
-		pods.some(pod => listClaimNames(pod).includes(claim.name)) ||
+		users.some(user => listClaimNames(user).includes(claim.name)) ||
 		!hasWaitTimedOut(facts)
 	) {
 		return null;

@@ -1,13 +1,5 @@
-import {listClaimNames, listVolumeMismatches} from '../../../graph/claims.ts';
-import {
-	getAnnotations,
-	getName,
-	isPodReady,
-	isTerminating,
-	listAt,
-	objectAt,
-	textAt,
-} from '../../../kubernetes/fields.ts';
+import {isTemplateClaim, listClaimNames, listVolumeMismatches} from '../../../graph/claims.ts';
+import {getAnnotations, getName, isPodReady, isTerminating, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {findCondition, getConditions, hasStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {joinWithAnd, chainComparisons} from '../../../shared/format.ts';
@@ -59,9 +51,7 @@ const findDefaultClass = (classes: readonly ApiObject[]): ApiObject | undefined 
 
 /** Neither a claim's class nor a StatefulSet's claim templates can be changed, so an upgrade alone is rejected. */
 function buildRecreateFix(facts: Facts, claim: Claim): Option {
-	const owners = claim.users.filter(({live, name}) =>
-		listAt(live, 'spec.volumeClaimTemplates').some(item => claim.name.startsWith(`${getName(item)}-${name}-`)),
-	);
+	const owners = claim.users.filter(({live}) => isTemplateClaim(live, claim.name));
 	const unbound = (facts.related?.claims ?? []).filter(
 		other =>
 			['metadata.namespace', 'status.phase', 'spec.storageClassName'].every(
