@@ -136,7 +136,7 @@ export const driftFix: Fix = {
 			return createBlockedRepair(
 				unknown === undefined
 					? createBlocker('name-one', `Specify the resources to revert with --object. ${choices}`)
-					: createBlocker('nothing-to-repair', `It has no edit to revert. ${choices}`, unknown),
+					: createBlocker('nothing-to-repair', `It has no drift to revert. ${choices}`, unknown),
 			);
 		}
 

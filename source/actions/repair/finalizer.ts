@@ -85,7 +85,7 @@ const planFinalizerRemoval = (
 							`${finalizer} is responsible for ${describeFinalizerPurpose(finalizer)}`,
 						precondition:
 							'the resource and its finalizers are unchanged since planning; otherwise the API server rejects the write',
-						reverse: 'none: deletion is permanent, but the backup has a copy of the resource',
+						reverse: 'none; deletion is permanent, but the backup has a copy of the resource',
 					}),
 				],
 				blockers: checkControllerStopped(repair, finalizer, address),

@@ -75,7 +75,7 @@ const buildJobDeletionSteps = ({address, live, name}: RepairTarget): readonly Pl
 					effect: 'saves the logs, then deletes the Job and its pods; the next hook run recreates the Job',
 					precondition:
 						'the Job still has the planned UID and resourceVersion; otherwise the API server rejects the deletion',
-					reverse: 'none: the next hook run recreates the Job; the backup has a copy and its logs',
+					reverse: 'none; the next hook run recreates the Job; the backup has a copy and its logs',
 				}),
 			];
 };

@@ -192,7 +192,7 @@ function createCrdStep({live, wanted}: PlannedObject): PlanStep {
 					title: `create CRD ${name.name}`,
 					effect: 'the cluster serves its kind; Helm starts only after that',
 					precondition: 'the CRD does not exist',
-					reverse: 'none: deleting a CRD deletes all of its resources',
+					reverse: 'none; deleting a CRD deletes all of its resources',
 				},
 			)
 		: createWriteStep(

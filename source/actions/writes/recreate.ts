@@ -179,7 +179,7 @@ function createDeletionStep({live, orphans, createsWith}: Recreation): PlanStep 
 			? 'the workload that Helm creates adopts the pods, and replaces those with another template'
 			: gap,
 		precondition: 'the resource has the same UID and spec as when it was planned',
-		reverse: 'none: run the same command again to finish; the backup has a copy',
+		reverse: 'none; run the same command again to finish. The backup has a copy',
 	});
 	return {...step, isPrerequisite: true};
 }
