@@ -18,7 +18,7 @@ function isShownInPlan([name, text]: Flag, {values = []}: Plan): boolean {
 	return (
 		assignments.ok &&
 		assignments.value.every(({path, value}) =>
-			values.some(shown => shown.path === formatValuePath(path) && isJsonEqual(shown.to, value)),
+			values.some(shown => shown.path === formatValuePath(path) && isJsonEqual(shown.after, value)),
 		)
 	);
 }

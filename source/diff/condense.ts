@@ -1,4 +1,5 @@
-import {formatShortPath, type FieldChange} from '../shared/diff/fields.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
+import {formatShortPath} from '../shared/diff/fields.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
@@ -56,7 +57,7 @@ const checksumPattern = /^[\da-f]{40,}$/u;
 
 /** The first digits of a checksum annotation are enough to show that it changed. */
 export const abbreviateChecksums = <Change extends FieldChange>(change: Change): Change => {
-	const abbreviate = (value: JsonValue | undefined): JsonValue | undefined =>
+	const abbreviate = (value: JsonValue): JsonValue =>
 		typeof value === 'string' && checksumPattern.test(value) ? `${value.slice(0, 12)}…` : value;
 	const [before, after] = [abbreviate(change.before), abbreviate(change.after)];
 	return change.path.includes('annotations') && before !== after ? {...change, before, after} : change;

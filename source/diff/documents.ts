@@ -2,8 +2,9 @@ import {getApiGroup} from '../kubernetes/resource-name.ts';
 import type {KindScope} from '../manifest/address.ts';
 import {getDocumentAddress} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
+import type {LocatedChange} from '../shared/diff/change.ts';
 import type {JsonValue} from '../shared/json.ts';
-import type {DiffChange, DiffParseError, DiffState, ObjectDiff} from './types.ts';
+import type {DiffParseError, DiffState, ObjectDiff} from './types.ts';
 import {compareValues, type DiffGroupKind} from './values.ts';
 
 export type AddressedDocument = {
@@ -126,7 +127,7 @@ const createObjectDiff = (
 };
 
 /** Represents an added or removed resource as one change. An unparseable document produces no changes. */
-const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly DiffChange[] =>
+const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly LocatedChange[] =>
 	value === null
 		? []
 		: [

@@ -1,7 +1,8 @@
 import type {ChartIdentity} from '../helm/types.ts';
 import {createRedactedLookup, type Redactor} from '../redact/types.ts';
-import {formatFieldChanges, realignLists, type FieldChange} from '../shared/diff/fields.ts';
-import {formatFieldPath, lookupField, resolveFieldPath} from '../shared/field-path.ts';
+import {readFieldChange, type LocatedChange, type FieldChange, type Sides} from '../shared/diff/change.ts';
+import {formatFieldChanges, realignLists} from '../shared/diff/fields.ts';
+import {formatFieldPath, lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {createStyledLine, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
@@ -19,24 +20,27 @@ import {
 	toOverviewRows,
 } from './condense.ts';
 import {hasChartChanged, hasDifferences} from './summary.ts';
-import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
+import type {DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
-export type RedactedChange = {readonly before: JsonValue; readonly after: JsonValue};
+/** Returns the change with both values redacted. */
+type ChangeRedactor = (change: LocatedChange) => FieldChange;
 
 type DiffRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 
 const createChangeRedactor = (
 	redactor: DiffRedactor,
-	documents: {readonly before: JsonValue; readonly after: JsonValue},
+	documents: Sides<JsonValue>,
 	root: readonly string[],
-): ((change: DiffChange) => RedactedChange) => {
+): ChangeRedactor => {
 	const [redactBefore, redactAfter] = [
 		createRedactedLookup(redactor, documents.before, root),
 		createRedactedLookup(redactor, documents.after, root),
 	];
-	return ({before, after, locations: paths}) => ({
-		before: redactBefore(paths.before, before),
-		after: redactAfter(paths.after, after),
+	return ({path, change, before, after, locations}) => ({
+		path,
+		change,
+		before: redactBefore(locations.before, before),
+		after: redactAfter(locations.after, after),
 	});
 };
 
@@ -44,15 +48,13 @@ const createChangeRedactor = (
 export const createObjectDiffRedactor = (
 	redactor: DiffRedactor,
 	{before, after}: Pick<ObjectDiff, 'before' | 'after'>,
-): ((change: DiffChange) => RedactedChange) =>
-	createChangeRedactor(redactor, {before: before?.value ?? null, after: after?.value ?? null}, []);
+): ChangeRedactor => createChangeRedactor(redactor, {before: before?.value ?? null, after: after?.value ?? null}, []);
 
 /** Creates a function that redacts changes to release values in the same way as `show NAME values`. */
 export const createValuesDiffRedactor = (
 	redactor: DiffRedactor,
 	values: Pick<ValuesDiff, 'before' | 'after' | 'computed'>,
-): ((change: DiffChange) => RedactedChange) =>
-	createChangeRedactor(redactor, values, [values.computed ? 'values' : 'config']);
+): ChangeRedactor => createChangeRedactor(redactor, values, [values.computed ? 'values' : 'config']);
 
 /** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
 type DiffFormatOptions = {
@@ -75,35 +77,15 @@ const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff,
 	return hook ? `${name} (hook)` : name;
 };
 
-type DiffDocuments = {readonly before: JsonValue; readonly after: JsonValue};
-
 function formatDiffChanges(
-	changes: readonly DiffChange[],
-	documents: DiffDocuments,
-	redact: (change: DiffChange) => RedactedChange,
+	changes: readonly LocatedChange[],
+	documents: Sides<JsonValue>,
+	redact: ChangeRedactor,
 	{redactor, isLate, condensed = false}: DiffFormatOptions,
 ): readonly StyledLine[] {
-	const toSides = (change: DiffChange): Pick<FieldChange, 'before' | 'after'> => {
-		const {before, after} = redact(change);
-		return {
-			before: change.change === 'added' ? undefined : before,
-			after: change.change === 'removed' ? undefined : after,
-		};
-	};
-
 	const fields = realignLists(
-		changes.map(change => ({path: change.path, ...toSides(change)})),
-		path =>
-			toSides({
-				path,
-				change: 'changed',
-				before: lookupField(documents.before, path)?.value ?? null,
-				after: lookupField(documents.after, path)?.value ?? null,
-				locations: {
-					before: resolveFieldPath(documents.before, path),
-					after: resolveFieldPath(documents.after, path),
-				},
-			}),
+		changes.map(change => redact(change)),
+		path => redact(readFieldChange(path, documents)),
 	);
 	return formatFieldChanges(condensed ? fields.map(field => abbreviateChecksums(field)) : fields, {
 		redactor,

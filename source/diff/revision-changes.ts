@@ -1,16 +1,16 @@
 import type {Release} from '../helm/types.ts';
 import {splitManifest} from '../manifest/split.ts';
 import type {Redactor} from '../redact/types.ts';
+import {splitByKey, type LocatedChange, type FieldChange, type Sides} from '../shared/diff/change.ts';
 import {formatFieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {createValuesDiffRedactor} from './format.ts';
-import type {DiffChange} from './types.ts';
 import {compareValues} from './values.ts';
 
 type RevisionContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;
 type ValueRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
-type ImageChange = {readonly before: string; readonly after: string};
+type ImageChange = Sides<string>;
 
 /** Fits an address or an image, but not a file or a certificate. */
 const maxValueLength = 100;
@@ -57,25 +57,18 @@ function compareImages(removed: ReadonlySet<string>, added: ReadonlySet<string>)
 }
 
 /** Splits an added or removed map into its values, so that they can be named and counted. */
-function splitChange(change: DiffChange): readonly DiffChange[] {
+function splitIntoValues(change: LocatedChange): readonly LocatedChange[] {
 	const side = change.change === 'added' ? 'after' : 'before';
 	const value = change[side];
 	return change.change === 'changed' || !isMapping(value) || Object.keys(value).length === 0
 		? [change]
-		: Object.entries(value).flatMap(([key, child]) =>
-				splitChange({
-					...change,
-					path: [...change.path, key],
-					[side]: child,
-					locations: {...change.locations, [side]: [...(change.locations[side] ?? []), key]},
-				}),
-			);
+		: splitByKey(change, side).flatMap(child => splitIntoValues(child));
 }
 
 const formatValue = (value: JsonValue): string =>
 	typeof value === 'string' && /^\S+$/u.test(value) ? value : JSON.stringify(value);
 
-function describeValue({path, change, before, after}: DiffChange): string {
+function describeValue({path, change, before, after}: FieldChange): string {
 	const name = formatFieldPath(path);
 	// Quotes are all that distinguishes 1 from "1".
 	const format = formatValue(before) === formatValue(after) ? JSON.stringify : formatValue;
@@ -87,25 +80,25 @@ function describeValue({path, change, before, after}: DiffChange): string {
 	return change === 'added' ? `${name} set to ${to}` : `${name} ${from} → ${to}`;
 }
 
-const repeatsImageChange = ({path, after}: DiffChange, images: readonly ImageChange[]): boolean =>
+const repeatsImageChange = ({path, after}: LocatedChange, images: readonly ImageChange[]): boolean =>
 	/image|tag$/iu.test(formatFieldPath(path)) &&
 	images.some(image => image.after.includes(formatValue(after)) && !image.before.endsWith(formatValue(after)));
 
 function describeValues(
-	values: {readonly before: JsonValue; readonly after: JsonValue},
+	values: Sides<JsonValue>,
 	images: readonly ImageChange[],
 	redactor: ValueRedactor,
 	maxListed: number,
 ): readonly string[] {
 	const redact = createValuesDiffRedactor(redactor, {...values, computed: false});
 	const changes = [...compareValues(values.before, values.after, null)]
-		.flatMap(change => splitChange(change))
+		.flatMap(change => splitIntoValues(change))
 		.filter(change => !repeatsImageChange(change, images));
 	return ['removed', 'changed', 'added'].flatMap(type => {
 		const group = changes.filter(({change}) => change === type);
 		return group.length > maxListed
 			? [`${formatCount(group.length, 'value')} ${type}`]
-			: group.map(change => describeValue({...change, ...redact(change)}));
+			: group.map(change => describeValue(redact(change)));
 	});
 }
 

@@ -1,9 +1,10 @@
 import type {InferredListTypes} from '../drift/merge-keys.ts';
 import {walkLeafFields, type LeafField} from '../drift/walk.ts';
+import type {LocatedChange} from '../shared/diff/change.ts';
 import {formatFieldPath, toSchemaPath, type FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {getDocumentGroupKind} from './documents.ts';
-import type {DiffChange, DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
+import type {DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 /** `complete` is false if the comparison timed out. */
 export const summarizeDiff = (objects: readonly ObjectDiff[], values: ValuesDiff, complete: boolean): DiffSummary => {
@@ -55,7 +56,7 @@ const selectLeaves = (
 		object,
 		change: {path},
 		take: select,
-	}: {readonly object: ObjectDiff; readonly change: DiffChange; readonly take: LeafSelector},
+	}: {readonly object: ObjectDiff; readonly change: LocatedChange; readonly take: LeafSelector},
 ): SelectedLeaves => {
 	const schemaContext = {...getDocumentGroupKind((object.after ?? object.before)!), proven: emptyListTypes};
 	const leaves = value === null ? [] : [...walkLeafFields(value, schemaContext, path, toSchemaPath(path))];

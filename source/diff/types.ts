@@ -1,28 +1,11 @@
 import type {ChartIdentity} from '../helm/types.ts';
 import type {ManifestDocument, ManifestError} from '../manifest/types.ts';
-import type {JsonLookupPath} from '../redact/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
+import type {LocatedChange, Sides} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 
-export type DiffChangeType = 'added' | 'removed' | 'changed';
-
 export type DiffState = 'added' | 'removed' | 'differs' | 'equal';
-
-/**
- * A field that differs between two revisions. `change` distinguishes an explicit null from a missing field. An empty
- * path means the whole resource.
- */
-export type DiffChange = {
-	readonly path: FieldPath;
-	readonly change: DiffChangeType;
-	readonly before: JsonValue;
-	readonly after: JsonValue;
-	/**
-	 * The path of each value in its document, which redaction needs for context. Null on a side that lacks the field.
-	 */
-	readonly locations: {readonly before: JsonLookupPath | null; readonly after: JsonLookupPath | null};
-};
 
 export type DiffParseError = ManifestError & {readonly side: 'before' | 'after'};
 
@@ -36,7 +19,7 @@ export type ObjectDiff = {
 	readonly state: DiffState;
 	/** Explains why the fields could not be fully compared. Null if they were. */
 	readonly why: string | null;
-	readonly changes: readonly DiffChange[];
+	readonly changes: readonly LocatedChange[];
 	readonly errors: readonly DiffParseError[];
 	readonly before: ManifestDocument | null;
 	readonly after: ManifestDocument | null;
@@ -47,18 +30,13 @@ export type ValuesDiff = {
 	readonly computed: boolean;
 	readonly before: JsonValue;
 	readonly after: JsonValue;
-	readonly changes: readonly DiffChange[];
+	readonly changes: readonly LocatedChange[];
 	/** Explains why the values were not compared key by key. Null if they were. */
 	readonly why: string | null;
 };
 
 /** A changed image or replica count. The value is null on a side that lacks the field. */
-export type DiffHighlight = {
-	readonly address: string | null;
-	readonly path: FieldPath;
-	readonly before: string | number | null;
-	readonly after: string | number | null;
-};
+export type DiffHighlight = Sides<string | number | null> & {readonly address: string | null; readonly path: FieldPath};
 
 export type DiffSummary = {
 	readonly objects: number;

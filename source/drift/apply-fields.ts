@@ -1,9 +1,9 @@
 /** Builds the state of a live resource after some of its fields are set to the manifest. */
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import {alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
 import {isSameSegment, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {asList, asMapping, getOwnField, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {readManagedFields} from './managed-fields/parse.ts';
-import {matchByKeys, matchByValue, type ListItemMatch} from './match-items.ts';
 import {getListType, inferListTypes} from './merge-keys.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {IgnoredDifference} from './types.ts';
@@ -74,15 +74,10 @@ function mergeMaps(position: Position, schema: SchemaContext): JsonValue {
 }
 
 /** Returns null for a list whose items have no unique identity. */
-function matchItems({wanted, live, shape}: Position, schema: SchemaContext): readonly ListItemMatch[] | null {
+function matchItems({wanted, live, shape}: Position, schema: SchemaContext): readonly ItemPair[] | null {
 	const type = getListType(schema.group, schema.kind, shape, schema.proven);
-	if (type.by === 'position') {
-		return null;
-	}
-
-	const sides = [asList(wanted), asList(live)] as const;
-	const result = type.by === 'keys' ? matchByKeys(...sides, type.keys) : matchByValue(...sides);
-	return result?.duplicates.length === 0 ? result.matches : null;
+	const result = alignByListType(asList(wanted), asList(live), type);
+	return result?.duplicates.length === 0 ? result.pairs : null;
 }
 
 /** The items of the manifest come first, in its order. Items that others added follow. */
@@ -93,7 +88,7 @@ function mergeLists(position: Position, schema: SchemaContext): JsonValue {
 	}
 
 	const getItem = (list: JsonValue, index: number | null): JsonValue => asList(list)[index ?? -1] ?? null;
-	return matches.flatMap(({segment, stored, live}) => {
+	return matches.flatMap(({segment, before: stored, after: live}) => {
 		const child = descend(position, segment, getItem(position.wanted, stored), getItem(position.live, live));
 		const isReplaced = isChangedWhole(position) && (stored === null ? child.kept.length === 0 : live === null);
 		const item = isReplaced ? child.wanted : merge(child, schema);

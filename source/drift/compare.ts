@@ -1,10 +1,10 @@
 import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {alignByListType} from '../shared/diff/align-lists.ts';
 import {formatFieldPath, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {isJsonEqual, isList, isMapping, asList, type JsonValue} from '../shared/json.ts';
 import {findReleaseManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {matchByKeys, matchByValue, type ListMatchResult} from './match-items.ts';
 import {getListType, inferListTypes} from './merge-keys.ts';
 import type {DriftClusterContext, Normalizer, NormalizerContext} from './normalizer.ts';
 import {encodeStringData} from './predict/documents.ts';
@@ -63,19 +63,6 @@ const createChildDifference = (
 	relation: category,
 });
 
-const identifyLiveItems = (
-	live: readonly JsonValue[],
-	{group, kind, proven: inferredLists}: SchemaContext,
-	shape: readonly string[],
-): ListMatchResult | null => {
-	const listType = getListType(group, kind, shape, inferredLists);
-	return listType.by === 'keys'
-		? matchByKeys([], live, listType.keys)
-		: listType.by === 'value'
-			? matchByValue([], live)
-			: null;
-};
-
 /**
  * Splits a live-only map or keyed list into children that may have different owners. Scalars, atomic values and list
  * items, such as a container, are not split.
@@ -98,11 +85,11 @@ const splitDifference = (
 			.map(key => createChildDifference(difference, key, live[key]!));
 	}
 
-	return isList(live)
-		? (identifyLiveItems(live, context, shape)?.matches.map(match =>
-				createChildDifference(difference, match.segment, live[match.live!]!),
-			) ?? [])
-		: [];
+	const listType = getListType(context.group, context.kind, shape, context.proven);
+	const items = isList(live) ? alignByListType([], live, listType) : null;
+	return (
+		items?.pairs.map(({segment, after}) => createChildDifference(difference, segment, asList(live)[after!]!)) ?? []
+	);
 };
 
 /** Whether the field is a map whose keys are reported individually, such as labels, annotations or data. */

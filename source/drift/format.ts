@@ -1,5 +1,6 @@
 import type {Redactor} from '../redact/types.ts';
-import {formatFieldChanges, realignLists, type FieldChange} from '../shared/diff/fields.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
+import {formatFieldChanges, realignLists} from '../shared/diff/fields.ts';
 import {lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
@@ -83,8 +84,9 @@ function formatFields(
 ): readonly StyledLine[] {
 	const toChange = ({path, change, stored, live}: FieldDifference): FieldChange => ({
 		path,
-		before: change === 'extra' ? undefined : sides.stored(path, stored),
-		after: change === 'missing' ? undefined : sides.live(path, live),
+		change: ({extra: 'added', missing: 'removed', changed: 'changed'} as const)[change],
+		before: sides.stored(path, stored),
+		after: sides.live(path, live),
 	});
 	const changes = realignLists(
 		fields.filter(({path}) => path.length > 0).map(field => toChange(field)),

@@ -1,13 +1,9 @@
+import type {ListType} from '../shared/diff/align-lists.ts';
 import type {FieldPath, FieldPathSegment} from '../shared/field-path.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {findSchemaNode, type SchemaNode} from './schema/lookup.ts';
 
 /** How list items are identified: by merge keys, by value (sets) or by index (atomic lists). */
-export type ListType =
-	| {readonly by: 'keys'; readonly keys: readonly string[]}
-	| {readonly by: 'value'}
-	| {readonly by: 'position'};
-
 // From `x-kubernetes-list-map-keys` in the Kubernetes 1.37.2 OpenAPI schema.
 const fieldsByMergeKeys: Readonly<Record<string, string>> = {
 	name: [

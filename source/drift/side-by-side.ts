@@ -1,9 +1,9 @@
 import type {JsonLookupPath, Redactor} from '../redact/types.ts';
-import {alignItems, alignTexts} from '../shared/diff/align.ts';
+import {alignByContent, alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
+import {alignTexts} from '../shared/diff/align.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
 import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
-import {matchByKeys} from './match-items.ts';
 import type {ObjectDrift} from './types.ts';
 
 /**
@@ -63,18 +63,15 @@ const commonMergeKeys: ReadonlyArray<readonly string[]> = [
 ];
 
 /** Pairs the indexes of the items to display side by side. */
-const alignListItems = (
-	stored: readonly JsonValue[],
-	live: readonly JsonValue[],
-): ReadonlyArray<{readonly stored: number | null; readonly live: number | null}> => {
+const alignListItems = (stored: readonly JsonValue[], live: readonly JsonValue[]): readonly ItemPair[] => {
 	for (const keys of commonMergeKeys) {
-		const found = matchByKeys(stored, live, keys);
+		const found = alignByListType(stored, live, {by: 'keys', keys});
 		if (found !== null) {
-			return found.matches;
+			return found.pairs;
 		}
 	}
 
-	return alignItems(stored, live).map(({before, after}) => ({stored: before, live: after}));
+	return alignByContent(stored, live).pairs;
 };
 
 const alignLines = (
@@ -114,10 +111,10 @@ function* renderChildRows(node: SideBySideNode, differences: DriftedPaths, inden
 				{
 					...inherited,
 					name: '-',
-					stored: pair.stored === null ? undefined : stored[pair.stored],
-					live: pair.live === null ? undefined : live[pair.live],
-					storedPath: [...node.storedPath, pair.stored ?? -1],
-					livePath: [...node.livePath, pair.live ?? -1],
+					stored: pair.before === null ? undefined : stored[pair.before],
+					live: pair.after === null ? undefined : live[pair.after],
+					storedPath: [...node.storedPath, pair.before ?? -1],
+					livePath: [...node.livePath, pair.after ?? -1],
 				},
 				differences,
 			);

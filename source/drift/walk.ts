@@ -1,15 +1,14 @@
+import {
+	alignByListType,
+	alignByPosition,
+	alignInAnyOrder,
+	type ItemPair,
+	type ListAlignment,
+} from '../shared/diff/align-lists.ts';
 import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {findFieldOwner, isPersonManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {
-	matchByKeys,
-	matchByPosition,
-	matchByValue,
-	matchInAnyOrder,
-	type ListItemMatch,
-	type ListMatchResult,
-} from './match-items.ts';
 import {getListType, isAtomicMap, isOrderedList, isUnorderedList, type InferredListTypes} from './merge-keys.ts';
 import {isOwnedAtomically, ownsFieldOrDescendant} from './predict/conflicts.ts';
 import {defaultedFieldNames} from './schema/defaults.ts';
@@ -247,18 +246,12 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		stored: readonly JsonValue[],
 		live: readonly JsonValue[],
 		{path, shape}: WalkPosition,
-	): ListMatchResult & {readonly isAtomic: boolean} => {
-		const listType = getListType(group, kind, shape, inferredLists);
-		const matches =
-			listType.by === 'keys'
-				? matchByKeys(stored, live, listType.keys)
-				: listType.by === 'value'
-					? matchByValue(stored, live)
-					: null;
+	): ListAlignment & {readonly isAtomic: boolean} => {
+		const matches = alignByListType(stored, live, getListType(group, kind, shape, inferredLists));
 		if (matches === null) {
 			return {
-				...((isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ??
-					matchByPosition(stored, live)),
+				...((isUnorderedList(group, kind, shape) ? alignInAnyOrder(stored, live) : null) ??
+					alignByPosition(stored, live)),
 				isAtomic: true,
 			};
 		}
@@ -273,31 +266,30 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		position: WalkPosition,
 		parents: readonly [JsonValue, JsonValue],
 	): Generator<Difference> {
-		const {matches, reordered, isAtomic} = matchListItems(stored, live, position);
+		const {pairs, reordered, isAtomic} = matchListItems(stored, live, position);
 		if (isAtomic && (stored.length === 0) !== (live.length === 0)) {
 			yield createDifference(position, [stored, live], parents, 'stored');
 			return;
 		}
 
 		const added: DifferenceCategory = position.within ? 'piece' : 'added';
-		const categorize = ({duplicate}: ListItemMatch): DifferenceCategory =>
-			isAtomic || duplicate ? 'counted' : added;
-		for (const match of matches) {
+		const categorize = ({duplicate}: ItemPair): DifferenceCategory => (isAtomic || duplicate ? 'counted' : added);
+		for (const match of pairs) {
 			const child: WalkPosition = {
 				path: [...position.path, match.segment],
 				shape: [...position.shape, '[]'],
 				within: position.within || isAtomic,
 			};
 			const [storedValue, liveValue] = [
-				match.stored === null ? null : stored[match.stored]!,
-				match.live === null ? null : live[match.live]!,
+				match.before === null ? null : stored[match.before]!,
+				match.after === null ? null : live[match.after]!,
 			];
-			if (match.stored === null || match.live === null) {
+			if (match.before === null || match.after === null) {
 				yield createDifference(
 					child,
 					[storedValue, liveValue],
 					[stored, live],
-					match.stored === null ? categorize(match) : 'stored',
+					match.before === null ? categorize(match) : 'stored',
 				);
 			} else {
 				yield* walkValues(storedValue, liveValue, child, [stored, live]);
@@ -337,15 +329,9 @@ const listItemSegments = (
 	shape: readonly string[],
 	{group, kind, proven: inferredLists}: SchemaContext,
 ): ReadonlyArray<readonly [FieldPathSegment, JsonValue]> => {
-	const listType = getListType(group, kind, shape, inferredLists);
-	const matches =
-		listType.by === 'keys'
-			? matchByKeys(list, [], listType.keys)
-			: listType.by === 'value'
-				? matchByValue(list, [])
-				: null;
-	return (matches ?? matchByPosition(list, [])).matches.map(
-		({segment, stored}) => [segment, list[stored!]!] as const,
+	const alignment = alignByListType(list, [], getListType(group, kind, shape, inferredLists));
+	return (alignment ?? alignByPosition(list, [])).pairs.map(
+		({segment, before}) => [segment, list[before!]!] as const,
 	);
 };
 

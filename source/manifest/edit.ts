@@ -1,4 +1,5 @@
 /** Edits values in YAML text while preserving key order, quoting, comments and whitespace. */
+import type {Sides} from '../shared/diff/change.ts';
 import type {YamlRange, YamlRangeMap} from '../shared/go-yaml/composer.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
@@ -98,10 +99,10 @@ const buildMappingEdits = (
 
 	const edits: TextEdit[] = [];
 	for (const name of names) {
-		const found = buildKeyEdits(
-			{source, locations: rangesByKey, ranges},
-			{name, old: value[name], next: desired[name]},
-		);
+		const found = buildKeyEdits({source, locations: rangesByKey, ranges}, name, {
+			before: value[name],
+			after: desired[name],
+		});
 		if (found === null) {
 			return null;
 		}
@@ -118,18 +119,17 @@ type MappingEntries = {
 	readonly ranges: readonly YamlRange[];
 };
 
-type KeyChange = {readonly name: string; readonly old: JsonValue | undefined; readonly next: JsonValue | undefined};
-
-/** Returns null if the key cannot be located. `old` is undefined for an added key, and `next` for a removed one. */
+/** Returns null if the key cannot be located. `before` is undefined for an added key, and `after` for a removed one. */
 const buildKeyEdits = (
 	{source, locations: rangesByKey, ranges}: MappingEntries,
-	{name, old, next}: KeyChange,
+	name: string,
+	{before, after}: Sides<JsonValue | undefined>,
 ): readonly TextEdit[] | null => {
-	if (old === undefined) {
-		return [buildInsertEdit(source, ranges[0]!, name, next!)];
+	if (before === undefined) {
+		return [buildInsertEdit(source, ranges[0]!, name, after!)];
 	}
 
-	if (next !== undefined && isJsonEqual(old, next)) {
+	if (after !== undefined && isJsonEqual(before, after)) {
 		return [];
 	}
 
@@ -138,13 +138,13 @@ const buildKeyEdits = (
 		return null;
 	}
 
-	if (next === undefined) {
+	if (after === undefined) {
 		const edit = buildRemoveEdit(ranges, range);
 		return edit === null ? null : [edit];
 	}
 
 	const start = findValueOffset(source.text, range);
-	return start === null ? null : buildValueEdits(source, old, next, {start, end: range.end});
+	return start === null ? null : buildValueEdits(source, before, after, {start, end: range.end});
 };
 
 const buildListEdits = (

@@ -6,7 +6,7 @@ import {joinWithAnd} from '../shared/format.ts';
 import type {JsonValue, Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createExperiment, perturb, type Experiment, type Outcome, type RenderSession} from './experiment.ts';
-import {containsField, mentionsValue, type FieldChange} from './fields.ts';
+import {containsField, mentionsValue, type RenderedChange} from './fields.ts';
 import {
 	attachChanges,
 	findSuspects,
@@ -27,7 +27,7 @@ export async function traceValue(
 	experiment: Experiment,
 	release: Release,
 	path: ValuePath,
-): Promise<Result<readonly FieldChange[]>> {
+): Promise<Result<readonly RenderedChange[]>> {
 	const subchart = readStoredChart(release).subcharts.find(candidate => addressesSubchart(path, candidate));
 	const needsSubchart = fail('usage', `Helm does not store the subchart ${subchart?.key}`);
 	if (subchart?.key === path[0]) {

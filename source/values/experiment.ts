@@ -12,7 +12,7 @@ import type {Redactor} from '../redact/types.ts';
 import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {prepareForTemplate, rebuildChart, shiftChartClock, stubSubcharts} from './chart.ts';
-import {containsField, joinManifests, listChangedFields, type FieldChange} from './fields.ts';
+import {containsField, joinManifests, listChangedFields, type RenderedChange} from './fields.ts';
 import {formatValuePath, listLeaves, readStoredValues, type Assignment} from './paths.ts';
 import {createSecretCheck, maskQuotedSecrets} from './secrets.ts';
 import {readStoredChart} from './subcharts.ts';
@@ -24,7 +24,7 @@ export type RenderSession = {
 };
 
 export type Outcome = {
-	readonly fields: readonly FieldChange[];
+	readonly fields: readonly RenderedChange[];
 	/** Helm's error if the chart rejects the changed values. */
 	readonly error: string | null;
 	/** Whether an effect could lie in a field that differs in every render, or depend on the cluster. */
@@ -83,7 +83,7 @@ export function perturb(value: JsonValue): JsonValue {
 }
 
 /** A resource with a random name is added and removed in every render. */
-const isSameUnstableField = (unstable: FieldChange, field: FieldChange): boolean =>
+const isSameUnstableField = (unstable: RenderedChange, field: RenderedChange): boolean =>
 	containsField(unstable, field) ||
 	([unstable, field].every(({difference}) => difference.state === 'added') &&
 		unstable.kind === field.kind &&

@@ -10,7 +10,7 @@ import {
 	joinManifests,
 	listChangedFields,
 	mentionsValue,
-	type FieldChange,
+	type RenderedChange,
 } from './fields.ts';
 import {inspectChart} from './inspect-chart.ts';
 import {findIntendedKey, isDocumented, isNamed, isUnderDisabledFeature, type IntendedKey} from './intended.ts';
@@ -33,7 +33,7 @@ export type IgnoredValue = Assignment & {
 	/** The key under which the previous revision read this setting. */
 	readonly previousPath: ValuePath | null;
 	/** The fields that changed since the previous revision because the value is ignored. */
-	readonly changes: readonly FieldChange[];
+	readonly changes: readonly RenderedChange[];
 	/** Only a render makes it `certain`. A value that is only `possible` is not reported. */
 	readonly confidence: 'certain' | 'likely' | 'possible';
 	/** Whether a subchart that is not available may read it, so that a render would prove nothing. */
@@ -55,7 +55,7 @@ function wasRead(previous: Release | null, path: ValuePath): boolean {
 export function listUnexplainedChanges(
 	{release, previous}: ValuesSubject,
 	ignored: readonly Assignment[],
-): readonly FieldChange[] {
+): readonly RenderedChange[] {
 	const ignoredKeys = new Set(ignored.map(({path}) => formatValuePath(path)));
 	const supplied = new Set(
 		listChangedPaths(previous?.config ?? {}, release.config)
@@ -72,7 +72,7 @@ export function listUnexplainedChanges(
 export function attachChanges(
 	{release, previous, defaults}: ValuesSubject,
 	ignored: IgnoredValue,
-	changes: readonly FieldChange[],
+	changes: readonly RenderedChange[],
 ): IgnoredValue {
 	const replacements = new Set(changes.flatMap(({after}) => (after === null ? [] : [formatPathScalar(after)])));
 	const added = listLeaves(defaults, false).filter(

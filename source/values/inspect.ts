@@ -9,7 +9,7 @@ import {fail, ok, type Result} from '../shared/result.ts';
 import {selectReadableRevision} from '../session/load-history.ts';
 import {checkValues, traceValue} from './collect.ts';
 import {createExperiment, limitRenderTime, type RenderSession} from './experiment.ts';
-import {formatField, isChecksumField, type FieldChange} from './fields.ts';
+import {formatField, isChecksumField, type RenderedChange} from './fields.ts';
 import {describeIgnoredValue} from './ignored.ts';
 import {findValueMistakes} from './mistakes.ts';
 import {formatValuePath, overlaps, type ValuePath} from './paths.ts';
@@ -21,7 +21,7 @@ export async function listFieldsSetBy(
 	release: Release,
 	path: ValuePath,
 	signal: AbortSignal,
-): Promise<Result<readonly FieldChange[]>> {
+): Promise<Result<readonly RenderedChange[]>> {
 	const traced = await traceValue(createExperiment(session, release, limitRenderTime(signal)), release, path);
 	if (!traced.ok) {
 		return traced;
@@ -36,7 +36,7 @@ export async function listFieldsSetBy(
 	);
 }
 
-export function describeFieldsSetBy(path: ValuePath, fields: Result<readonly FieldChange[]>): readonly string[] {
+export function describeFieldsSetBy(path: ValuePath, fields: Result<readonly RenderedChange[]>): readonly string[] {
 	const key = formatValuePath(path);
 	if (!fields.ok) {
 		return [`Cannot tell what ${key} sets: ${fields.problem.message}`];

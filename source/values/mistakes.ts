@@ -5,7 +5,7 @@ import {decodeBase64Text} from '../redact/plain-values.ts';
 import {lookupField} from '../shared/field-path.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
-import {joinManifests, type FieldChange} from './fields.ts';
+import {joinManifests, type RenderedChange} from './fields.ts';
 import type {ValuesSubject} from './ignored.ts';
 import {inspectChart} from './inspect-chart.ts';
 import {formatValuePath, listLeaves, mergeValues, type Assignment, type ValuePath} from './paths.ts';
@@ -44,7 +44,7 @@ export const containsAsFloat = (text: string, value: JsonValue): boolean => {
 };
 
 /** Whether a field only has numbers written out in full afterward. Quotes around one would change its type. */
-export function changesOnlyDigits({before, after}: Pick<FieldChange, 'before' | 'after'>): boolean {
+export function changesOnlyDigits({before, after}: Pick<RenderedChange, 'before' | 'after'>): boolean {
 	const expand = (value: JsonValue): string =>
 		JSON.stringify(value).replaceAll(/\d(?:\.\d+)?e\+\d{2}\b/gu, number =>
 			BigInt(Math.round(Number(number))).toString(),

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import type {DiffChange, DiffChangeType} from '../../source/diff/types.ts';
 import {compareValues, type DiffGroupKind} from '../../source/diff/values.ts';
 import type {JsonLookupPath} from '../../source/redact/types.ts';
+import type {ChangeType, LocatedChange} from '../../source/shared/diff/change.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import {isJsonEqual, type JsonValue} from '../../source/shared/json.ts';
 
 const pod: DiffGroupKind = {group: '', kind: 'Pod'};
 
-const getChanges = (before: JsonValue, after: JsonValue, groupKind: DiffGroupKind = null): readonly DiffChange[] => [
+const getChanges = (before: JsonValue, after: JsonValue, groupKind: DiffGroupKind = null): readonly LocatedChange[] => [
 	...compareValues(before, after, groupKind),
 ];
 
@@ -20,16 +20,12 @@ const summarizeChanges = (before: JsonValue, after: JsonValue, groupKind: DiffGr
 		change.after,
 	]);
 
-const opposite: Readonly<Record<DiffChangeType, DiffChangeType>> = {
-	added: 'removed',
-	removed: 'added',
-	changed: 'changed',
-};
+const opposite: Readonly<Record<ChangeType, ChangeType>> = {added: 'removed', removed: 'added', changed: 'changed'};
 
-const asText = (changes: readonly DiffChange[]): readonly string[] =>
+const asText = (changes: readonly LocatedChange[]): readonly string[] =>
 	changes.map(change => JSON.stringify(change)).toSorted();
 
-const mirrored = (changes: readonly DiffChange[]): readonly DiffChange[] =>
+const mirrored = (changes: readonly LocatedChange[]): readonly LocatedChange[] =>
 	changes.map(({path, change, before, after, locations}) => ({
 		path,
 		change: opposite[change],

@@ -7,6 +7,7 @@ import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
+import {createFieldChange} from '../../shared/diff/change.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {splitJsonPointer} from '../../shared/json-patch.ts';
 import {
@@ -144,9 +145,7 @@ const buildAdoptNotes = (facts: AdoptFacts, candidates: readonly AdoptCandidate[
 const listPatchedFields = ({live}: AdoptTarget, patch: ObjectPatch): readonly PlannedField[] => {
 	const entries = readManagedFields(live);
 	return patch.changes.map(({pointer, from, to}) => ({
-		path: splitJsonPointer(pointer),
-		live: from,
-		wanted: to,
+		...createFieldChange(splitJsonPointer(pointer), from, to),
 		outcome: 'restored',
 		reason: '',
 		owner: from === null ? null : findFieldOwner(entries, splitJsonPointer(pointer)),

@@ -22,6 +22,7 @@ import {
 	type ManifestChanges,
 	type ManifestObject,
 } from '../../manifest/objects.ts';
+import {createFieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
@@ -133,7 +134,13 @@ const createFieldPredictor = (
 		if (areLookupsEqual(after, liveField)) {
 			return change.change === 'extra'
 				? null
-				: {path, live: change.live, wanted: change.stored, outcome: 'survives', reason, owner, taken: false};
+				: {
+						...createFieldChange(path, change.live, change.stored),
+						outcome: 'survives',
+						reason,
+						owner,
+						taken: false,
+					};
 		}
 
 		if (after !== null && isUnchangedByDryRun(dryRunResult, path, liveField)) {
@@ -146,9 +153,7 @@ const createFieldPredictor = (
 				? validateImmutableChange(desiredResource, live, path, after)
 				: null);
 		return {
-			path,
-			live: liveField?.value ?? null,
-			wanted: after?.value ?? null,
+			...createFieldChange(path, liveField?.value ?? null, after?.value ?? null),
 			outcome: rejectionReason === null ? 'restored' : 'fails',
 			reason: rejectionReason ?? reason,
 			owner,

@@ -168,20 +168,20 @@ export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, 
 		const field = fields.find(
 			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
 		);
-		if (field === undefined || typeof field.live !== 'number') {
+		if (field === undefined || typeof field.before !== 'number') {
 			return [];
 		}
 
 		const name = isApiObject(live) ? getStringField(getObjectField(live, 'metadata'), 'name') : null;
 		const scaler = name === null ? null : clusterContext.scaledByAutoscaler(kind, name);
 		const isScaled = field.owner?.manager === 'kube-controller-manager' && field.owner.subresource === 'scale';
-		const desiredReplicas = typeof field.wanted === 'number' ? field.wanted : 1;
-		return (scaler !== null || isScaled) && field.live > desiredReplicas
+		const desiredReplicas = typeof field.after === 'number' ? field.after : 1;
+		return (scaler !== null || isScaled) && field.before > desiredReplicas
 			? [
 					{
 						code: 'autoscaled',
 						message:
-							`${scaler ?? 'An autoscaler'} has scaled this workload to ${field.live} replicas. ` +
+							`${scaler ?? 'An autoscaler'} has scaled this workload to ${field.before} replicas. ` +
 							`Helm will immediately reduce it to ${desiredReplicas} despite the current load.`,
 						object: address,
 					},

@@ -32,8 +32,8 @@ function listDifferingFields({change, fields, predicted, wanted}: PlannedObject,
 			change === 'create'
 				? field.change !== 'extra'
 				: planned.some(
-						({path, wanted: value}) =>
-							isOverlappingPath(path, field.path) && (field.change !== 'extra' || value === null),
+						({path, after}) =>
+							isOverlappingPath(path, field.path) && (field.change !== 'extra' || after === null),
 					),
 		)
 		.map(({path}) => formatFieldPath(path));

@@ -77,7 +77,7 @@ const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
 	isChangedByPlan(object) ? object.uid : null,
 	object.fields
 		.filter(({outcome}) => outcome !== 'survives')
-		.map(({path, live}) => [formatFieldPath(path), sortKeysDeep(live)]),
+		.map(({path, before}) => [formatFieldPath(path), sortKeysDeep(before)]),
 ];
 
 /**

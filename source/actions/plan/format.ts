@@ -4,8 +4,8 @@ import {createDriftRedactors, type DriftRedactors} from '../../drift/redact.ts';
 import type {PlannedChange} from '../../kubernetes/object-patch.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
+import {createFieldChange, readFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldChanges, realignLists} from '../../shared/diff/fields.ts';
-import {lookupField} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
@@ -27,7 +27,7 @@ export function formatManifestChange(
 	const texts = getManifestTexts(change);
 	return (
 		texts &&
-		formatFieldChanges([{path: [], before: redactor.yaml(texts.from), after: redactor.yaml(texts.to)}], {
+		formatFieldChanges([createFieldChange([], redactor.yaml(texts.from), redactor.yaml(texts.to))], {
 			redactor,
 			context: contextLineCount,
 			formatPath: () => change.path,
@@ -62,9 +62,9 @@ export const redactPlannedResource = (
 ): DriftRedactors => createDriftRedactors(redactor, {apiVersion, kind, document: {value: desired}, live});
 
 /** Returns null if Helm simply updates a field of its own. */
-export const describeException = ({outcome, taken, owner, live}: PlannedField): string | null => {
+export const describeException = ({outcome, taken, owner, before}: PlannedField): string | null => {
 	const manager = owner?.label ?? owner?.manager ?? 'an unknown manager';
-	const verb = live === null && owner?.isGuess === true ? 'removed' : 'set';
+	const verb = before === null && owner?.isGuess === true ? 'removed' : 'set';
 	const ownership = (owner?.manager ?? helmManager) === helmManager ? null : `${verb} by ${manager}`;
 	if (outcome !== 'restored') {
 		const label = {survives: 'not restored', fails: 'rejected', unknown: 'outcome unknown'}[outcome];
@@ -85,18 +85,11 @@ export function formatPlannedFields(
 	isFull: boolean,
 ): readonly StyledLine[] {
 	const redacted = redactPlannedResource(redactor, object);
-	const toSides = ({path, live, wanted}: Pick<PlannedField, 'path' | 'live' | 'wanted'>) => ({
-		before: redacted.live(path, live) ?? undefined,
-		after: redacted.stored(path, wanted) ?? undefined,
-	});
+	const redact = ({path, before, after}: FieldChange): FieldChange =>
+		createFieldChange(path, redacted.live(path, before), redacted.stored(path, after));
 	const changes = realignLists(
-		fields.map(field => ({path: field.path, ...toSides(field), note: describeException(field) ?? undefined})),
-		path =>
-			toSides({
-				path,
-				live: lookupField(object.live, path)?.value ?? null,
-				wanted: lookupField(object.wanted, path)?.value ?? null,
-			}),
+		fields.map(field => ({...redact(field), note: describeException(field)})),
+		path => redact(readFieldChange(path, {before: object.live, after: object.wanted})),
 	);
 	const reasons = new Set(fields.filter(({outcome}) => outcome !== 'restored').map(({reason}) => reason));
 	return isFull

@@ -10,6 +10,7 @@ import {
 } from '../../diff/condense.ts';
 import {listWorkloadImages} from '../../kubernetes/workloads.ts';
 import type {Redactor} from '../../redact/types.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldChanges} from '../../shared/diff/fields.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -26,7 +27,7 @@ const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): 
 		return [];
 	}
 
-	const replaced = fields.flatMap(({path, outcome, live: from, wanted: to}) =>
+	const replaced = fields.flatMap(({path, outcome, before: from, after: to}) =>
 		path.at(-1) === 'image' && outcome !== 'survives' && typeof from === 'string' && typeof to === 'string'
 			? [{from, to}]
 			: [],
@@ -49,7 +50,7 @@ function describeDeletions({objects, steps, prunes, consequences = []}: Plan, re
 	const removedKeys = objects.flatMap(({kind, fields}) =>
 		kind === 'Secret' || kind === 'ConfigMap'
 			? fields.filter(
-					({path, wanted, outcome}) => path[0] !== 'metadata' && wanted === null && outcome !== 'survives',
+					({path, after, outcome}) => path[0] !== 'metadata' && after === null && outcome !== 'survives',
 				)
 			: [],
 	);
@@ -135,9 +136,9 @@ type CondensedChanges = {
 };
 
 /** A checksum annotation only shows that something else changed. */
-export const isChecksum = ({path, live, wanted}: Pick<PlannedField, 'path' | 'live' | 'wanted'>): boolean =>
+export const isChecksum = ({path, before, after}: FieldChange): boolean =>
 	path.includes('annotations') &&
-	(/checksum|hash/iu.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/u.test(JSON.stringify(wanted ?? live)));
+	(/checksum|hash/iu.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/u.test(JSON.stringify(after ?? before)));
 
 /** Images follow the other spec fields, because the overview already lists them. */
 const rankField = (field: PlannedField): number => {
@@ -163,10 +164,7 @@ export const condensePlanChanges = ({objects}: Pick<Plan, 'objects'>, redactor: 
 	const repeated = findRepeatedChanges(
 		objects,
 		({fields}) => fields,
-		field =>
-			describeException(field) === null
-				? getMetadataChangeKey({path: field.path, before: field.live, after: field.wanted})
-				: null,
+		field => (describeException(field) === null ? getMetadataChangeKey(field) : null),
 	);
 	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
 	const resources = objects
@@ -197,11 +195,7 @@ export const condensePlanChanges = ({objects}: Pick<Plan, 'objects'>, redactor: 
 
 const formatValueChanges = (redactor: Redactor, values: readonly PlannedValue[] = []): readonly StyledLine[] =>
 	formatFieldChanges(
-		values.map(({path, change, from, to}) => ({
-			path: [path],
-			before: change === 'added' ? undefined : from,
-			after: change === 'removed' ? undefined : to,
-		})),
+		values.map(value => ({...value, path: [value.path]})),
 		// The first segment is a path that is already formatted.
 		{
 			redactor,

@@ -57,13 +57,13 @@ const diffPlannedFields = (before: PlannedObject, latest: PlannedObject): readon
 
 	const getChangedFields = ({fields}: PlannedObject): PlannedObject['fields'] =>
 		fields.filter(({outcome}) => outcome !== 'survives');
-	const old = new Map(getChangedFields(before).map(field => [formatFieldPath(field.path), field.live]));
+	const old = new Map(getChangedFields(before).map(field => [formatFieldPath(field.path), field.before]));
 	const names = new Set(getChangedFields(latest).map(({path}) => formatFieldPath(path)));
 	// Report only paths: a value may be a secret, and it cannot be redacted outside its resource.
 	return [
 		...getChangedFields(latest)
 			.filter(
-				({path, live}) =>
+				({path, before: live}) =>
 					!old.has(formatFieldPath(path)) || !isJsonEqual(old.get(formatFieldPath(path))!, live),
 			)
 			.map(({path}) => `${formatFieldPath(path)} of ${latest.address} was modified.`),

@@ -8,9 +8,8 @@ import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {PrunedRecord} from '../../release/history/revisions.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
-import type {FieldPath} from '../../shared/field-path.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
-import type {DiffChangeType} from '../../diff/types.ts';
 import type {AppError} from '../../shared/result.ts';
 import type {Risk} from '../../triage/types.ts';
 
@@ -46,13 +45,8 @@ export type PlanStep = {
 	readonly isPrerequisite?: boolean;
 };
 
-/** The predicted change to one field of a live resource. Values are unredacted. */
-export type PlannedField = {
-	readonly path: FieldPath;
-	/** The current value, or null if the field is absent. */
-	readonly live: JsonValue;
-	/** The desired value, or null if the field is removed. */
-	readonly wanted: JsonValue;
+/** The predicted change from the live value of a field to the desired one. Values are unredacted. */
+export type PlannedField = FieldChange & {
 	/**
 	 * `restored`: the field is updated. `survives`: it keeps a value that differs from the target. `fails`: the update
 	 * of the whole resource is rejected.
@@ -119,11 +113,7 @@ export type PlannedRollout = {
 export type SkippedRestart = {readonly workload: string; readonly stale: 'configuration' | 'template'};
 
 /** A changed value or hook field, already redacted. */
-export type PlannedValue = {
-	readonly path: string;
-	readonly change: DiffChangeType;
-	readonly from: JsonValue;
-	readonly to: JsonValue;
+export type PlannedValue = FieldChange<string> & {
 	/** False if the chart ignores this value. */
 	readonly hasEffect?: boolean;
 };

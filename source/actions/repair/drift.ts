@@ -6,7 +6,8 @@ import type {ObjectDrift} from '../../drift/types.ts';
 import type {ObjectChange} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
-import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
+import {readFieldChange} from '../../shared/diff/change.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
@@ -61,9 +62,7 @@ function planRevert(
 	});
 	const reverted = revertEdits(resource, desired);
 	const fields = listEdits(resource).map(({path, blame}): PlannedField => ({
-		path,
-		live: lookupField(live, path)?.value ?? null,
-		wanted: lookupField(reverted, path)?.value ?? null,
+		...readFieldChange(path, {before: live, after: reverted}),
 		outcome: 'restored',
 		reason: 'set back to the manifest',
 		owner: blame,

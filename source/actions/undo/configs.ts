@@ -3,6 +3,7 @@ import {readEncodedData} from '../../consequences/config-data.ts';
 import {getRawManagedFields, isTerminating} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {createFieldChange} from '../../shared/diff/change.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {asMapping, getChildMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
@@ -26,9 +27,7 @@ function listChangedFields(saved: Mapping, live: Mapping): readonly PlannedField
 		Object.entries(getChildMapping(saved, field))
 			.filter(([key]) => before.get(key) !== now.get(key))
 			.map(([key, wanted]) => ({
-				path: [field, key],
-				live: getChildMapping(live, field)[key] ?? null,
-				wanted,
+				...createFieldChange([field, key], getChildMapping(live, field)[key] ?? null, wanted),
 				outcome: 'restored' as const,
 				reason: 'restored from the backup',
 				owner: null,
@@ -72,7 +71,7 @@ export function planConfigUndo(
 
 	const name = getLiveObjectName(saved);
 	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
-	const hiddenChanges = fields.map(({path, wanted}) => buildFieldChange(live, path as readonly string[], wanted)!);
+	const hiddenChanges = fields.map(({path, after}) => buildFieldChange(live, path as readonly string[], after)!);
 	const patch: ObjectPatch = {
 		...buildResourcePatch(target, []),
 		...(live === null ? {operation: 'create', content: toNewResource(saved)} : {hiddenChanges}),

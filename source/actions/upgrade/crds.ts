@@ -92,10 +92,8 @@ const pickWrittenParts = (crd: JsonValue): Mapping => ({
 });
 
 const listChangedFields = (live: JsonValue, wanted: JsonValue): readonly PlannedField[] =>
-	Array.from(compareValues(pickWrittenParts(live), pickWrittenParts(wanted), null), ({path, before, after}) => ({
-		path,
-		live: before,
-		wanted: after,
+	Array.from(compareValues(pickWrittenParts(live), pickWrittenParts(wanted), null), change => ({
+		...change,
 		outcome: 'restored',
 		reason: '',
 		owner: null,

@@ -67,8 +67,8 @@ const describeChangesToCommit = ({values, chart}: UpgradePlan): readonly string[
 		...(chart === undefined || chart.from === chart.to ? [] : [`- use chart ${chart.to}`]),
 		...values
 			.filter(({hasEffect}) => hasEffect !== false)
-			.map(({path, change, to}) =>
-				change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(to)}`,
+			.map(({path, change, after}) =>
+				change === 'removed' ? `- remove ${path}` : `- set ${path} to ${JSON.stringify(after)}`,
 			),
 	];
 	return lines.length === 0 ? [] : [commitReminder, ...lines];

@@ -70,17 +70,11 @@ const listHookChanges = ({preview, redactor}: UpgradeContext): readonly PlannedV
 		.filter(({hook}) => hook)
 		.flatMap(difference => {
 			const redact = createObjectDiffRedactor(redactor, difference);
-			return difference.changes.map(change => {
-				const {before, after} = redact(change);
-				return {
-					path:
-						shortenAddress(getDiffLabel(difference)) +
-						(change.path.length === 0 ? '' : ` ${formatFieldPath(change.path)}`),
-					change: change.change,
-					from: before,
-					to: after,
-				};
-			});
+			const label = shortenAddress(getDiffLabel(difference));
+			return difference.changes.map(change => ({
+				...redact(change),
+				path: change.path.length === 0 ? label : `${label} ${formatFieldPath(change.path)}`,
+			}));
 		});
 
 const selectRecovery = ({policy, history}: ApplyFacts): UpgradePlan['recovery'] => {

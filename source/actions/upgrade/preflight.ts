@@ -1,5 +1,5 @@
 import {limitItems} from '../../diff/condense.ts';
-import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
+import type {ObjectDiff} from '../../diff/types.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {quoteCommand} from '../../helm/command.ts';
@@ -7,6 +7,7 @@ import {listDeclaredKinds} from '../../manifest/address.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
+import type {LocatedChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, isPathPrefix, lookupField} from '../../shared/field-path.ts';
 import {isMapping} from '../../shared/json.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
@@ -42,7 +43,7 @@ import type {UpgradePreview} from './types.ts';
 
 const formatList = (items: readonly string[]): string => limitItems(items, 8).join(', ');
 
-const formatPaths = (changes: readonly DiffChange[]): string =>
+const formatPaths = (changes: readonly LocatedChange[]): string =>
 	formatList(changes.map(({path}) => formatFieldPath(path)));
 
 export const getDiffLabel = ({address, source}: ObjectDiff): string => address ?? source ?? 'an unnamed resource';
@@ -87,7 +88,7 @@ export const checkCanRender = (facts: BaseApplyFacts): readonly Blocker[] => [
 ];
 
 /** Helm 4 drops null defaults that Helm 3 renders. The API server treats them as absent. */
-const isNullOnly = ({before, after}: DiffChange): boolean =>
+const isNullOnly = ({before, after}: LocatedChange): boolean =>
 	[before, after].every(
 		side =>
 			side === null ||
@@ -95,8 +96,7 @@ const isNullOnly = ({before, after}: DiffChange): boolean =>
 	);
 
 /** A chart that generates a secret once and looks it up afterward has another checksum on its first render. */
-const isChecksumChange = ({change, path, before, after}: DiffChange): boolean =>
-	change === 'changed' && isChecksum({path, live: before, wanted: after});
+const isChecksumChange = (field: LocatedChange): boolean => field.change === 'changed' && isChecksum(field);
 
 /** Reports differences from the stored manifest, except those that also occur between two renders. */
 export const checkStoredManifest = (

@@ -1,7 +1,8 @@
 /** Tells a fixed password that is hashed with a new salt from a password that is generated again. */
 import {shortenAddress} from '../../diff/condense.ts';
-import type {DiffChange, ObjectDiff} from '../../diff/types.ts';
+import type {ObjectDiff} from '../../diff/types.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
+import type {LocatedChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, isPathPrefix} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isChecksum} from '../plan/overview.ts';
@@ -15,15 +16,14 @@ const removeSaltedHashes = (text: string): string =>
 		.replaceAll(/[\d+/A-Za-z]{80,}={0,2}/gu, token => decodeBase64Text(token) ?? token)
 		.replaceAll(bcryptPattern, '<hash>');
 
-const differsOnlyInHashes = ({before, after}: DiffChange): boolean =>
+const differsOnlyInHashes = ({before, after}: LocatedChange): boolean =>
 	typeof before === 'string' && typeof after === 'string' && removeSaltedHashes(before) === removeSaltedHashes(after);
 
 export const hasSaltedHash = (repeated: readonly ObjectDiff[]): boolean =>
 	repeated.some(({changes}) => changes.some(change => differsOnlyInHashes(change)));
 
 /** Anything else that is derived from a salted hash may serve as a key. */
-const isHashOrChecksum = (change: DiffChange): boolean =>
-	differsOnlyInHashes(change) || isChecksum({path: change.path, live: change.before, wanted: change.after});
+const isHashOrChecksum = (change: LocatedChange): boolean => differsOnlyInHashes(change) || isChecksum(change);
 
 /**
  * Removes the differences between two renders that only a salt causes. `unsalted` compares two more renders, whose

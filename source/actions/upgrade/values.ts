@@ -1,4 +1,5 @@
 import {createRedactedLookup, type Redactor} from '../../redact/types.ts';
+import {getChangeType} from '../../shared/diff/change.ts';
 import {lookupSegment} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -20,10 +21,10 @@ export const listValueChanges = (before: Mapping, after: Mapping, redactor: Reda
 	const [oldLeaves, newLeaves] = [index(before), index(after)];
 	return [...new Set([...newLeaves.keys(), ...oldLeaves.keys()])].flatMap((path): PlannedValue[] => {
 		const [from, to] = [oldLeaves.get(path), newLeaves.get(path)];
-		const change = from === undefined ? 'added' : to === undefined ? 'removed' : 'changed';
+		const change = getChangeType(from ?? null, to ?? null);
 		return from && to && isJsonEqual(from.value, to.value)
 			? []
-			: [{path, change, from: from?.redacted ?? null, to: to?.redacted ?? null}];
+			: [{path, change, before: from?.redacted ?? null, after: to?.redacted ?? null}];
 	});
 };
 

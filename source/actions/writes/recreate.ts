@@ -16,7 +16,7 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {getDesiredPods, isRolloutKind} from '../../kubernetes/workloads.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {lookupField} from '../../shared/field-path.ts';
+import {readFieldChange} from '../../shared/diff/change.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
 import {asMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
@@ -106,9 +106,7 @@ export function predictRecreation(
 		({path: storedPath}): PlannedField => {
 			const path = toLivePath(storedPath, wanted);
 			return {
-				path,
-				live: lookupField(live, path)?.value ?? null,
-				wanted: lookupField(encodeStringData(wanted), path)?.value ?? null,
+				...readFieldChange(path, {before: live, after: encodeStringData(wanted)}),
 				outcome: 'restored',
 				reason: 'The new resource has only what the manifest sets.',
 				owner: findFieldOwner(managers, path, helmManager),

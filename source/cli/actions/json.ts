@@ -4,7 +4,7 @@ import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome} from '../../ac
 import {formatHelmCommand} from '../../actions/plan/commands.ts';
 import {redactPlannedChange, redactPlannedResource} from '../../actions/plan/format.ts';
 import {getPolicyOperation} from '../../actions/plan/policy.ts';
-import type {Plan, PlanBlocker, PlannedObject, PlanStep} from '../../actions/plan/types.ts';
+import type {Plan, PlanBlocker, PlannedObject, PlanStep, PlannedValue} from '../../actions/plan/types.ts';
 import {isGroupOutcome} from '../../actions/view/progress.ts';
 import {isGroupPlan} from '../../actions/view/summary.ts';
 import {formatPolicySource} from '../../config/describe-policy.ts';
@@ -19,7 +19,7 @@ import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import type {JsonValue, Mapping} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
 import {serializeFieldManager} from '../output/field-manager.ts';
@@ -83,8 +83,8 @@ const serializePlannedResource = (object: PlannedObject, {output, redactor}: Ren
 		why: output.text(why),
 		fields: fields.map(field => ({
 			path: output.text(formatFieldPath(field.path)),
-			live: serializeField('live', field.path, field.live),
-			wanted: serializeField('stored', field.path, field.wanted),
+			live: serializeField('live', field.path, field.before),
+			wanted: serializeField('stored', field.path, field.after),
 			outcome: safeLiteral(field.outcome),
 			reason: output.text(field.reason),
 			...serializeFieldManager(field.owner, {output}),
@@ -95,6 +95,8 @@ const serializePlannedResource = (object: PlannedObject, {output, redactor}: Ren
 		uid: output.name(uid),
 	};
 };
+
+const toValueJson = ({path, change, before, after}: PlannedValue): Mapping => ({path, change, from: before, to: after});
 
 const serializePolicySetting = (
 	{value, source}: PolicySetting<boolean | number | string>,
@@ -155,10 +157,10 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		notes: plan.notes.map(output.text),
 		...(plan.values && {
 			values: toSafeJson(
-				plan.values.map(value => ({hasEffect: true, ...value})),
+				plan.values.map(value => ({hasEffect: value.hasEffect ?? true, ...toValueJson(value)})),
 				output.text,
 			),
-			hookChanges: toSafeJson(plan.hookChanges ?? [], output.text),
+			hookChanges: toSafeJson(plan.hookChanges?.map(value => toValueJson(value)) ?? [], output.text),
 		}),
 		consequences: toSafeJson(
 			(plan.consequences ?? []).map(({live: _unredacted, ...consequence}) => consequence),

@@ -4,12 +4,12 @@ import {
 	createValuesDiffRedactor,
 	formatDiffSummary,
 	formatRevisionDiff,
-	type RedactedChange,
 } from '../../diff/format.ts';
 import {hasDifferences} from '../../diff/summary.ts';
-import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff} from '../../diff/types.ts';
+import type {DiffHighlight, ObjectDiff, RevisionDiff} from '../../diff/types.ts';
 import type {ChartIdentity} from '../../helm/types.ts';
 import type {Redactor} from '../../redact/types.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag, parseRevision} from '../../shared/flags.ts';
 import {fail, type AppError, type ExitCode} from '../../shared/result.ts';
@@ -30,11 +30,7 @@ const serializeChart = ({name, version, appVersion}: ChartIdentity, context: Ren
 	appVersion: context.output.text(appVersion),
 });
 
-const serializeDiffChange = (
-	{path, change}: DiffChange,
-	{before, after}: RedactedChange,
-	{output}: RenderContext,
-): SafeJson => ({
+const serializeDiffChange = ({path, change, before, after}: FieldChange, {output}: RenderContext): SafeJson => ({
 	path: output.text(formatFieldPath(path)),
 	change: safeLiteral(change),
 	before: toSafeJson(before, output.text),
@@ -56,7 +52,7 @@ const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): Safe
 		source: context.output.text(object.source),
 		state: safeLiteral(object.state),
 		why: context.output.text(object.why),
-		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
+		changes: object.changes.map(change => serializeDiffChange(redactChange(change), context)),
 		faults: object.errors.map(({side, code, message, line, column}) => ({
 			side: safeLiteral(side),
 			code: safeLiteral(code),
@@ -81,7 +77,7 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 		values: {
 			computed: diff.values.computed,
 			why: context.output.text(diff.values.why),
-			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
+			changes: diff.values.changes.map(change => serializeDiffChange(redactValueChange(change), context)),
 		},
 		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
 		faults: diff.errors.map(({revision, code, message}) => ({

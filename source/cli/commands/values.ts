@@ -10,7 +10,7 @@ import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {wrapText} from '../../shared/text-layout.ts';
 import {checkValues} from '../../values/collect.ts';
 import {limitRenderTime} from '../../values/experiment.ts';
-import type {FieldChange} from '../../values/fields.ts';
+import type {RenderedChange} from '../../values/fields.ts';
 import {describeIgnoredValue} from '../../values/ignored.ts';
 import {describeFieldsSetBy, listFieldsSetBy} from '../../values/inspect.ts';
 import {findValueMistakes} from '../../values/mistakes.ts';
@@ -26,7 +26,7 @@ type Target = {readonly session: Session; readonly history: History; readonly re
 
 type Report = {readonly lines: readonly string[]; readonly json: Mapping; readonly hasProblems: boolean};
 
-const serializeFields = (fields: readonly FieldChange[]): readonly Mapping[] =>
+const serializeFields = (fields: readonly RenderedChange[]): readonly Mapping[] =>
 	fields.map(({kind, name, path}) => ({kind, name, path: formatFieldPath(path)}));
 
 const formatReleaseArgument = ({namespace, name, version}: Release): string =>

@@ -1,11 +1,11 @@
 import type {ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
-import {matchByKeys, matchByPosition, matchByValue, type ListMatchResult} from '../../drift/match-items.ts';
 import {getListType, inferListTypes, isAtomicMap} from '../../drift/merge-keys.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalizer.ts';
 import type {FieldDifference} from '../../drift/types.ts';
 import type {SchemaContext} from '../../drift/walk.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {alignByListType, alignByPosition} from '../../shared/diff/align-lists.ts';
 import {lookupField, lookupSegment, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
 import {
 	asMapping,
@@ -163,23 +163,11 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 		]);
 	};
 
-	const matchListItems = (
-		have: readonly JsonValue[],
-		want: readonly JsonValue[],
-		position: MergePosition,
-	): ListMatchResult | null => {
-		const form = getListType(group, kind, position.shape, proven);
-		return position.isPart || form.by === 'position'
-			? null
-			: form.by === 'value'
-				? matchByValue(want, have)
-				: matchByKeys(want, have, form.keys);
-	};
-
 	const mergeLists = (have: readonly JsonValue[], want: readonly JsonValue[], position: MergePosition): JsonValue => {
-		const matches = matchListItems(have, want, position);
+		const listType = getListType(group, kind, position.shape, proven);
+		const matches = position.isPart ? null : alignByListType(want, have, listType);
 		const isAtomic = matches === null;
-		return (matches ?? matchByPosition(want, have)).matches.flatMap(({stored, live: index, segment}) => {
+		return (matches ?? alignByPosition(want, have)).pairs.flatMap(({before: stored, after: index, segment}) => {
 			const item = {...descend(position, segment), isPart: isAtomic};
 			if (stored === null) {
 				return isAtomic &&

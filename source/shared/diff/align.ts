@@ -1,5 +1,4 @@
 import {diffArrays} from 'diff';
-import {isMapping, type JsonValue} from '../json.ts';
 
 /** The indexes of an item on both sides. An index is null if the item was added or removed. */
 export type AlignedPair = {readonly before: number | null; readonly after: number | null};
@@ -107,16 +106,3 @@ export function alignTexts(before: readonly string[], after: readonly string[]):
 
 	return [...groups, pairGap(before.length, after.length)].flat();
 }
-
-const sortKeys = (_: string, value: JsonValue): JsonValue =>
-	isMapping(value) ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1))) : value;
-
-const identifyItem = (item: JsonValue): string =>
-	isMapping(item) && typeof item['name'] === 'string' ? item['name'] : JSON.stringify(item, sortKeys);
-
-/** Pairs list items by name or content, so that an insertion does not shift the items after it. */
-export const alignItems = (before: readonly JsonValue[], after: readonly JsonValue[]): readonly AlignedPair[] =>
-	alignTexts(
-		before.map(item => identifyItem(item)),
-		after.map(item => identifyItem(item)),
-	);

@@ -1,54 +1,26 @@
 /** Formats changed fields. Revision diffs, drift and plans all go through `formatFieldChanges`. */
 import {formatFieldPath, type FieldPath} from '../field-path.ts';
-import {asList, getOwnField, isJsonEqual, isList, isMapping, type JsonValue} from '../json.ts';
+import {asList, isList, type JsonValue} from '../json.ts';
 import {printYaml} from '../print-yaml.ts';
 import {stripControlCharacters} from '../safe-text.ts';
 import {createStyledLine, type StyledLine} from '../styled-line.ts';
-import {alignItems} from './align.ts';
+import {alignByContent} from './align-lists.ts';
+import {splitChange, type FieldChange} from './change.ts';
 import {formatTextDiff, maxLineLength, splitLongLine, type DiffOptions} from './text.ts';
 
-/** The redacted values of a field. A side that lacks the field is undefined. An empty path is a whole resource. */
-export type FieldChange = {
-	readonly path: FieldPath;
-	readonly before: JsonValue | undefined;
-	readonly after: JsonValue | undefined;
-	/** Shown after the values, such as why the change will be rejected. */
-	readonly note?: string | undefined;
-};
+/** A redacted change. `note` is shown after the values, such as why the change will be rejected. */
+type NotedChange = FieldChange & {readonly note?: string | null};
 
 const maxInlineLength = 60;
 const maxAlignedNameLength = 40;
 
-/** Splits a change into the smallest ones that describe it. */
-function splitChange({path, before, after}: FieldChange): readonly FieldChange[] {
-	if (before !== undefined && after !== undefined && isJsonEqual(before, after)) {
-		return [];
-	}
-
-	if (isMapping(before) && isMapping(after)) {
-		const read = (side: JsonValue, key: string): JsonValue | undefined =>
-			Object.hasOwn(side as object, key) ? getOwnField(side, key) : undefined;
-		return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap(key =>
-			splitChange({path: [...path, key], before: read(before, key), after: read(after, key)}),
-		);
-	}
-
-	return before !== undefined && after !== undefined && isList(before) && isList(after)
-		? alignItems(before, after).flatMap(pair =>
-				splitChange({
-					path: [...path, pair.after ?? pair.before!],
-					before: before[pair.before ?? -1],
-					after: after[pair.after ?? -1],
-				}),
-			)
-		: [{path, before, after}];
-}
+const splitByContent = (change: FieldChange): readonly FieldChange[] => [...splitChange(change, alignByContent)];
 
 const measureChanges = (changes: readonly FieldChange[]): number =>
 	changes.reduce((sum, {before, after}) => sum + JSON.stringify([before, after]).length, 0);
 
-const identifyChange = ({path, before, after}: FieldChange): string =>
-	JSON.stringify({keys: path.filter(segment => typeof segment === 'string'), before, after});
+const identifyChange = ({path, change, before, after}: FieldChange): string =>
+	JSON.stringify({keys: path.filter(segment => typeof segment === 'string'), change, before, after});
 
 /** The fields on one side only that a comparison by index saw but did not report, such as API defaults. */
 function findIgnoredFields({path, before, after}: FieldChange, reported: readonly FieldChange[]): ReadonlySet<string> {
@@ -60,10 +32,15 @@ function findIgnoredFields({path, before, after}: FieldChange, reported: readonl
 			const covered = reported
 				.filter(change => change.path[path.length] === index)
 				.map(change => listKeys(change));
-			return splitChange({path: [...path, index], before: item, after: asList(after)[index]}).filter(
+			return splitByContent({
+				path: [...path, index],
+				change: 'changed',
+				before: item,
+				after: asList(after)[index]!,
+			}).filter(
 				change =>
 					typeof change.path.at(-1) === 'string' &&
-					(change.before === undefined || change.after === undefined) &&
+					change.change !== 'changed' &&
 					!covered.some(keys => listKeys(change).startsWith(keys)),
 			);
 		});
@@ -74,13 +51,13 @@ function findIgnoredFields({path, before, after}: FieldChange, reported: readonl
 
 /**
  * Kubernetes identifies the items of some lists only by index, so one insertion changes every later item. This compares
- * such a list again by content, and uses the result if it is shorter. `readList` returns both redacted sides.
+ * such a list again by content, and uses the result if it is shorter. `readList` returns the whole list, redacted.
  */
-export function realignLists<Change extends FieldChange>(
-	changes: readonly Change[],
-	readList: (path: FieldPath, first: Change) => Pick<FieldChange, 'before' | 'after'>,
-): readonly Change[] {
-	const findIndex = ({path}: Change): number => path.findIndex(segment => typeof segment === 'number');
+export function realignLists(
+	changes: readonly NotedChange[],
+	readList: (path: FieldPath) => FieldChange,
+): readonly NotedChange[] {
+	const findIndex = ({path}: FieldChange): number => path.findIndex(segment => typeof segment === 'number');
 	const groups = Map.groupBy(changes, change =>
 		findIndex(change) === -1 ? change : JSON.stringify([change.path.slice(0, findIndex(change)), change.note]),
 	);
@@ -90,13 +67,12 @@ export function realignLists<Change extends FieldChange>(
 		}
 
 		const first = group[0]!;
-		const path = first.path.slice(0, findIndex(first));
-		const lists = readList(path, first);
-		const ignored = findIgnoredFields({path, ...lists}, group);
-		const aligned = splitChange({path, ...lists}).filter(change => !ignored.has(identifyChange(change)));
+		const lists = readList(first.path.slice(0, findIndex(first)));
+		const ignored = findIgnoredFields(lists, group);
+		const aligned = splitByContent(lists).filter(change => !ignored.has(identifyChange(change)));
 		const hidesInsertion =
 			asList(lists.before).length !== asList(lists.after).length &&
-			group.every(({before, after}) => before !== undefined && after !== undefined);
+			group.every(({change}) => change === 'changed');
 		const isBetter = aligned.length > 0 && (hidesInsertion || measureChanges(aligned) < measureChanges(group));
 		return isBetter ? aligned.map(change => ({...first, ...change})) : group;
 	});
@@ -136,15 +112,17 @@ function formatBlock(
 	);
 }
 
-function formatField(change: FieldChange, options: FieldDiffOptions): readonly StyledLine[] {
-	const {path, before, after, note = null} = change;
+function formatField(change: NotedChange, options: FieldDiffOptions): readonly StyledLine[] {
+	const {path, note = null} = change;
+	const before = change.change === 'added' ? undefined : change.before;
+	const after = change.change === 'removed' ? undefined : change.after;
 	const name = (options.formatPath ?? formatFieldPath)(path);
 	const [from, to] = [before, after].map(value => (value === undefined ? undefined : formatInline(value)));
 	const suffix = note === null ? '' : ` (${note})`;
 	if (from !== null && to !== null) {
 		const isPlain = isPlainText(before) && isPlainText(after);
 		const sides = isPlain ? {before, after} : {before: from ?? null, after: to ?? null};
-		const mark = before === undefined ? '+' : after === undefined ? '-' : ' ';
+		const mark = {added: '+', removed: '-', changed: ' '}[change.change];
 		const values = [sides.before, sides.after].filter(side => side !== null).join(' → ');
 		return [
 			{
@@ -159,9 +137,9 @@ function formatField(change: FieldChange, options: FieldDiffOptions): readonly S
 		return [createStyledLine(`    ${heading}`), ...formatTextDiff(before, after, options)];
 	}
 
-	const parts = splitChange(change);
+	const parts = splitByContent(change);
 	return parts.length > 1 || (parts[0] !== undefined && parts[0].path.length > path.length)
-		? parts.flatMap(part => formatField({...part, note: change.note}, options))
+		? parts.flatMap(part => formatField({...part, note}, options))
 		: [
 				...(before === undefined ? [] : formatBlock(heading, before, ['-', 'before'], options)),
 				...(after === undefined ? [] : formatBlock(heading, after, ['+', 'after'], options)),
@@ -175,7 +153,7 @@ type FieldDiffOptions = DiffOptions & {
 };
 
 /** Formats short values as `old → new`, texts as changed lines, and added or removed structures as YAML. */
-export function formatFieldChanges(changes: readonly FieldChange[], options: FieldDiffOptions): readonly StyledLine[] {
+export function formatFieldChanges(changes: readonly NotedChange[], options: FieldDiffOptions): readonly StyledLine[] {
 	const lines = changes.flatMap(change => {
 		const all = formatField(change, options);
 		return (options.limit?.(all) ?? all).map((line, index) => ({...line, change: index === 0}));

@@ -13,15 +13,15 @@ import {getStoredGraph, buildRevisionGraph} from '../resources/graphs.ts';
 import {getReleaseResources} from '../revisions.ts';
 import type {Facts} from '../types.ts';
 import {isSameResource} from '../facts/workloads.ts';
-import {listFieldChanges, type FieldChange} from './field-changes.ts';
+import {listFieldChanges, type SuspectChange} from './field-changes.ts';
 
 /** Each trial builds a graph. */
 const maxTrials = 100;
 
 /** Labels and annotations of a resource, other than those of its pods, are the end of no edge. */
-const isMetadata = ({path}: FieldChange): boolean => path[0] === 'metadata';
+const isMetadata = ({path}: SuspectChange): boolean => path[0] === 'metadata';
 
-function undoAt(value: unknown, [key, ...rest]: JsonLookupPath, field: FieldChange): unknown {
+function undoAt(value: unknown, [key, ...rest]: JsonLookupPath, field: SuspectChange): unknown {
 	if (key === undefined) {
 		return field.before;
 	}
@@ -39,7 +39,7 @@ function undoAt(value: unknown, [key, ...rest]: JsonLookupPath, field: FieldChan
 }
 
 /** Returns the new revision's resources with one change undone. */
-function undoChange(field: FieldChange, {before, after}: ReleasePair): readonly ApiObject[] {
+function undoChange(field: SuspectChange, {before, after}: ReleasePair): readonly ApiObject[] {
 	const {path, locations, suspect} = field;
 	const {objects, find} = getStoredGraph(after);
 	const current = find(suspect.resource);
@@ -57,7 +57,7 @@ type ReleasePair = Readonly<Record<'before' | 'after', Release>>;
 const exceptLabelsPattern = /^(?!metadata\.labels)/u;
 
 /** Lists the changes to every resource of two revisions, except those to a resource's own labels. */
-export function listAllChanges({redactor}: Facts, {before, after}: ReleasePair): readonly FieldChange[] {
+export function listAllChanges({redactor}: Facts, {before, after}: ReleasePair): readonly SuspectChange[] {
 	const resources = [after, before].flatMap(release => getReleaseResources(release));
 	return listFieldChanges(
 		redactor,
@@ -67,14 +67,14 @@ export function listAllChanges({redactor}: Facts, {before, after}: ReleasePair):
 	);
 }
 
-function findBreakingChanges(facts: Facts, pair: ReleasePair): readonly FieldChange[] {
+function findBreakingChanges(facts: Facts, pair: ReleasePair): readonly SuspectChange[] {
 	const {objects} = getStoredGraph(pair.after);
 	const regressions = listRegressions(
 		buildRevisionGraph(facts, getStoredGraph(pair.before).objects, pair),
 		buildRevisionGraph(facts, objects, pair),
 		objects,
 	);
-	const isNamed = ({suspect: {resource}}: FieldChange): boolean =>
+	const isNamed = ({suspect: {resource}}: SuspectChange): boolean =>
 		regressions.some(({message}) => message.includes(`${resource.kind}/${resource.name}`));
 	const fields = regressions.length === 0 ? [] : listAllChanges(facts, pair).filter(field => !isMetadata(field));
 	// The lines of a file are undone together.
@@ -89,12 +89,12 @@ function findBreakingChanges(facts: Facts, pair: ReleasePair): readonly FieldCha
 	});
 }
 
-const cache = new WeakMap<Facts, Map<Release, Map<Release, readonly FieldChange[]>>>();
+const cache = new WeakMap<Facts, Map<Release, Map<Release, readonly SuspectChange[]>>>();
 
 /** Lists each change with each regression that undoing it would repair. */
-export function listBreakingChanges(facts: Facts, pair: ReleasePair): readonly FieldChange[] {
-	const byBefore = cache.get(facts) ?? new Map<Release, Map<Release, readonly FieldChange[]>>();
-	const byAfter = byBefore.get(pair.before) ?? new Map<Release, readonly FieldChange[]>();
+export function listBreakingChanges(facts: Facts, pair: ReleasePair): readonly SuspectChange[] {
+	const byBefore = cache.get(facts) ?? new Map<Release, Map<Release, readonly SuspectChange[]>>();
+	const byAfter = byBefore.get(pair.before) ?? new Map<Release, readonly SuspectChange[]>();
 	const changes = byAfter.get(pair.after) ?? findBreakingChanges(facts, pair);
 	cache.set(facts, byBefore.set(pair.before, byAfter.set(pair.after, changes)));
 	return changes;
@@ -103,10 +103,10 @@ export function listBreakingChanges(facts: Facts, pair: ReleasePair): readonly F
 /** Marks the changes that broke something on a path from a failure, and adds those that `fields` lacks. */
 export function addBreakingChanges(
 	facts: Facts,
-	fields: readonly FieldChange[],
+	fields: readonly SuspectChange[],
 	{resource, error}: Cause,
 	pair: ReleasePair,
-): readonly FieldChange[] {
+): readonly SuspectChange[] {
 	// Only an error about a server, or a silent failure, can come from further down.
 	const isClient = isUnavailableError(error?.text ?? '') || !error?.text;
 	const reached = [pair.before, pair.after].flatMap(release => {
@@ -121,7 +121,7 @@ export function addBreakingChanges(
 			(isClient || regression!.type !== 'address') &&
 			reached.some(other => isSameResource(other, regression!.resource)),
 	);
-	const toKey = ({suspect, path}: FieldChange): string =>
+	const toKey = ({suspect, path}: SuspectChange): string =>
 		`${formatResource(suspect.resource)} ${formatFieldPath(path)}`;
 	const regressions = new Map(breaking.toReversed().map(field => [toKey(field), field.regression!]));
 	const listed = new Set(fields.map(field => toKey(field)));

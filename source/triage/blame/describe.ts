@@ -1,10 +1,10 @@
 /** Describes blamed changes, and traces each back to the Helm value that it was rendered from. */
 import {createValuesDiffRedactor} from '../../diff/format.ts';
-import type {DiffChange} from '../../diff/types.ts';
 import {compareValues} from '../../diff/values.ts';
 import type {Release} from '../../helm/types.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
+import type {LocatedChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
@@ -14,14 +14,14 @@ import type {Blame} from '../causes/types.ts';
 import {findStoredDocument} from '../resources/lookup.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Facts, ResourceReference} from '../types.ts';
-import {flattenChange, formatValue, splitIntoEdits, type FieldChange} from './field-changes.ts';
+import {flattenChange, formatValue, splitIntoEdits, type SuspectChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
 
 const maxInlineValueLength = 100;
 
 type DescribedChanges = Pick<Blame, 'changes' | 'values'>;
 
-function formatEdit({before, after, line}: FieldChange['edit']): string {
+function formatEdit({before, after, line}: SuspectChange['edit']): string {
 	const verb =
 		before === null && after !== null ? 'added' : after === null && before !== null ? 'removed' : 'changed';
 	const sides = [before, after].map(side => (side === '' ? '""' : (side ?? '(unset)')));
@@ -59,7 +59,7 @@ function appearsIn(part: JsonValue, whole: JsonValue): boolean {
 }
 
 /** Whether a value's old and new contents appear in the old and new field, or the value contains the changed line. */
-function isRenderedInto(value: DiffChange, field: FieldChange): boolean {
+function isRenderedInto(value: LocatedChange, field: SuspectChange): boolean {
 	const {before, after} = field.edit.line !== null || field.suspect.resource.kind === 'Secret' ? field.edit : field;
 	const matches = ([oldValue, newValue]: readonly [JsonValue, JsonValue]): boolean =>
 		(appearsIn(oldValue, before) && appearsIn(newValue, after)) ||
@@ -68,7 +68,7 @@ function isRenderedInto(value: DiffChange, field: FieldChange): boolean {
 }
 
 /** A switch such as `metrics.enabled` does not appear in what it adds or removes, but its name does. */
-function isSwitchFor({path, after}: DiffChange, field: FieldChange): boolean {
+function isSwitchFor({path, after}: LocatedChange, field: SuspectChange): boolean {
 	const feature = path.at(-2);
 	return (
 		typeof feature === 'string' &&
@@ -79,7 +79,7 @@ function isSwitchFor({path, after}: DiffChange, field: FieldChange): boolean {
 }
 
 /** Uses what a render has shown, or else matches by content. An ambiguous match is dropped. */
-function findSourceValue(facts: Facts, field: FieldChange, values: readonly DiffChange[]): DiffChange | null {
+function findSourceValue(facts: Facts, field: SuspectChange, values: readonly LocatedChange[]): LocatedChange | null {
 	const keys = findValuesForField(facts, field.suspect.resource, formatFieldPath(field.path));
 	const rendered = values.filter(value => keys.includes(formatValuePath(toValueKeys(value))));
 	// A value that sets a file need not set the blamed line.
@@ -96,15 +96,15 @@ function findSourceValue(facts: Facts, field: FieldChange, values: readonly Diff
 }
 
 /** Helm replaces lists as a whole, so a path ends at the first one. */
-function toValueKeys({path}: DiffChange): readonly string[] {
+function toValueKeys({path}: LocatedChange): readonly string[] {
 	const end = path.findIndex(key => typeof key !== 'string');
 	return path.slice(0, end === -1 ? undefined : end).filter(key => typeof key === 'string');
 }
 
 /** A new mapping whose values are all blamed is named itself, so that removing them leaves no empty mapping. */
 function listBlamedValues(
-	blamed: readonly DiffChange[],
-	all: readonly DiffChange[],
+	blamed: readonly LocatedChange[],
+	all: readonly LocatedChange[],
 	before: JsonValue,
 ): DescribedChanges['values'] {
 	const paths = blamed.map(change => {

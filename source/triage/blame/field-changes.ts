@@ -2,12 +2,13 @@
 import {Buffer} from 'node:buffer';
 import {diffArrays} from 'diff';
 import {getDocumentGroupKind} from '../../diff/documents.ts';
-import {createObjectDiffRedactor, type RedactedChange} from '../../diff/format.ts';
-import type {DiffChange} from '../../diff/types.ts';
+import {createObjectDiffRedactor} from '../../diff/format.ts';
 import {compareValues} from '../../diff/values.ts';
 import type {Regression} from '../../graph/regressions.ts';
 import type {Release} from '../../helm/types.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
+import type {AlignedPair} from '../../shared/diff/align.ts';
+import {getChangeType, splitByKey, type LocatedChange, type FieldChange, type Sides} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {Suspect} from '../causes/types.ts';
@@ -25,13 +26,13 @@ const maxChangedLines = 1000;
 export type ScopedSuspect = Suspect & {readonly relation?: 'input' | 'neighbor'};
 
 /** One changed value, or one changed line of a multi-line value. It is redacted unless it is from a Secret. */
-type TextEdit = {readonly before: string | null; readonly after: string | null; readonly line: number | null};
+type TextEdit = Sides<string | null> & {readonly line: number | null};
 
-export type FieldChange = DiffChange & {
+export type SuspectChange = LocatedChange & {
 	readonly suspect: ScopedSuspect;
-	readonly documents: {readonly before: ManifestDocument | null; readonly after: ManifestDocument | null};
-	readonly releases: Readonly<Record<'before' | 'after', Release>>;
-	readonly redacted: RedactedChange;
+	readonly documents: Sides<ManifestDocument | null>;
+	readonly releases: Sides<Release>;
+	readonly redacted: FieldChange;
 	readonly edit: TextEdit;
 	/** What undoing this change alone would repair. */
 	readonly regression?: Regression;
@@ -52,30 +53,22 @@ export function touches({path: pattern, mentions}: Suspect, path: FieldPath, doc
 }
 
 /** Splits an added or removed mapping into its fields, so that each can be matched and displayed by itself. */
-export function flattenChange(change: DiffChange): readonly DiffChange[] {
+export function flattenChange(change: LocatedChange): readonly LocatedChange[] {
 	const side = change.after === null ? 'before' : 'after';
-	const value = change[side];
-	return isMapping(value) &&
+	return isMapping(change[side]) &&
 		(change.before === null || change.after === null) &&
 		typeof change.path.at(-1) === 'string'
-		? Object.entries(value).flatMap(([key, child]) =>
-				flattenChange({
-					...change,
-					path: [...change.path, key],
-					[side]: child,
-					locations: {...change.locations, [side]: [...(change.locations[side] ?? []), key]},
-				}),
-			)
+		? splitByKey(change, side).flatMap(child => flattenChange(child))
 		: [change];
 }
 
-/** Indexes into the old and new list. `position` is where the difference is in the new list. */
-type ItemPair = {readonly before: number | null; readonly after: number | null; readonly position: number};
+/** `position` is where the difference is in the new list. */
+type PositionedPair = AlignedPair & {readonly position: number};
 
 const getSettingName = (text: string): string => /[\w.][\w.-]*/u.exec(text)?.[0] ?? '';
 
 /** Pairs each new line or argument with the one that it replaces: by the name of its setting, or else by position. */
-function pairChangedItems(before: readonly string[], after: readonly string[]): readonly ItemPair[] {
+function pairChangedItems(before: readonly string[], after: readonly string[]): readonly PositionedPair[] {
 	const removed = new Map<number, number>();
 	const added: number[] = [];
 	let [oldIndex, newIndex] = [0, 0];
@@ -121,10 +114,14 @@ export function readArguments(document: JsonValue, path: FieldPath): readonly st
 	return isList(list) ? list.map(item => formatValue(item) ?? '') : [];
 }
 
-export const isArgument = ({path}: DiffChange): boolean => /\.(?:args|command)\[\d+\]$/u.test(formatFieldPath(path));
+export const isArgument = ({path}: LocatedChange): boolean => /\.(?:args|command)\[\d+\]$/u.test(formatFieldPath(path));
 
 /** Arguments are compared by position, so an inserted flag would make every later one look changed. */
-function realignArguments(changes: readonly DiffChange[], before: JsonValue, after: JsonValue): readonly DiffChange[] {
+function realignArguments(
+	changes: readonly LocatedChange[],
+	before: JsonValue,
+	after: JsonValue,
+): readonly LocatedChange[] {
 	const groups = Map.groupBy(changes, change =>
 		isArgument(change) ? formatFieldPath(change.path.slice(0, -1)) : change,
 	);
@@ -142,9 +139,9 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 			return group;
 		}
 
-		return pairs.map((pair): DiffChange => ({
+		return pairs.map((pair): LocatedChange => ({
 			path: [...path, pair.after ?? pair.before!],
-			change: pair.before === null ? 'added' : pair.after === null ? 'removed' : 'changed',
+			change: getChangeType(pair.before, pair.after),
 			before: oldItems[pair.before ?? -1] ?? null,
 			after: newItems[pair.after ?? -1] ?? null,
 			locations: {
@@ -156,14 +153,14 @@ function realignArguments(changes: readonly DiffChange[], before: JsonValue, aft
 }
 
 /** Ports and mounts are identified by their number and path, so changing that looks like a removal and an addition. */
-function mergeReplacedItems(changes: readonly DiffChange[]): readonly DiffChange[] {
+function mergeReplacedItems(changes: readonly LocatedChange[]): readonly LocatedChange[] {
 	const groups = Map.groupBy(changes, change => {
 		const list = /^.*\.(?:ports|volumeMounts)(?=\[[^\]]+\]$)/u.exec(formatFieldPath(change.path))?.[0];
 		return list === undefined
 			? change
 			: JSON.stringify([list, lookupField(change.after ?? change.before, ['name'])]);
 	});
-	return [...groups.values()].flatMap((group): readonly DiffChange[] => {
+	return [...groups.values()].flatMap((group): readonly LocatedChange[] => {
 		const [removed, added] = group;
 		return group.length === 2 && removed?.change === 'removed' && added?.change === 'added'
 			? [
@@ -194,12 +191,12 @@ const wholeResource = {path: [], before: null, after: null, locations: {before: 
 function compareResource(
 	redactor: Facts['redactor'],
 	suspects: readonly ScopedSuspect[],
-	{documents, releases}: Pick<FieldChange, 'documents' | 'releases'>,
-): readonly FieldChange[] {
+	{documents, releases}: Pick<SuspectChange, 'documents' | 'releases'>,
+): readonly SuspectChange[] {
 	const {before, after} = documents;
-	const findSuspect = ({path}: DiffChange): ScopedSuspect | undefined =>
+	const findSuspect = ({path}: LocatedChange): ScopedSuspect | undefined =>
 		suspects.find(suspect => touches(suspect, path, after?.value ?? null));
-	const changes: readonly DiffChange[] =
+	const changes: readonly LocatedChange[] =
 		before === null || after === null
 			? [{...wholeResource, change: after === null ? 'removed' : 'added'}]
 			: realignArguments(
@@ -208,10 +205,10 @@ function compareResource(
 					after.value,
 				);
 	const redact = createObjectDiffRedactor(redactor, documents);
-	const toFieldChanges = (change: DiffChange, suspect: ScopedSuspect): readonly FieldChange[] => {
+	const toFieldChanges = (change: LocatedChange, suspect: ScopedSuspect): readonly SuspectChange[] => {
 		const redacted = redact(change);
 		const isSecret = suspect.resource.kind === 'Secret';
-		const read = (side: keyof RedactedChange): string | null => {
+		const read = (side: 'before' | 'after'): string | null => {
 			const text = formatValue((isSecret ? change : redacted)[side]);
 			return isSecret && change.path[0] === 'data' && text !== null
 				? Buffer.from(text, 'base64').toString()
@@ -245,7 +242,7 @@ export function listFieldChanges(
 	suspects: readonly ScopedSuspect[],
 	from: Release,
 	to: Release,
-): readonly FieldChange[] {
+): readonly SuspectChange[] {
 	return [...Map.groupBy(suspects, ({resource}) => `${resource.kind}/${resource.name}`).values()].flatMap(group => {
 		const {resource} = group[0]!;
 		// Helm deletes a resource that leaves the manifest, even if a hook of that name has just created it.

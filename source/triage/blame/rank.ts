@@ -6,11 +6,11 @@ import {isApiObject} from '../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
 import {failureKinds, listPaths, mentionsPath, type FailureKind} from '../facts/failure-kinds.ts';
 import {commonWords} from './common-words.ts';
-import {formatValue, isArgument, readArguments, type FieldChange} from './field-changes.ts';
+import {formatValue, isArgument, readArguments, type SuspectChange} from './field-changes.ts';
 import {findSlip, isTuning} from './slips.ts';
 import {thresholds, weights} from './weights.ts';
 
-export type RankedChange = FieldChange & {
+export type RankedChange = SuspectChange & {
 	readonly score: number;
 	/** How many changed lines of the same file fit the error about as well, including this one. */
 	readonly tiedLines: number;
@@ -78,12 +78,13 @@ function parseError(error: string): ParsedError {
 	};
 }
 
-const isConfigData = ({path}: FieldChange): boolean => /^(?:data|stringData|binaryData)\b/u.test(formatFieldPath(path));
-const getDataKey = (field: FieldChange): string =>
+const isConfigData = ({path}: SuspectChange): boolean =>
+	/^(?:data|stringData|binaryData)\b/u.test(formatFieldPath(path));
+const getDataKey = (field: SuspectChange): string =>
 	isConfigData(field) && typeof field.path[1] === 'string' ? field.path[1] : '';
 
 /** Returns the name by which the application knows a setting: a variable, flag, directive or key. */
-function getSettingName(field: FieldChange): string {
+function getSettingName(field: SuspectChange): string {
 	const {path, edit, documents, suspect} = field;
 	const text = edit.after ?? edit.before ?? '';
 	const index = path.at(-1);
@@ -102,7 +103,7 @@ function getSettingName(field: FieldChange): string {
 }
 
 /** A token that is still in use elsewhere in the resource, such as the name of the program, says little. */
-function findValueClues({edit, documents, path}: FieldChange, error: ParsedError): readonly Clue[] {
+function findValueClues({edit, documents, path}: SuspectChange, error: ParsedError): readonly Clue[] {
 	const [before, after] = [tokenize(edit.before), tokenize(edit.after)];
 	const changed = [...after.symmetricDifference(before).intersection(error.tokens)];
 	// The application never sees these numbers, so it cannot be quoting them.
@@ -130,7 +131,7 @@ function findValueClues({edit, documents, path}: FieldChange, error: ParsedError
 		: clues;
 }
 
-function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] {
+function findNameClues(field: SuspectChange, error: ParsedError): readonly Clue[] {
 	const name = getSettingName(field);
 	const words = splitWords(name);
 	const isSplitInError = error.words.some((word, index) => word + (error.words[index + 1] ?? ' ') === words[0]);
@@ -156,7 +157,7 @@ function findNameClues(field: FieldChange, error: ParsedError): readonly Clue[] 
 }
 
 /** Lists where a changed mount or volume appears in the containers, before and after the change. */
-function listMountPaths({path, documents, edit}: FieldChange): readonly string[] {
+function listMountPaths({path, documents, edit}: SuspectChange): readonly string[] {
 	const field = /\.volume(?:Mount)?s.*/u.exec(formatFieldPath(path))?.[0];
 	const names = new Set(`${field} ${edit.before} ${edit.after}`.split(/[\s",=\]]/u));
 	return (field === undefined ? [] : [documents.before?.value, documents.after?.value])
@@ -167,7 +168,7 @@ function listMountPaths({path, documents, edit}: FieldChange): readonly string[]
 }
 
 /** A read-only root file system affects every path that is not on a volume, however the application words its error. */
-function findUnwritablePath({path, after, documents}: FieldChange, {text}: ParsedError): string | undefined {
+function findUnwritablePath({path, after, documents}: SuspectChange, {text}: ParsedError): string | undefined {
 	if (
 		path.at(-1) !== 'readOnlyRootFilesystem' ||
 		after !== true ||
@@ -184,7 +185,7 @@ function findUnwritablePath({path, after, documents}: FieldChange, {text}: Parse
 }
 
 /** A program that misses an argument complains about the next one, which has taken its place. */
-function findShiftClues(field: FieldChange, {text}: ParsedError): readonly Clue[] {
+function findShiftClues(field: SuspectChange, {text}: ParsedError): readonly Clue[] {
 	const {path, change, documents} = field;
 	const next =
 		change === 'removed' && isArgument(field)
@@ -195,7 +196,7 @@ function findShiftClues(field: FieldChange, {text}: ParsedError): readonly Clue[
 		: [];
 }
 
-function findLocationClues(field: FieldChange, error: ParsedError): readonly Clue[] {
+function findLocationClues(field: SuspectChange, error: ParsedError): readonly Clue[] {
 	const {line} = field.edit;
 	const file = getDataKey(field);
 	const isNamed = file.includes('.') && error.text.includes(file);
@@ -224,7 +225,7 @@ function findLocationClues(field: FieldChange, error: ParsedError): readonly Clu
 }
 
 /** The text that patterns for settings are matched against. Container names would match by chance. */
-const toSettingText = (field: FieldChange): string =>
+const toSettingText = (field: SuspectChange): string =>
 	[
 		field.suspect.resource.kind,
 		formatFieldPath(field.path).replace(/(?<=ontainers)\[[^\]]+\]/u, ''),
@@ -233,7 +234,7 @@ const toSettingText = (field: FieldChange): string =>
 		getSettingName(field),
 	].join(' ');
 
-function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): readonly Clue[] {
+function findKindClues(field: SuspectChange, {kinds, text: error}: ParsedError): readonly Clue[] {
 	const mounts = listMountPaths(field);
 	const isAboutOtherPath =
 		listPaths(error.split('\n')[0]!).length > 0 &&
@@ -254,7 +255,7 @@ function findKindClues(field: FieldChange, {kinds, text: error}: ParsedError): r
 }
 
 /** A raised limit or timeout, a more patient probe or an additional port does not make a running container fail. */
-function isRelaxed(field: FieldChange): boolean {
+function isRelaxed(field: SuspectChange): boolean {
 	const {path, before, after, edit} = field;
 	if (isTuning(field) && /timeout/iu.test(getSettingName(field))) {
 		const [oldNumber, newNumber] = [edit.before, edit.after].map(text => Number(/\d+/u.exec(text!)?.[0]));
@@ -277,7 +278,7 @@ function isRelaxed(field: FieldChange): boolean {
 const isComment = (line: string | null): boolean => /^(?:#|\/\/|$)/u.test(line ?? '');
 
 /** How often such a change breaks an application, whatever the error. Zero is for routine changes. */
-function getBaseScore(field: FieldChange): number {
+function getBaseScore(field: SuspectChange): number {
 	const path = formatFieldPath(field.path);
 	if (/log.?level|verbos/iu.test(getSettingName(field)) || /annotations|\.requests|Probe|\.ports/u.test(path)) {
 		return 0;
@@ -292,12 +293,12 @@ function getBaseScore(field: FieldChange): number {
 		: weights.input.changed;
 }
 
-const isUnmentionedNewVariable = ({change, path, reason}: FieldChange & Clue): boolean =>
+const isUnmentionedNewVariable = ({change, path, reason}: SuspectChange & Clue): boolean =>
 	change === 'added' && reason === '' && /\.env(?:\[[^\]]+\])?$/u.test(formatFieldPath(path));
 
 const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
 
-function scoreChange(field: FieldChange, error: ParsedError, isApplicationError: boolean): Clue {
+function scoreChange(field: SuspectChange, error: ParsedError, isApplicationError: boolean): Clue {
 	const {suspect, edit, path, regression} = field;
 	const isHarmless = isRelaxed(field) || (edit.line !== null && isComment(edit.before) && isComment(edit.after));
 	if (isApplicationError && isHarmless && regression === undefined) {
@@ -336,7 +337,7 @@ function scoreChange(field: FieldChange, error: ParsedError, isApplicationError:
  * inputs of the failing container as candidates.
  */
 export function rankChanges(
-	fields: readonly FieldChange[],
+	fields: readonly SuspectChange[],
 	{text, isApplication}: {readonly text: string; readonly isApplication: boolean},
 ): readonly RankedChange[] {
 	const error = parseError(text);

@@ -4,7 +4,7 @@ import {formatResource} from '../causes/cause.ts';
 import {listRecentRevisions} from '../revisions.ts';
 import {listBreakingChanges, listAllChanges} from './breaking-changes.ts';
 import {describeRevisionChanges} from './describe.ts';
-import type {FieldChange} from './field-changes.ts';
+import type {SuspectChange} from './field-changes.ts';
 import type {RankedChange} from './rank.ts';
 import {findSlip, isTuning} from './slips.ts';
 import type {Facts, Change} from '../types.ts';
@@ -37,7 +37,7 @@ const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: str
 ];
 
 /** What exists may be in use, whereas nothing depended on what was added. */
-function weighPresence({change, edit, path}: FieldChange): number {
+function weighPresence({change, edit, path}: SuspectChange): number {
 	if (change === 'added' || (edit.before === null && path.length > 0)) {
 		return risk.ifAdded;
 	}
@@ -45,7 +45,7 @@ function weighPresence({change, edit, path}: FieldChange): number {
 	return edit.after === null ? risk.ifRemoved : 0;
 }
 
-function assess(field: FieldChange): RankedChange {
+function assess(field: SuspectChange): RankedChange {
 	const {regression, suspect, path, edit, change} = field;
 	const text = `${suspect.resource.kind} ${formatFieldPath(path)} ${edit.line === null ? '' : (edit.after ?? edit.before)}`;
 	const [, base, effect] = risks.find(([pattern]) => pattern.test(text))!;

@@ -20,7 +20,7 @@ import type {Change, Facts, ResourceReference} from '../types.ts';
 import {addBreakingChanges} from './breaking-changes.ts';
 import {describeRevisionChanges, formatField, formatTransition, formatChangeAge} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../facts/failure-kinds.ts';
-import {formatValue, listFieldChanges, touches, type FieldChange, type ScopedSuspect} from './field-changes.ts';
+import {formatValue, listFieldChanges, touches, type SuspectChange, type ScopedSuspect} from './field-changes.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
 import {rankChanges, type RankedChange} from './rank.ts';
 import {listApplicationSuspects, listServerSuspects} from './scope.ts';
@@ -110,7 +110,7 @@ function describeManualEdit(facts: Facts, {resource, path, stored, live, blame}:
 }
 
 /** A change that Helm never applied, or that was overwritten, cannot be the cause. */
-const isLive = (facts: Facts, {suspect, path}: FieldChange): boolean =>
+const isLive = (facts: Facts, {suspect, path}: SuspectChange): boolean =>
 	!listLiveResources(facts).some(
 		resource =>
 			isSameResource(resource, suspect.resource) &&

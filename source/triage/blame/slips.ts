@@ -7,7 +7,7 @@ import {getEditDistance} from '../../shared/suggest.ts';
 import {formatResource} from '../causes/cause.ts';
 import {compareReleaseManifests, getReleaseResources} from '../revisions.ts';
 import {commonWords} from './common-words.ts';
-import {isArgument, readArguments, type FieldChange} from './field-changes.ts';
+import {isArgument, readArguments, type SuspectChange} from './field-changes.ts';
 
 const maxEditLength = 300;
 const maxReplacedTerms = 2;
@@ -68,14 +68,14 @@ function getUses(release: Release): ReadonlyMap<string, readonly Use[]> {
 }
 
 /** A mount or variable is known to its container by one of its fields. */
-function getText({path, edit, ...sides}: FieldChange, side: 'before' | 'after'): string | null {
+function getText({path, edit, ...sides}: SuspectChange, side: 'before' | 'after'): string | null {
 	const item = sides.redacted[side];
 	const key = isMapping(item) && typeof path.at(-1) === 'object' ? (item['mountPath'] ?? item['name']) : null;
 	return typeof key === 'string' ? key : (edit[side]?.slice(0, maxEditLength) ?? null);
 }
 
 /** The same setting of another workload agrees only by habit, and a label says nothing to a program. */
-function findOtherUse({path, edit, releases}: FieldChange, term: string): Use | undefined {
+function findOtherUse({path, edit, releases}: SuspectChange, term: string): Use | undefined {
 	const own = edit.line === null ? (/\.env\[name=([^\]]+)/u.exec(formatFieldPath(path))?.[1] ?? path.at(-1)) : null;
 	const uses = commonWords.has(term.toLowerCase()) ? [] : (getUses(releases.after).get(term) ?? []);
 	return uses.find(({field}) => field !== own && !/Seconds$|Threshold$/u.test(field));
@@ -97,14 +97,14 @@ const isCutShort = (before: string, after: string): boolean =>
 	(before.startsWith(after) && getTerminator(before) !== getTerminator(after));
 
 /** Pods, claims and DNS records are named after their resource, so a new name reaches further than the manifest shows. */
-function findRename({suspect: {resource}, releases: {before, after}}: FieldChange): string | null {
+function findRename({suspect: {resource}, releases: {before, after}}: SuspectChange): string | null {
 	const previous = compareReleaseManifests(before, after).dropped.find(
 		({kind, name}) => kind === resource.kind && kind !== 'Job' && resource.name.includes(name),
 	);
 	return previous === undefined ? null : `it renames ${formatResource(previous)}`;
 }
 
-function isReordered({path, documents: {before, after}}: FieldChange): boolean {
+function isReordered({path, documents: {before, after}}: SuspectChange): boolean {
 	const [oldItems, newItems] = [before, after].map(document =>
 		JSON.stringify(readArguments(document?.value ?? null, path.slice(0, -1)).toSorted()),
 	);
@@ -112,7 +112,7 @@ function isReordered({path, documents: {before, after}}: FieldChange): boolean {
 }
 
 /** Returns why a change looks like a mistake, as a clause, or null. */
-export function findSlip(field: FieldChange): string | null {
+export function findSlip(field: SuspectChange): string | null {
 	const {suspect, path, edit} = field;
 	if (path.length === 0) {
 		return field.change === 'added' ? findRename(field) : null;
@@ -157,5 +157,5 @@ export function findSlip(field: FieldChange): string | null {
 }
 
 /** Whether only a number changed, as when a limit is tuned or a build is counted up. Zero often turns something off. */
-export const isTuning = ({edit: {before, after}}: FieldChange): boolean =>
+export const isTuning = ({edit: {before, after}}: SuspectChange): boolean =>
 	before !== null && after !== null && before.replaceAll(/[1-9]\d*/gu, '1') === after.replaceAll(/[1-9]\d*/gu, '1');

@@ -6,7 +6,7 @@ import type {Mapping} from '../../shared/json.ts';
 import {applyValueChanges} from '../../values/changes.ts';
 import {checkValues} from '../../values/collect.ts';
 import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '../../values/experiment.ts';
-import type {FieldChange} from '../../values/fields.ts';
+import type {RenderedChange} from '../../values/fields.ts';
 import type {ValuesSubject} from '../../values/ignored.ts';
 import {formatValuePath, listChangedPaths, readStoredValues, replaceValue} from '../../values/paths.ts';
 import {addressesSubchart, hasStoredChart, readStoredChart} from '../../values/subcharts.ts';
@@ -73,7 +73,7 @@ async function tryFixes(
 async function traceChangedValues(
 	experiment: Experiment,
 	{release, previous}: ValuesSubject,
-): Promise<ReadonlyMap<string, readonly FieldChange[]>> {
+): Promise<ReadonlyMap<string, readonly RenderedChange[]>> {
 	const [before, after] = [readStoredValues(previous ?? release), readStoredValues(release)];
 	return new Map(
 		await Promise.all(

@@ -3,7 +3,7 @@ import type {DriftChange, ObjectDrift} from '../../drift/types.ts';
 import {getKeySensitivity} from '../../redact/secret-names.ts';
 import {formatFieldPath, isPathPrefix, type FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {mentionsValue, type FieldChange} from '../../values/fields.ts';
+import {mentionsValue, type RenderedChange} from '../../values/fields.ts';
 import {formatValuePath, type Assignment, type ValuePath} from '../../values/paths.ts';
 import type {ValueSetting} from '../request.ts';
 import type {Facts} from '../types.ts';
@@ -33,7 +33,7 @@ export type EditedValue = {
 	/** The settings that a render has yet to try. */
 	readonly candidates: readonly ValueSetting[];
 	/** Every field that the setting changes. Empty until it has been rendered. */
-	readonly fields: readonly FieldChange[];
+	readonly fields: readonly RenderedChange[];
 };
 
 /** In a large chart, thousands of values can equal a common number such as `1`. Only the best matches are kept. */
@@ -130,7 +130,7 @@ function listSettings(facts: Facts, field: EditedField, part: EditedPart): reado
 		.map(({item, value}) => buildSetting(facts, item.path, value));
 }
 
-export const isSameField = (resource: ObjectDrift, path: FieldPath, field: FieldChange): boolean =>
+export const isSameField = (resource: ObjectDrift, path: FieldPath, field: RenderedChange): boolean =>
 	field.kind === resource.kind &&
 	field.name === resource.name &&
 	(isPathPrefix(field.path, path) || isPathPrefix(path, field.path));

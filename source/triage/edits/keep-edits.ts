@@ -2,7 +2,7 @@
 import type {DriftChange, ObjectDrift} from '../../drift/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {formatField, type FieldChange} from '../../values/fields.ts';
+import {formatField, type RenderedChange} from '../../values/fields.ts';
 import {buildChartFix, formatNames, formatResource} from '../causes/cause.ts';
 import {formatSetting, type ValueSetting} from '../request.ts';
 import type {Facts, Option} from '../types.ts';
@@ -39,7 +39,10 @@ const isComplete = (resources: readonly ObjectDrift[], values: readonly EditedVa
 	new Set(values.map(({setting}) => setting!.key)).size === listSettings(values).length;
 
 /** The fields that the values would change although nobody edited them. */
-const listSideEffects = (resources: readonly ObjectDrift[], values: readonly EditedValue[]): readonly FieldChange[] =>
+const listSideEffects = (
+	resources: readonly ObjectDrift[],
+	values: readonly EditedValue[],
+): readonly RenderedChange[] =>
 	values
 		.flatMap(({fields}) => fields)
 		.filter(field => !resources.some(item => item.changes.some(({path}) => isSameField(item, path, field))));

@@ -1,10 +1,10 @@
 import type {ValuesCheck} from '../../values/collect.ts';
 import type {Outcome} from '../../values/experiment.ts';
-import type {FieldChange} from '../../values/fields.ts';
+import type {RenderedChange} from '../../values/fields.ts';
 
 type RenderedValues = ValuesCheck & {
 	/** The fields that each value sets, for the values that the latest revision changed. */
-	readonly fieldsByKey: ReadonlyMap<string, readonly FieldChange[]>;
+	readonly fieldsByKey: ReadonlyMap<string, readonly RenderedChange[]>;
 	/** What the suggested upgrades would change, by their space-separated value flags. */
 	readonly trials: ReadonlyMap<string, Outcome>;
 };

@@ -10,7 +10,7 @@ import {formatValueFlag, type UpgradeOptions, type ValueChange, type ValueSettin
 import {buildTriageCommand, buildUpgradeOption} from './options.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import {perturb, type Outcome} from '../../values/experiment.ts';
-import {mentionsValue, type FieldChange} from '../../values/fields.ts';
+import {mentionsValue, type RenderedChange} from '../../values/fields.ts';
 import {inspectChart} from '../../values/inspect-chart.ts';
 import {listKnownPaths} from '../../values/intended.ts';
 import {
@@ -281,7 +281,7 @@ export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEd
 		const trial = findTrial(facts, [candidate]);
 		return trial === undefined ? [] : [{path: candidate.path, fields: trial.fields}];
 	});
-	const setsField = ({name, path, after}: FieldChange): boolean =>
+	const setsField = ({name, path, after}: RenderedChange): boolean =>
 		name === resourceName &&
 		listLeaves([after], true).some(
 			leaf =>

@@ -78,8 +78,8 @@ const findPlannedObject = ({objects}: RollbackPlan, wanted = address): PlannedOb
 
 const formatFields = (plan: RollbackPlan): readonly string[] =>
 	findPlannedObject(plan).fields.map(
-		({path, live, wanted, outcome}) =>
-			`${formatFieldPath(path)} ${JSON.stringify(live)} ${JSON.stringify(wanted)} ${outcome}`,
+		({path, before, after, outcome}) =>
+			`${formatFieldPath(path)} ${JSON.stringify(before)} ${JSON.stringify(after)} ${outcome}`,
 	);
 
 const getBlockerCodes = ({reasons}: RollbackPlan): readonly string[] => reasons.map(({code}) => code);
@@ -150,7 +150,7 @@ describe('planned field changes', () => {
 		);
 		expect(findPlannedObject(plan, 'Widget.example.test/shop/web')).toMatchObject({
 			change: 'same',
-			fields: [{live: 9, wanted: 3, outcome: 'survives'}],
+			fields: [{before: 9, after: 3, outcome: 'survives'}],
 		});
 		expect(plan.notes.join('\n')).toContain(
 			'One field will still differ from revision 1 after Helm succeeds: spec.size of Widget.example.test/shop/web.',

@@ -32,8 +32,9 @@ it('says that nothing is deleted only if that is known', async () => {
 	const object = plan.objects[0]!;
 	const removedKey = {
 		path: ['data', 'mode'],
-		live: 'green',
-		wanted: null,
+		change: 'removed',
+		before: 'green',
+		after: null,
 		outcome: 'restored',
 		reason: '',
 		owner: null,

@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
 import {alignTexts} from '../../../source/shared/diff/align.ts';
-import {formatFieldChanges, realignLists, type FieldChange} from '../../../source/shared/diff/fields.ts';
+import {createFieldChange, getChangeType, type FieldChange} from '../../../source/shared/diff/change.ts';
+import {formatFieldChanges, realignLists} from '../../../source/shared/diff/fields.ts';
 import {layOutDiff} from '../../../source/shared/diff/layout.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
@@ -25,7 +26,12 @@ const draw = (changes: readonly FieldChange[], columns = 80, context = 0): reado
 				),
 	);
 
-const field = (name: string, before?: JsonValue, after?: JsonValue): FieldChange => ({path: [name], before, after});
+const field = (name: string, before?: JsonValue, after?: JsonValue): FieldChange => ({
+	path: [name],
+	change: getChangeType(before === undefined ? null : name, after === undefined ? null : name),
+	before: before ?? null,
+	after: after ?? null,
+});
 
 describe('fields', () => {
 	it('aligns short values and highlights the changed words', () => {
@@ -161,8 +167,8 @@ describe('lists without keys', () => {
 	const inserted = ['  + rules[0]:', '  +   resources:', '  +     - jobs', '  +   verbs:', '  +     - list'];
 
 	it('shows an insertion that was reported as a replacement', () => {
-		const lists = {before: [rule('pods')], after: [rule('jobs', 'list'), rule('pods')]};
-		const reported = [{path: ['rules', 0], before: rule('pods'), after: rule('jobs', 'list')}];
+		const lists = field('rules', [rule('pods')], [rule('jobs', 'list'), rule('pods')]);
+		const reported = [createFieldChange(['rules', 0], rule('pods'), rule('jobs', 'list'))];
 		expect(draw(realignLists(reported, () => lists))).toEqual(inserted);
 	});
 
@@ -180,11 +186,11 @@ describe('lists without keys', () => {
 
 	it('leaves out the defaults that the comparison ignored, but not a field that it reported', () => {
 		const port = (number: number): JsonValue => ({port: number, protocol: 'TCP'});
-		const lists = {before: [{port: 80}, {port: 443}], after: [port(22), port(80), {port: 443, protocol: 'UDP'}]};
+		const lists = field('ports', [{port: 80}, {port: 443}], [port(22), port(80), {port: 443, protocol: 'UDP'}]);
 		const reported = [
-			{path: ['ports', 0, 'port'], before: 80, after: 22},
-			{path: ['ports', 1, 'port'], before: 443, after: 80},
-			{path: ['ports', 2], before: undefined, after: lists.after[2]},
+			createFieldChange(['ports', 0, 'port'], 80, 22),
+			createFieldChange(['ports', 1, 'port'], 443, 80),
+			createFieldChange(['ports', 2], null, {port: 443, protocol: 'UDP'}),
 		];
 		expect(realignLists(reported, () => lists).map(({path}) => path.join('.'))).toEqual([
 			'ports.0',
@@ -193,8 +199,8 @@ describe('lists without keys', () => {
 	});
 
 	it('keeps the reported change if the whole lists also differ in defaults', () => {
-		const reported = [{path: ['ports', 0, 'port'], before: 80, after: 81}];
-		expect(realignLists(reported, () => ({before: [{port: 80}], after: [{port: 81, protocol: 'TCP'}]}))).toEqual(
+		const reported = [createFieldChange(['ports', 0, 'port'], 80, 81)];
+		expect(realignLists(reported, () => field('ports', [{port: 80}], [{port: 81, protocol: 'TCP'}]))).toEqual(
 			reported,
 		);
 	});

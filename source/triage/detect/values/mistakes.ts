@@ -5,7 +5,7 @@ import type {ManifestDocument} from '../../../manifest/types.ts';
 import {formatFieldPath, lookupField} from '../../../shared/field-path.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {isList, parseJson} from '../../../shared/json.ts';
-import {describeFieldChange, joinManifests, mentionsValue, type FieldChange} from '../../../values/fields.ts';
+import {describeFieldChange, joinManifests, mentionsValue, type RenderedChange} from '../../../values/fields.ts';
 import {
 	changesOnlyDigits,
 	describeType,
@@ -171,7 +171,7 @@ function offerCorrection(facts: Facts, {path, alternative, ...preferred}: ValueM
 		effect: 'Keeps all other values. A values file makes it a float again, so change your pipeline or the template too.',
 		candidates: getValueChanges(asString.request).filter(change => change.kind === 'set'),
 	};
-	const listFields = ({request}: Option): readonly FieldChange[] =>
+	const listFields = ({request}: Option): readonly RenderedChange[] =>
 		(findTrial(facts, getValueChanges(request))?.fields ?? []).filter(field => !field.path.includes('annotations'));
 	const isExact = (option: Option): boolean =>
 		listFields(option).length > 0 && listFields(option).every(field => changesOnlyDigits(field));

@@ -1,22 +1,28 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {
-	matchByKeys,
-	matchByPosition,
-	matchByValue,
-	matchInAnyOrder,
-	type ListMatchResult,
-} from '../../source/drift/match-items.ts';
-import {isJsonSuperset} from '../../source/shared/json.ts';
+	alignByContent,
+	alignByListType,
+	alignByPosition,
+	alignInAnyOrder,
+	type ListAlignment,
+} from '../../../source/shared/diff/align-lists.ts';
+import {isJsonSuperset, type JsonValue} from '../../../source/shared/json.ts';
 
-const pairs = (matches: ListMatchResult | null): ReadonlyArray<readonly [number | null, number | null]> | null =>
-	matches?.matches.map(({stored, live}) => [stored, live] as const) ?? null;
+type List = readonly JsonValue[];
 
-describe('matchByKeys', () => {
+const alignByKeys = (before: List, after: List, keys: readonly string[]) =>
+	alignByListType(before, after, {by: 'keys', keys});
+const alignByValue = (before: List, after: List) => alignByListType(before, after, {by: 'value'});
+
+const pairs = (matches: ListAlignment | null): ReadonlyArray<readonly [number | null, number | null]> | null =>
+	matches?.pairs.map(({before, after}) => [before, after] as const) ?? null;
+
+describe('alignByListType with merge keys', () => {
 	const named = (...names: readonly string[]) => names.map(name => ({name}));
 
 	it('pairs items by name and lists live-only items last', () => {
-		const matches = matchByKeys(named('a', 'b', 'c'), named('x', 'c', 'a'), ['name']);
+		const matches = alignByKeys(named('a', 'b', 'c'), named('x', 'c', 'a'), ['name']);
 		expect(pairs(matches)).toEqual([
 			[0, 2],
 			[1, null],
@@ -24,15 +30,15 @@ describe('matchByKeys', () => {
 			[null, 0],
 		]);
 		expect(matches).toMatchObject({reordered: true, duplicates: []});
-		expect(matches?.matches[0]?.segment).toEqual({keys: [['name', 'a']]});
+		expect(matches?.pairs[0]?.segment).toEqual({keys: [['name', 'a']]});
 	});
 
 	it('does not treat insertions as reordering', () => {
-		expect(matchByKeys(named('a', 'b'), named('x', 'a', 'y', 'b'), ['name'])?.reordered).toBe(false);
+		expect(alignByKeys(named('a', 'b'), named('x', 'a', 'y', 'b'), ['name'])?.reordered).toBe(false);
 	});
 
 	it('defaults a missing or empty protocol to TCP', () => {
-		const matches = matchByKeys(
+		const matches = alignByKeys(
 			[{port: 53}, {port: 53, protocol: 'UDP'}, {port: 80, protocol: ''}],
 			[
 				{port: 53, protocol: 'UDP'},
@@ -46,7 +52,7 @@ describe('matchByKeys', () => {
 			[1, 0],
 			[2, 2],
 		]);
-		expect(matches?.matches[2]?.segment).toEqual({
+		expect(matches?.pairs[2]?.segment).toEqual({
 			keys: [
 				['port', 80],
 				['protocol', 'TCP'],
@@ -55,9 +61,9 @@ describe('matchByKeys', () => {
 	});
 
 	it('returns null when an item has no key or is not a mapping', () => {
-		expect(matchByKeys([{}], named('a'), ['name'])).toBeNull();
-		expect(matchByKeys(named('a'), ['a'], ['name'])).toBeNull();
-		expect(matchByKeys([{name: {}}], [], ['name'])).toBeNull();
+		expect(alignByKeys([{}], named('a'), ['name'])).toBeNull();
+		expect(alignByKeys(named('a'), ['a'], ['name'])).toBeNull();
+		expect(alignByKeys([{name: {}}], [], ['name'])).toBeNull();
 	});
 
 	it('pairs duplicates by equal value first and identifies them by index', () => {
@@ -66,7 +72,7 @@ describe('matchByKeys', () => {
 			{name: 'a', value: 2},
 			{name: 'a', value: 3},
 		];
-		const matches = matchByKeys(
+		const matches = alignByKeys(
 			stored,
 			[
 				{name: 'a', value: 2},
@@ -80,13 +86,13 @@ describe('matchByKeys', () => {
 			[2, null],
 		]);
 		expect(matches).toMatchObject({duplicates: ['a']});
-		expect(matches?.matches.map(({segment}) => segment)).toEqual([0, 1, 2]);
+		expect(matches?.pairs.map(({segment}) => segment)).toEqual([0, 1, 2]);
 	});
 
 	it('flags a live item that duplicates the name of a manifest item', () => {
 		expect(
-			matchByKeys(named('a'), named('a', 'a', 'b', 'b'), ['name'])?.matches.map(({live, duplicate}) => [
-				live,
+			alignByKeys(named('a'), named('a', 'a', 'b', 'b'), ['name'])?.pairs.map(({after, duplicate}) => [
+				after,
 				duplicate,
 			]),
 		).toEqual([
@@ -98,76 +104,76 @@ describe('matchByKeys', () => {
 	});
 });
 
-describe('matchByValue', () => {
+describe('alignByListType with a set', () => {
 	it('pairs equal values', () => {
-		expect(pairs(matchByValue(['a', 1], [1, 'b', 'a']))).toEqual([
+		expect(pairs(alignByValue(['a', 1], [1, 'b', 'a']))).toEqual([
 			[0, 2],
 			[1, 0],
 			[null, 1],
 		]);
-		expect(pairs(matchByValue(['1'], [1]))).toEqual([
+		expect(pairs(alignByValue(['1'], [1]))).toEqual([
 			[0, null],
 			[null, 0],
 		]);
 	});
 });
 
-describe('matchInAnyOrder', () => {
+describe('alignInAnyOrder', () => {
 	it('pairs each item with a live item that contains all its fields', () => {
-		const matches = matchInAnyOrder([{a: 1}, {b: 2}], [{b: 2, c: 3}, {a: 1}]);
+		const matches = alignInAnyOrder([{a: 1}, {b: 2}], [{b: 2, c: 3}, {a: 1}]);
 		expect(pairs(matches)).toEqual([
 			[0, 1],
 			[1, 0],
 		]);
 		expect(matches?.reordered).toBe(true);
-		expect(matchInAnyOrder(['a', 'b'], ['a', 'b'])?.reordered).toBe(false);
+		expect(alignInAnyOrder(['a', 'b'], ['a', 'b'])?.reordered).toBe(false);
 	});
 
 	it('returns null when an item is unmatched', () => {
-		expect(matchInAnyOrder(['a'], ['a', 'b'])).toBeNull();
-		expect(matchInAnyOrder(['a', 'a'], ['a', 'b'])).toBeNull();
+		expect(alignInAnyOrder(['a'], ['a', 'b'])).toBeNull();
+		expect(alignInAnyOrder(['a', 'a'], ['a', 'b'])).toBeNull();
 	});
 });
 
 describe('long lists', () => {
 	it('matches 5,000 reversed or identically named items', () => {
 		const rules = Array.from({length: 5000}, (_, index) => ({verbs: ['get'], resources: [`r${index}`]}));
-		expect(matchInAnyOrder(rules, rules.toReversed())?.reordered).toBe(true);
+		expect(alignInAnyOrder(rules, rules.toReversed())?.reordered).toBe(true);
 		const env = (prefix: string) =>
 			Array.from({length: 5000}, (_, index) => ({name: 'A', value: `${prefix}${index}`}));
-		expect(matchByKeys(env('a'), env('b'), ['name'])?.matches.every(({stored, live}) => stored === live)).toBe(
+		expect(alignByKeys(env('a'), env('b'), ['name'])?.pairs.every(({before, after}) => before === after)).toBe(
 			true,
 		);
 	}, 5000);
 });
 
-describe('matchByPosition', () => {
+describe('alignByPosition', () => {
 	it('aligns the common prefix and suffix when the lengths differ', () => {
-		expect(pairs(matchByPosition(['a', 'b'], ['x', 'a', 'b']))).toEqual([
+		expect(pairs(alignByPosition(['a', 'b'], ['x', 'a', 'b']))).toEqual([
 			[null, 0],
 			[0, 1],
 			[1, 2],
 		]);
-		expect(pairs(matchByPosition(['a', 'b', 'c'], ['a', 'c']))).toEqual([
+		expect(pairs(alignByPosition(['a', 'b', 'c'], ['a', 'c']))).toEqual([
 			[0, 0],
 			[1, null],
 			[2, 1],
 		]);
-		expect(pairs(matchByPosition(['a', 'b'], ['x', 'y', 'z']))).toEqual([
+		expect(pairs(alignByPosition(['a', 'b'], ['x', 'y', 'z']))).toEqual([
 			[0, 0],
 			[1, 1],
 			[null, 2],
 		]);
-		expect(pairs(matchByPosition(['a', 'a'], ['a', 'a', 'a']))).toEqual([
+		expect(pairs(alignByPosition(['a', 'a'], ['a', 'a', 'a']))).toEqual([
 			[0, 0],
 			[1, 1],
 			[null, 2],
 		]);
-		expect(pairs(matchByPosition([], ['a']))).toEqual([[null, 0]]);
+		expect(pairs(alignByPosition([], ['a']))).toEqual([[null, 0]]);
 	});
 
 	it('pairs by index when the lengths are equal', () => {
-		expect(pairs(matchByPosition(['a', 'b'], ['b', 'a']))).toEqual([
+		expect(pairs(alignByPosition(['a', 'b'], ['b', 'a']))).toEqual([
 			[0, 0],
 			[1, 1],
 		]);
@@ -182,22 +188,23 @@ describe('all list matchers', () => {
 		fc.assert(
 			fc.property(items, items, (stored, live) => {
 				for (const matches of [
-					matchByKeys(stored, live, ['name']),
-					matchByValue(stored, live),
-					matchByPosition(stored, live),
-					matchInAnyOrder(stored, live),
+					alignByKeys(stored, live, ['name']),
+					alignByValue(stored, live),
+					alignByPosition(stored, live),
+					alignByContent(stored, live),
+					alignInAnyOrder(stored, live),
 				]) {
 					if (matches === null) {
 						continue;
 					}
 
-					const indexes = (side: 'stored' | 'live') =>
-						matches.matches
+					const indexes = (side: 'before' | 'after') =>
+						matches.pairs
 							.map(match => match[side])
 							.filter(index => index !== null)
 							.toSorted((a, b) => a - b);
-					expect(indexes('stored')).toEqual(stored.keys().toArray());
-					expect(indexes('live')).toEqual(live.keys().toArray());
+					expect(indexes('before')).toEqual(stored.keys().toArray());
+					expect(indexes('after')).toEqual(live.keys().toArray());
 				}
 			}),
 		);
