@@ -14,6 +14,7 @@ import {recommendRevision} from '../release/history/rollback-target.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import type {CachedSession} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
+import type {ChangeType, FieldChange} from '../shared/diff/change.ts';
 import type {JsonValue} from '../shared/json.ts';
 import type {ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type MaybeKnown, type Result} from '../shared/result.ts';
@@ -27,7 +28,7 @@ import {describeForeignOwner, getDriftState, normalizeOwnership, type UnlistedRe
 import {isInHelmScheme, predictApplyMethods} from './predict/apply-method.ts';
 import {createApplyPredictor, type ApplyPredictions} from './predict/next-operation.ts';
 import {compareWithDryRun, findOwnerInConflicts} from './server-diff.ts';
-import type {DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
+import type {DriftWarning, IgnoredDifference, ObjectDrift} from './types.ts';
 
 type PredictionResource = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind' | 'namespace'> & {
 	/** The stored document with Helm's metadata, or null if the resource is not in the manifest. */
@@ -39,7 +40,7 @@ type PredictionResource = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind'
 };
 
 /** Creates a function that predicts the upgrade and rollback outcomes for one resource's differences. */
-type ApplyPredictorFactory = (object: PredictionResource) => (change: FieldDifference) => ApplyPredictions;
+type ApplyPredictorFactory = (object: PredictionResource) => (change: FieldChange) => ApplyPredictions;
 
 type ReleaseScope = {
 	readonly release: string;
@@ -245,12 +246,7 @@ const emptyDriftFields: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'war
 };
 
 /** An empty path represents the whole resource. */
-const createResourceDifference = (change: FieldDifference['change']): FieldDifference => ({
-	path: [],
-	change,
-	stored: null,
-	live: null,
-});
+const createResourceDifference = (change: ChangeType): FieldChange => ({path: [], change, before: null, after: null});
 
 const pickResourceIdentity = ({
 	address,
@@ -277,12 +273,12 @@ const reportUnknownResource = (object: ManifestObject, why: string): ObjectDrift
 
 /** A resource that exists only in the manifest or only in the cluster. */
 type UnmatchedResource = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {
-	readonly change: FieldDifference['change'];
+	readonly change: ChangeType;
 	readonly desired: JsonValue;
 };
 
 const applyResourceIgnoreRules = (
-	change: FieldDifference,
+	change: FieldChange,
 	{apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>,
 	{desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>,
 	{ignore, clusterContext}: DriftCheckContext,
@@ -344,7 +340,7 @@ const reportMissingResource = (object: ManifestObject, desired: JsonValue, conte
 		{
 			state: 'missing',
 			why: 'The resource is in the manifest but not in the cluster.',
-			change: 'missing',
+			change: 'removed',
 			desired,
 			live: null,
 			document: object.document,
@@ -453,7 +449,7 @@ export const reportUnlistedResource = (object: UnlistedResource, context: DriftC
 		{
 			state: 'unlisted',
 			why: "The resource has this release's ownership metadata but is not in the manifest.",
-			change: 'extra',
+			change: 'added',
 			desired: null,
 			live: object.live,
 			document: null,

@@ -1,6 +1,7 @@
 import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {alignByListType} from '../shared/diff/align-lists.ts';
+import {createFieldChange, type FieldChange} from '../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, asList, type JsonValue} from '../shared/json.ts';
 import {findReleaseManager} from './managed-fields/managers.ts';
@@ -10,14 +11,7 @@ import type {DriftClusterContext, Normalizer, NormalizerContext} from './normali
 import {encodeStringData} from './predict/documents.ts';
 import type {ApplyPredictions} from './predict/next-operation.ts';
 import {findSchemaNode} from './schema/lookup.ts';
-import type {
-	Difference,
-	DriftWarning,
-	DuplicateListItem,
-	ExtraField,
-	FieldDifference,
-	IgnoredDifference,
-} from './types.ts';
+import type {Difference, DriftWarning, DuplicateListItem, ExtraField, IgnoredDifference} from './types.ts';
 import {
 	classifyExtraField,
 	createDifferenceWalker,
@@ -56,9 +50,9 @@ const createChildDifference = (
 	segment: FieldPathSegment,
 	live: JsonValue,
 ): Difference => ({
-	change: {path: [...change.path, segment], change: 'extra', stored: null, live},
+	change: createFieldChange([...change.path, segment], null, live),
 	storedParent: null,
-	liveParent: change.live,
+	liveParent: change.after,
 	shape: [...shape, typeof segment === 'string' ? segment : '[]'],
 	relation: category,
 });
@@ -72,24 +66,22 @@ const splitDifference = (
 	context: SchemaContext & {readonly managers: readonly ManagedFieldsEntry[]},
 ): readonly Difference[] => {
 	const {
-		change: {path, live},
+		change: {path, after},
 		shape,
 	} = difference;
 	if (shape.at(-1) === '[]' || hasAtomicOwner(context.managers, path)) {
 		return [];
 	}
 
-	if (isMapping(live)) {
-		return Object.keys(live)
-			.filter(key => live[key] !== null)
-			.map(key => createChildDifference(difference, key, live[key]!));
+	if (isMapping(after)) {
+		return Object.keys(after)
+			.filter(key => after[key] !== null)
+			.map(key => createChildDifference(difference, key, after[key]!));
 	}
 
 	const listType = getListType(context.group, context.kind, shape, context.proven);
-	const items = isList(live) ? alignByListType([], live, listType) : null;
-	return (
-		items?.pairs.map(({segment, after}) => createChildDifference(difference, segment, asList(live)[after!]!)) ?? []
-	);
+	const items = isList(after) ? alignByListType([], after, listType) : null;
+	return items?.pairs.map(pair => createChildDifference(difference, pair.segment, asList(after)[pair.after!]!)) ?? [];
 };
 
 /** Whether the field is a map whose keys are reported individually, such as labels, annotations or data. */
@@ -118,7 +110,7 @@ const normalizeSecret = (group: string, kind: string, desired: JsonValue, live: 
 	const matchingKeys = Object.keys(stringData)
 		.filter(key => matchesLive(key))
 		.map((key): Difference => ({
-			change: {path: ['stringData', key], change: 'missing', stored: stringData[key]!, live: null},
+			change: {path: ['stringData', key], change: 'removed', before: stringData[key]!, after: null},
 			storedParent: stringData,
 			liveParent: null,
 			shape: ['stringData', key],
@@ -252,7 +244,7 @@ export type ComparisonInput = {
 
 export type ObjectComparison = {
 	/** The differences that count as drift, in manifest order. */
-	readonly changes: readonly FieldDifference[];
+	readonly changes: readonly FieldChange[];
 	readonly folded: readonly IgnoredDifference[];
 	/** Live-only fields that do not count as drift, usually added by other field managers. */
 	readonly extras: readonly ExtraField[];
@@ -262,7 +254,7 @@ export type ObjectComparison = {
 };
 
 type ClassifiedDifference =
-	| {readonly as: 'change'; readonly change: FieldDifference}
+	| {readonly as: 'change'; readonly change: FieldChange}
 	| {readonly as: 'folded'; readonly folded: IgnoredDifference}
 	| {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
 

@@ -1,7 +1,6 @@
 import type {Redactor} from '../redact/types.ts';
-import type {FieldChange} from '../shared/diff/change.ts';
+import {readFieldChange, type FieldChange} from '../shared/diff/change.ts';
 import {formatFieldChanges, realignLists} from '../shared/diff/fields.ts';
-import {lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
 import {isResourceIgnored} from './ignore.ts';
@@ -16,7 +15,6 @@ import type {
 	DriftReport,
 	DriftState,
 	DriftSummary,
-	FieldDifference,
 	FieldOwner,
 	IgnoreRuleUsage,
 	ObjectDrift,
@@ -79,24 +77,18 @@ type ResourceContext = {readonly object: ObjectDrift; readonly redactor: Redacto
 
 /** Formats fields from their stored to their live values. The state describes a missing or unlisted resource. */
 function formatFields(
-	fields: readonly FieldDifference[],
+	fields: readonly FieldChange[],
 	{object, redactor, sides}: ResourceContext,
 ): readonly StyledLine[] {
-	const toChange = ({path, change, stored, live}: FieldDifference): FieldChange => ({
+	const redact = ({path, change, before, after}: FieldChange): FieldChange => ({
 		path,
-		change: ({extra: 'added', missing: 'removed', changed: 'changed'} as const)[change],
-		before: sides.stored(path, stored),
-		after: sides.live(path, live),
+		change,
+		before: sides.stored(path, before),
+		after: sides.live(path, after),
 	});
 	const changes = realignLists(
-		fields.filter(({path}) => path.length > 0).map(field => toChange(field)),
-		path =>
-			toChange({
-				path,
-				change: 'changed',
-				stored: lookupField(object.document?.value ?? null, path)?.value ?? null,
-				live: lookupField(object.live, path)?.value ?? null,
-			}),
+		fields.filter(({path}) => path.length > 0).map(field => redact(field)),
+		path => redact(readFieldChange(path, {before: object.document?.value ?? null, after: object.live})),
 	);
 	return formatFieldChanges(changes, {redactor, context: 0});
 }
@@ -176,10 +168,7 @@ const formatHarmlessFields = (context: ResourceContext): readonly DriftLine[] =>
 	]),
 	...[...Map.groupBy(context.object.extras, ({blame}) => JSON.stringify(blame)).values()].flatMap(group => [
 		formatOwner('Added', group[0]!.blame),
-		...formatFields(
-			group.map(({path, live}) => ({path, change: 'extra', stored: null, live})),
-			context,
-		),
+		...formatFields(group, context),
 	]),
 ];
 

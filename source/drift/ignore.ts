@@ -10,10 +10,11 @@ import {
 	type StoredAndLive,
 } from '../config/ignore-rules.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
 import {lookupSegment} from '../shared/field-path.ts';
 import {getObjectField, getStringField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
 import type {Normalizer, NormalizerContext} from './normalizer.ts';
-import type {DriftReport, FieldDifference, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
+import type {DriftReport, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
 
 /**
  * `around` if the pattern covers the whole difference, `inside` with the remaining segments if it covers part of it,
@@ -21,7 +22,7 @@ import type {DriftReport, FieldDifference, IgnoredDifference, IgnoreRuleUsage, O
  */
 type PatternOverlap = 'around' | {readonly inside: FieldPattern['steps']} | null;
 
-const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldDifference, object: StoredAndLive): PatternOverlap => {
+const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldChange, object: StoredAndLive): PatternOverlap => {
 	let {stored, live} = object;
 	for (const [index, segment] of path.entries()) {
 		const step = steps[index];
@@ -48,10 +49,10 @@ const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldDifference, objec
  */
 export const findIgnoreRule = <Rule extends Pick<IgnoreRule, 'paths'>>(
 	rules: readonly Rule[],
-	change: FieldDifference,
+	change: FieldChange,
 	object: StoredAndLive,
 ): Rule | null => {
-	let {stored, live} = change;
+	let {before, after} = change;
 	let firstMatch: Rule | null = null;
 	for (const {rule, pattern} of rules.flatMap(candidate =>
 		candidate.paths.map(path => ({rule: candidate, pattern: path})),
@@ -64,16 +65,16 @@ export const findIgnoreRule = <Rule extends Pick<IgnoreRule, 'paths'>>(
 		const remaining =
 			overlap === null
 				? null
-				: {stored: omitPattern(stored, overlap.inside), live: omitPattern(live, overlap.inside)};
-		if (remaining === null || (isJsonEqual(remaining.stored, stored) && isJsonEqual(remaining.live, live))) {
+				: {before: omitPattern(before, overlap.inside), after: omitPattern(after, overlap.inside)};
+		if (remaining === null || (isJsonEqual(remaining.before, before) && isJsonEqual(remaining.after, after))) {
 			continue;
 		}
 
 		firstMatch ??= rule;
-		({stored, live} = remaining);
+		({before, after} = remaining);
 	}
 
-	return firstMatch !== null && isJsonEqual(stored, live) ? firstMatch : null;
+	return firstMatch !== null && isJsonEqual(before, after) ? firstMatch : null;
 };
 
 /** The code for differences ignored by a `drift.ignore` rule. */

@@ -1,9 +1,9 @@
 import type {ResourceGraph} from '../graph/types.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {ownsFieldOrDescendant} from './predict/conflicts.ts';
-import type {FieldDifference} from './types.ts';
 
 export type NormalizerContext = {
 	/** Empty for the core group. */
@@ -48,7 +48,7 @@ export const emptyDriftClusterContext: DriftClusterContext = {scaledByAutoscaler
 export type Normalizer = {
 	readonly code: string;
 	readonly kind: 'meaning' | 'owner';
-	readonly reason: (change: FieldDifference, context: NormalizerContext) => string | null;
+	readonly reason: (change: FieldChange, context: NormalizerContext) => string | null;
 };
 
 /** Returns the managers that own a field or its descendants. Unlike `findFieldOwner`, this never guesses. */

@@ -2,6 +2,7 @@ import {findOwner} from '../graph/owners.ts';
 import {triageFieldManager} from '../kubernetes/object-metadata.ts';
 import {getLiveObjectName, type ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {
 	managedByLabel,
@@ -12,7 +13,7 @@ import {
 import {isResourceIgnored} from './ignore.ts';
 import {findFieldOwner, helmManager, isPersonManager} from './managed-fields/managers.ts';
 import {readManagedFields} from './managed-fields/parse.ts';
-import type {DriftState, DriftSummary, DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
+import type {DriftState, DriftSummary, DriftWarning, IgnoredDifference, ObjectDrift} from './types.ts';
 
 const driftedStates: ReadonlySet<ObjectDrift['state']> = new Set(['differs', 'missing', 'foreign', 'unlisted']);
 
@@ -53,10 +54,10 @@ export const describeForeignOwner = (
 
 const ownershipAnnotationKeys: ReadonlySet<unknown> = new Set([releaseNameAnnotation, releaseNamespaceAnnotation]);
 
-const isMissingAnnotation = ({path, change}: FieldDifference): boolean =>
-	change === 'missing' && path.length === 3 && path[1] === 'annotations' && ownershipAnnotationKeys.has(path[2]);
+const isMissingAnnotation = ({path, change}: FieldChange): boolean =>
+	change === 'removed' && path.length === 3 && path[1] === 'annotations' && ownershipAnnotationKeys.has(path[2]);
 
-const isOwnershipChange = (change: FieldDifference): boolean =>
+const isOwnershipChange = (change: FieldChange): boolean =>
 	isMissingAnnotation(change) ||
 	(change.path.length === 3 && change.path[1] === 'labels' && change.path[2] === managedByLabel);
 
@@ -69,7 +70,7 @@ const missingOwnershipWarning: DriftWarning = {
 };
 
 type NormalizedOwnership = {
-	readonly changes: readonly FieldDifference[];
+	readonly changes: readonly FieldChange[];
 	readonly folded: readonly IgnoredDifference[];
 	readonly warnings: readonly DriftWarning[];
 };
@@ -79,7 +80,7 @@ type NormalizedOwnership = {
  * Argo CD render a chart and apply it without that metadata.
  */
 export const normalizeOwnership = (
-	changes: readonly FieldDifference[],
+	changes: readonly FieldChange[],
 	releaseManager: string | null,
 ): NormalizedOwnership => {
 	const lacksOwnership =
@@ -103,7 +104,7 @@ export const normalizeOwnership = (
 };
 
 export const getDriftState = (
-	changes: readonly FieldDifference[],
+	changes: readonly FieldChange[],
 	foreignOwnerMessage: string | null,
 ): ObjectDrift['state'] => {
 	if (foreignOwnerMessage !== null) {

@@ -1,6 +1,7 @@
 import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import type {ApplyConflict} from '../kubernetes/types.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
 import {isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {compareObjects, normalizeDifference, type ComparisonInput, type ObjectComparison} from './compare.ts';
@@ -9,7 +10,7 @@ import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {inferListTypes} from './merge-keys.ts';
 import {ownsFieldOrDescendant} from './predict/conflicts.ts';
 import {encodeStringData} from './predict/documents.ts';
-import type {Difference, FieldDifference, FieldOwner, IgnoredDifference} from './types.ts';
+import type {Difference, FieldOwner, IgnoredDifference} from './types.ts';
 import {createDifferenceWalker} from './walk.ts';
 
 const formatServerScalar = (value: JsonValue): string => JSON.stringify(value);
@@ -97,7 +98,7 @@ const omitServerFields = (object: Readonly<Record<string, JsonValue>>): JsonValu
 export const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean =>
 	isPathPrefix(path, other) || isPathPrefix(other, path);
 
-const overlapsAnyChange = (changes: readonly FieldDifference[], {path}: FieldDifference): boolean =>
+const overlapsAnyChange = (changes: readonly FieldChange[], {path}: FieldChange): boolean =>
 	changes.some(other => isOverlappingPath(other.path, path));
 
 /** Whether the document has the field, or its closest existing ancestor is a list. */
@@ -136,13 +137,13 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 		(releaseManager !== null &&
 			managers.some(entry => entry.manager === releaseManager && ownsFieldOrDescendant(entry, path)));
 
-	const changes: FieldDifference[] = [];
+	const changes: FieldChange[] = [];
 	const ignored: IgnoredDifference[] = [];
 	for (const effect of createDifferenceWalker(schemaContext).walk(omitServerFields(dryRunResult), live)) {
 		const {path} = effect.change;
 		const difference: Difference = {
 			...effect,
-			change: {...effect.change, stored: lookupField(stored, path)?.value ?? effect.change.stored},
+			change: {...effect.change, before: lookupField(stored, path)?.value ?? effect.change.before},
 		};
 		const {change} = difference;
 		const found = normalizeDifference(
@@ -166,8 +167,7 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 	const reported = [...changes, ...ignored];
 	const localOnlyChanges = local.changes.filter(change => !overlapsAnyChange(reported, change));
 	// An apply ignores stored nulls, so an unchanged dry run proves nothing about those fields.
-	const isInvisibleToDryRun = ({change, stored: storedValue}: FieldDifference): boolean =>
-		change === 'extra' || storedValue === null;
+	const isInvisibleToDryRun = ({change, before}: FieldChange): boolean => change === 'added' || before === null;
 	return {
 		...local,
 		changes: [...changes, ...localOnlyChanges.filter(change => isInvisibleToDryRun(change))],

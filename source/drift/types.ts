@@ -1,12 +1,11 @@
+/** In drift, a field changes from its stored value (`before`) to its live value (`after`). */
 import type {Health} from '../health/types.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {SequenceReport} from '../sequence/types.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
-
-/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
-export type DriftChangeType = 'changed' | 'missing' | 'extra';
 
 /**
  * How a live resource compares with the stored manifest.
@@ -43,22 +42,14 @@ export type FieldOwner = {
 	readonly isGuess?: boolean;
 };
 
-/** A field whose stored and live values differ. The value is null on a side that lacks the field. */
-export type FieldDifference = {
-	readonly path: FieldPath;
-	readonly change: DriftChangeType;
-	readonly stored: JsonValue;
-	readonly live: JsonValue;
-};
-
 /** A difference that is not drift. `code` identifies the normalizer that matched it. */
-export type IgnoredDifference = FieldDifference & {readonly code: string; readonly reason: string};
+export type IgnoredDifference = FieldChange & {readonly code: string; readonly reason: string};
 
 /** A live-only field added by another field manager. It is reported but does not count as drift. */
-export type ExtraField = {readonly path: FieldPath; readonly live: JsonValue; readonly blame: FieldOwner | null};
+export type ExtraField = FieldChange & {readonly blame: FieldOwner | null};
 
 /** A drifted field with its owner and the predicted effect of the next upgrade or rollback. */
-export type DriftChange = FieldDifference & {
+export type DriftChange = FieldChange & {
 	readonly blame: FieldOwner | null;
 	readonly next: {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 };
@@ -151,7 +142,7 @@ export type DifferenceCategory = 'stored' | 'added' | 'piece' | 'counted' | 'ord
 
 /** A difference together with its parent values on both sides. */
 export type Difference = {
-	readonly change: FieldDifference;
+	readonly change: FieldChange;
 	readonly storedParent: JsonValue;
 	readonly liveParent: JsonValue;
 	/** The path with every list item replaced by `[]`. */
@@ -160,4 +151,4 @@ export type Difference = {
 };
 
 /** A merge key that occurs more than once in a list. */
-export type DuplicateListItem = {readonly path: FieldDifference['path']; readonly name: string};
+export type DuplicateListItem = {readonly path: FieldPath; readonly name: string};

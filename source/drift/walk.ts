@@ -5,6 +5,7 @@ import {
 	type ItemPair,
 	type ListAlignment,
 } from '../shared/diff/align-lists.ts';
+import {createFieldChange} from '../shared/diff/change.ts';
 import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {findFieldOwner, isPersonManager} from './managed-fields/managers.ts';
@@ -67,14 +68,15 @@ const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | 
  * defaults (verified on Kubernetes 1.37.2).
  */
 export const classifyExtraField = (
-	{change: {path, live}, shape, relation: category}: Difference,
+	{change, shape, relation: category}: Difference,
 	context: ExtraFieldContext,
 ): ExtraFieldVerdict => {
 	const {group, kind, desired, managers, releaseManager} = context;
+	const {path} = change;
 	const blame = findFieldOwner(managers, path, releaseManager);
 	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({
 		as: 'extra',
-		extra: {path, live, blame: owner},
+		extra: {...change, blame: owner},
 		left: isLeftBehind,
 	});
 	// Data keys are never defaulted, so someone must have added this one.
@@ -151,12 +153,7 @@ const createDifference = (
 	[storedParent, liveParent]: readonly [JsonValue, JsonValue],
 	category: DifferenceCategory,
 ): Difference => ({
-	change: {
-		path: position.path,
-		change: stored === null ? 'extra' : live === null ? 'missing' : 'changed',
-		stored,
-		live,
-	},
+	change: createFieldChange(position.path, stored, live),
 	storedParent,
 	liveParent,
 	shape: position.shape,

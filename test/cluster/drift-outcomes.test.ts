@@ -153,8 +153,8 @@ const compareOutcomes = (
 			const verdict = predict({
 				path: difference.path,
 				change: difference.change,
-				stored: stored?.value ?? null,
-				live: now?.value ?? null,
+				before: stored?.value ?? null,
+				after: now?.value ?? null,
 			})[write];
 			const actual = getActualOutcome(result, key, difference);
 			const blame = findFieldOwner(context.entries, difference.path, context.releaseManager);
@@ -168,7 +168,7 @@ const compareOutcomes = (
 				isWanted: actual !== 'restored' || matchesManifest(result, key, difference, context[write]!.desired),
 				isThere:
 					difference.path.length === 0 ||
-					(difference.change === 'missing'
+					(difference.change === 'removed'
 						? now === null
 						: now !== null && !isJsonEqual(now.value, stored?.value ?? null)),
 			};

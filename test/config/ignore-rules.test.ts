@@ -9,7 +9,7 @@ import {
 	type IgnoreRuleTarget,
 } from '../../source/config/ignore-rules.ts';
 import {findIgnoreRule} from '../../source/drift/ignore.ts';
-import type {FieldDifference} from '../../source/drift/types.ts';
+import type {FieldChange} from '../../source/shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../source/shared/field-path.ts';
 import {createGlob} from '../../source/shared/glob.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
@@ -256,11 +256,11 @@ const createRule = (paths: readonly string[], target: Partial<IgnoreRuleTarget> 
 	reason: null,
 });
 
-const createDifference = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldDifference => ({
+const createDifference = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldChange => ({
 	path,
-	change: stored === null ? 'extra' : live === null ? 'missing' : 'changed',
-	stored,
-	live,
+	change: stored === null ? 'added' : live === null ? 'removed' : 'changed',
+	before: stored,
+	after: live,
 });
 
 const item = (name: string) => ({keys: [['name', name]] as const});
@@ -286,7 +286,7 @@ const live: JsonValue = {
 	},
 };
 
-const isIgnored = (path: string, change: FieldDifference): boolean =>
+const isIgnored = (path: string, change: FieldChange): boolean =>
 	findIgnoreRule([createRule([path])], change, {stored, live}) !== null;
 
 describe('ignore rule targets', () => {

@@ -84,9 +84,9 @@ describe('conflicts on a resource without drift', () => {
 	const folded = [
 		{
 			path: ['spec', 'ingress', 0, 'ports', 0, 'protocol'],
-			change: 'extra' as const,
-			stored: null,
-			live: 'TCP',
+			change: 'added' as const,
+			before: null,
+			after: 'TCP',
 			code: 'protocol',
 			reason: 'the default',
 		},

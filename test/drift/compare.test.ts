@@ -70,10 +70,10 @@ describe('manifest fields', () => {
 		expect(
 			compareYaml(deployment('resources: {limits: {cpu: "1", memory: 1Gi}}'), deployment('resources: {}'))
 				.changes,
-		).toEqual([`missing ${web}.resources.limits`]);
+		).toEqual([`removed ${web}.resources.limits`]);
 		expect(
 			compareYaml(deployment('livenessProbe: {tcpSocket: {port: 80}}'), deployment('tty: false')).changes,
-		).toEqual([`missing ${web}.livenessProbe`]);
+		).toEqual([`removed ${web}.livenessProbe`]);
 	});
 
 	it('reports labels, annotations and data per key', () => {
@@ -81,7 +81,7 @@ describe('manifest fields', () => {
 		expect(
 			compareYaml(map('metadata: {name: a, labels: {a: b, c: d}}\ndata: {e: f}'), map('metadata: {name: a}'))
 				.changes,
-		).toEqual(['missing metadata.labels.a', 'missing metadata.labels.c', 'missing data.e']);
+		).toEqual(['removed metadata.labels.a', 'removed metadata.labels.c', 'removed data.e']);
 		expect(
 			compareYaml(map('metadata: {name: a}'), map('metadata: {name: a, labels: {a: b}}\ndata: {}')),
 		).toMatchObject({changes: [], extras: ['metadata.labels.a']});
@@ -168,9 +168,9 @@ describe('env', () => {
 			deployment('env: [{name: A, value: y}]'),
 			deployment('env: [{name: A, value: x}, {name: A, value: y}]'),
 		];
-		expect(compareYaml(two, one)).toMatchObject({changes: [`missing ${web}.env[0]`], warnings: ['duplicate-env']});
+		expect(compareYaml(two, one)).toMatchObject({changes: [`removed ${web}.env[0]`], warnings: ['duplicate-env']});
 		expect(compareYaml(one, two)).toMatchObject({
-			changes: [`extra ${web}.env[0]`],
+			changes: [`added ${web}.env[0]`],
 			extras: [],
 			warnings: ['duplicate-env'],
 		});
@@ -216,7 +216,7 @@ describe('containers', () => {
 			),
 		).toMatchObject({changes: [], extras: [`${web}.ports[containerPort=53,protocol=TCP].name`]});
 		expect(compareYaml(ports('{containerPort: 80}'), ports('{containerPort: 81, protocol: TCP}')).changes).toEqual([
-			`missing ${web}.ports[containerPort=80,protocol=TCP]`,
+			`removed ${web}.ports[containerPort=80,protocol=TCP]`,
 		]);
 	});
 
@@ -226,8 +226,8 @@ describe('containers', () => {
 			`changed ${web}.args[0]`,
 			`changed ${web}.args[1]`,
 		]);
-		expect(compareYaml(args('a', 'b'), args('x', 'a', 'b')).changes).toEqual([`extra ${web}.args[0]`]);
-		expect(compareYaml(args('a', 'b', 'c'), args('a', 'c')).changes).toEqual([`missing ${web}.args[1]`]);
+		expect(compareYaml(args('a', 'b'), args('x', 'a', 'b')).changes).toEqual([`added ${web}.args[0]`]);
+		expect(compareYaml(args('a', 'b', 'c'), args('a', 'c')).changes).toEqual([`removed ${web}.args[1]`]);
 		expect(compareYaml(args('a'), args()).changes).toEqual([`changed ${web}.args`]);
 	});
 
@@ -251,17 +251,17 @@ describe('atomic lists', () => {
 	const write = '{apiGroups: [""], resources: [pods], verbs: [create]}';
 
 	it('reports added, removed and changed items', () => {
-		expect(compareYaml(role(read), role(read, write)).changes).toEqual(['extra rules[1]']);
-		expect(compareYaml(role(read), role(write, read)).changes).toEqual(['extra rules[0]']);
-		expect(compareYaml(role(read, write), role(write)).changes).toEqual(['missing rules[0]']);
+		expect(compareYaml(role(read), role(read, write)).changes).toEqual(['added rules[1]']);
+		expect(compareYaml(role(read), role(write, read)).changes).toEqual(['added rules[0]']);
+		expect(compareYaml(role(read, write), role(write)).changes).toEqual(['removed rules[0]']);
 		expect(compareYaml(role(read), role(read.replace('list', 'list, delete'))).changes).toEqual([
-			'extra rules[0].verbs[2]',
+			'added rules[0].verbs[2]',
 		]);
 	});
 
 	it('reports a field added to an RBAC or NetworkPolicy rule', () => {
 		expect(compareYaml(role(read), role(read.replace('}', ', resourceNames: [a]}'))).changes).toEqual([
-			'extra rules[0].resourceNames',
+			'added rules[0].resourceNames',
 		]);
 		const policy = (rule: string): string =>
 			`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec: {podSelector: {}, policyTypes: [Ingress], ingress: [${rule}]}`;
@@ -270,7 +270,7 @@ describe('atomic lists', () => {
 				policy('{ports: [{port: 80}]}'),
 				policy('{ports: [{port: 80, protocol: TCP}], from: [{podSelector: {}}]}'),
 			).changes,
-		).toEqual(['extra spec.ingress[0].from']);
+		).toEqual(['added spec.ingress[0].from']);
 	});
 
 	it('ignores the order of RBAC rules and verbs', () => {
@@ -285,7 +285,7 @@ describe('atomic lists', () => {
 		const ingress = (...paths: readonly string[]): string =>
 			`apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: a}\nspec: {rules: [{host: a.example.test, http: {paths: [${paths.map(path => `{path: ${path}, pathType: Prefix, backend: {service: {name: a, port: {number: 80}}}}`).join(', ')}]}}]}`;
 		expect(compareYaml(ingress('/a', '/b'), ingress('/a', '/x', '/b')).changes).toEqual([
-			'extra spec.rules[0].http.paths[1]',
+			'added spec.rules[0].http.paths[1]',
 		]);
 	});
 });
@@ -295,14 +295,14 @@ describe('atomic maps', () => {
 		const service = (selector: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {selector: ${selector}, ports: [{port: 80}]}`;
 		expect(compareYaml(service('{app: a}'), service('{app: a, track: canary}')).changes).toEqual([
-			'extra spec.selector.track',
+			'added spec.selector.track',
 		]);
 		expect(
 			compareYaml(
 				deployment('', 'nodeSelector: {disk: ssd}'),
 				deployment('', 'nodeSelector: {disk: ssd, zone: a}'),
 			).changes,
-		).toEqual([`extra ${spec}.nodeSelector.zone`]);
+		).toEqual([`added ${spec}.nodeSelector.zone`]);
 	});
 });
 
@@ -315,9 +315,9 @@ describe('ConfigMap and Secret data', () => {
 				manager: 'operator',
 				fields: {'f:data': {'f:b': {}}},
 			}).changes,
-		).toEqual(['extra data.b']);
+		).toEqual(['added data.b']);
 		expect(compareYaml(map('data: {a: "1"}'), map('data: {a: "1"}\nbinaryData: {b: AA==}')).changes).toEqual([
-			'extra binaryData.b',
+			'added binaryData.b',
 		]);
 	});
 
@@ -334,8 +334,8 @@ describe('ConfigMap and Secret data', () => {
 				manager: 'kubectl-edit',
 				fields: {'f:data': {'.': {}, 'f:a': {}, 'f:b': {}}},
 			}).changes,
-		).toEqual(['extra data.a', 'extra data.b']);
-		expect(compareYaml(map(''), filled).changes).toEqual(['extra data.a', 'extra data.b']);
+		).toEqual(['added data.a', 'added data.b']);
+		expect(compareYaml(map(''), filled).changes).toEqual(['added data.a', 'added data.b']);
 	});
 
 	it('reports a changed stringData value once', () => {
@@ -346,7 +346,7 @@ describe('ConfigMap and Secret data', () => {
 				secret('data: {a: b25l, b: b3RoZXI=, c: Yw==}\ntype: Opaque'),
 			),
 		).toMatchObject({changes: ['changed data.b'], normalizers: ['api-default', 'string-data']});
-		expect(compareYaml(secret('stringData: {a: one}'), secret('type: Opaque')).changes).toEqual(['missing data.a']);
+		expect(compareYaml(secret('stringData: {a: one}'), secret('type: Opaque')).changes).toEqual(['removed data.a']);
 		expect(
 			compareYaml(secret('stringData: {a: one}\ndata: {a: b3RoZXI=}'), secret('data: {a: b25l}\ntype: Opaque'))
 				.changes,
@@ -365,10 +365,10 @@ describe('fields present only in the live resource', () => {
 				operation: 'Apply',
 				fields: labels,
 			}).changes,
-		).toEqual(['extra metadata.labels.x']);
+		).toEqual(['added metadata.labels.x']);
 		expect(
 			summarizeWithManagers(account(''), account(', labels: {x: y}'), {manager: 'helm', fields: labels}).changes,
-		).toEqual(['extra metadata.labels.x']);
+		).toEqual(['added metadata.labels.x']);
 	});
 
 	it('reports a Helm-owned list item that is no longer in the manifest', () => {
@@ -389,14 +389,14 @@ describe('fields present only in the live resource', () => {
 				operation: 'Apply',
 				fields,
 			}).changes,
-		).toEqual([`extra ${web}.env`]);
+		).toEqual([`added ${web}.env`]);
 		expect(
 			summarizeWithManagers(
 				deployment('env: [{name: NEW, value: "1"}]'),
 				deployment('env: [{name: NEW, value: "1"}, {name: OLD, value: "1"}]'),
 				{manager: 'helm', operation: 'Apply', fields},
 			).changes,
-		).toEqual([`extra ${web}.env[name=OLD]`]);
+		).toEqual([`added ${web}.env[name=OLD]`]);
 	});
 
 	it('reports no drift for a field that another manager owns or shares', () => {
@@ -465,7 +465,7 @@ describe('fields present only in the live resource', () => {
 		expect(
 			summarizeWithManagers(widget(''), widget(', mode: fast'), {manager: 'helm', operation: 'Apply', fields})
 				.changes,
-		).toEqual(['extra spec.mode']);
+		).toEqual(['added spec.mode']);
 		const route = (rule: string): string =>
 			`apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: a}\nspec: {rules: [${rule}]}`;
 		expect(
@@ -500,7 +500,7 @@ describe('fields present only in the live resource', () => {
 				{manager: 'operator', fields: {'f:spec': {'f:parts': part('x')}}},
 			),
 		).toMatchObject({changes: [], extras: ['spec.parts[id=x] by operator'], normalizers: ['order']});
-		expect(compareYaml(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['extra spec.parts[0]']);
+		expect(compareYaml(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['added spec.parts[0]']);
 	});
 
 	it('matches finalizers by value', () => {
@@ -509,7 +509,7 @@ describe('fields present only in the live resource', () => {
 			extras: ['metadata.finalizers[=c/d]'],
 		});
 		expect(compareYaml(account(', finalizers: [a/b]'), account(', finalizers: []')).changes).toEqual([
-			'missing metadata.finalizers[=a/b]',
+			'removed metadata.finalizers[=a/b]',
 		]);
 	});
 });
@@ -583,6 +583,6 @@ describe('whole resources', () => {
 
 	it('handles a manifest document that is not a mapping', () => {
 		expect(summarizeComparison(compareResources('text', yaml('{a: b}'))).changes).toEqual(['changed ']);
-		expect(summarizeComparison(compareResources(null, yaml('{a: b}'))).changes).toEqual(['extra ']);
+		expect(summarizeComparison(compareResources(null, yaml('{a: b}'))).changes).toEqual(['added ']);
 	});
 });

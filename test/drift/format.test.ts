@@ -33,8 +33,8 @@ const edited: ObjectDrift = {
 		{
 			path: ['spec', 'replicas'],
 			change: 'changed',
-			stored: 3,
-			live: 6,
+			before: 3,
+			after: 6,
 			blame,
 			next: {
 				upgrade: {outcome: 'restored', reason: 'Because.'},
@@ -45,9 +45,9 @@ const edited: ObjectDrift = {
 	folded: [
 		{
 			path: ['spec', 'revisionHistoryLimit'],
-			change: 'extra',
-			stored: null,
-			live: 10,
+			change: 'added',
+			before: null,
+			after: 10,
 			code: 'api-default',
 			reason: 'the API fills it in',
 		},
@@ -55,7 +55,9 @@ const edited: ObjectDrift = {
 	extras: [
 		{
 			path: ['metadata', 'labels', 'team'],
-			live: 'blue',
+			change: 'added',
+			before: null,
+			after: 'blue',
 			blame: {...blame, subresource: null, label: null, manager: 'painter'},
 		},
 	],
@@ -67,7 +69,7 @@ const missing: ObjectDrift = {
 	kind: 'Service',
 	state: 'missing',
 	why: 'The resource is not in the cluster.',
-	changes: [{...edited.changes[0]!, path: [], change: 'missing', blame: null}],
+	changes: [{...edited.changes[0]!, path: [], change: 'removed', blame: null}],
 };
 
 const buildReport = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown'] = []): DriftReport => ({

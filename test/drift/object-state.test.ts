@@ -7,17 +7,18 @@ import {
 	normalizeOwnership,
 	summarizeDrift,
 } from '../../source/drift/object-state.ts';
-import type {FieldDifference, ObjectDrift} from '../../source/drift/types.ts';
+import type {ObjectDrift} from '../../source/drift/types.ts';
+import type {ChangeType, FieldChange} from '../../source/shared/diff/change.ts';
 import {yaml} from './comparison.ts';
 
 const thisRelease = {release: 'web', namespace: 'shop'};
 const ownership = (release: string, namespace: string, label = 'Helm') => ({managedBy: label, release, namespace});
 
-const change = (path: readonly string[], changeType: FieldDifference['change'] = 'missing'): FieldDifference => ({
+const change = (path: readonly string[], changeType: ChangeType = 'removed'): FieldChange => ({
 	path,
 	change: changeType,
-	stored: 'stored',
-	live: changeType === 'missing' ? null : 'live',
+	before: 'stored',
+	after: changeType === 'removed' ? null : 'live',
 });
 
 const label = change(['metadata', 'labels', 'app.kubernetes.io/managed-by']);
@@ -81,7 +82,7 @@ describe('normalizeOwnership', () => {
 			warnings: [{code: 'no-marks'}],
 		});
 		expect(
-			normalizeOwnership([{...label, change: 'changed', live: 'Tiller'}, ...annotations], null).changes,
+			normalizeOwnership([{...label, change: 'changed', after: 'Tiller'}, ...annotations], null).changes,
 		).toEqual([]);
 	});
 

@@ -175,14 +175,14 @@ describe('compareWithDryRun', () => {
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		const comparison = compareYamlWithDryRun(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
 		expect(summarizeComparison(comparison)).toMatchObject({changes: [], normalizers: ['dry-run']});
-		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], stored: '1h', live: '1h0m0s'});
+		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], before: '1h', after: '1h0m0s'});
 	});
 
 	it('reports a Helm-owned field that the apply would remove', () => {
 		const live = configMap('{a: "1", b: "2"}', writtenBy(helmEntry('{"f:a": {}, "f:b": {}}')));
 		expect(
 			summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), live, configMap('{a: "1"}'))).changes,
-		).toEqual(['extra data.b']);
+		).toEqual(['added data.b']);
 	});
 
 	it('reports an added data key even though the apply keeps it', () => {
@@ -194,7 +194,7 @@ describe('compareWithDryRun', () => {
 			),
 		);
 		expect(summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), live, live)).changes).toEqual([
-			'extra data.b',
+			'added data.b',
 		]);
 	});
 
@@ -226,7 +226,7 @@ describe('compareWithDryRun', () => {
 			secret('data: {a: b2xk, b: c2FtZQ==}\ntype: Opaque'),
 			secret('data: {a: bmV3, b: c2FtZQ==}\ntype: Opaque'),
 		);
-		expect(comparison.changes).toEqual([{path: ['data', 'a'], change: 'changed', stored: 'bmV3', live: 'b2xk'}]);
+		expect(comparison.changes).toEqual([{path: ['data', 'a'], change: 'changed', before: 'bmV3', after: 'b2xk'}]);
 		expect(summarizeComparison(comparison).normalizers).toEqual(['api-default', 'string-data']);
 	});
 
@@ -250,7 +250,7 @@ describe('compareWithDryRun', () => {
 		);
 		expect(
 			summarizeComparison(compareYamlWithDryRun(service('{app: a}'), live, service('{app: a}'))),
-		).toMatchObject({changes: ['extra spec.selector.track'], normalizers: []});
+		).toMatchObject({changes: ['added spec.selector.track'], normalizers: []});
 	});
 
 	it('reports a non-default live value when the manifest has null', () => {

@@ -12,8 +12,8 @@ const unknown = {outcome: 'unknown', reason: ''} as const;
 const changeAt = (path: DriftChange['path']): DriftChange => ({
 	path,
 	change: 'changed',
-	stored: null,
-	live: null,
+	before: null,
+	after: null,
 	blame: null,
 	next: {upgrade: unknown, rollback: unknown},
 });

@@ -13,7 +13,6 @@ import {createApplySimulator} from '../../drift/predict/merge.ts';
 import {predictValidationError, toLivePath} from '../../drift/predict/next-operation.ts';
 import {validateImmutableChange, validateImmutableFields} from '../../drift/predict/rejections.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
-import type {FieldDifference} from '../../drift/types.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {
 	compareManifests,
@@ -22,7 +21,7 @@ import {
 	type ManifestChanges,
 	type ManifestObject,
 } from '../../manifest/objects.ts';
-import {createFieldChange} from '../../shared/diff/change.ts';
+import {createFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
@@ -126,16 +125,16 @@ const createFieldPredictor = (
 		rejection !== null && rejection.code === 'conflict' && conflicts.length > 0
 			? conflictReason(path).reason
 			: (rejection?.message ?? null);
-	return (change: FieldDifference): PlannedField | null => {
+	return (change: FieldChange): PlannedField | null => {
 		const path = toLivePath(change.path, write.desired);
 		const {after, reason} = predictValue(path);
 		const liveField = lookupField(live, path);
 		const owner = findFieldOwner(managers, path, helmManager);
 		if (areLookupsEqual(after, liveField)) {
-			return change.change === 'extra'
+			return change.change === 'added'
 				? null
 				: {
-						...createFieldChange(path, change.live, change.stored),
+						...createFieldChange(path, change.after, change.before),
 						outcome: 'survives',
 						reason,
 						owner,
@@ -168,7 +167,7 @@ const createFieldPredictor = (
  * With client-side apply, Helm patches a custom resource with only the differences between the two manifests, so manual
  * edits survive (verified on Helm 3.22.0 and 4.3.1).
  */
-function predictFieldChanges(object: FieldPredictionInput, differences: readonly FieldDifference[]): FieldPredictions {
+function predictFieldChanges(object: FieldPredictionInput, differences: readonly FieldChange[]): FieldPredictions {
 	const {method, write, live, managers, typed} = object;
 	const context: ApplyContext = {
 		typed,

@@ -30,10 +30,10 @@ function listDifferingFields({change, fields, predicted, wanted}: PlannedObject,
 	return compareWithManifest(actual, predicted ?? wanted)
 		.fields.filter(field =>
 			change === 'create'
-				? field.change !== 'extra'
+				? field.change !== 'added'
 				: planned.some(
 						({path, after}) =>
-							isOverlappingPath(path, field.path) && (field.change !== 'extra' || after === null),
+							isOverlappingPath(path, field.path) && (field.change !== 'added' || after === null),
 					),
 		)
 		.map(({path}) => formatFieldPath(path));

@@ -13,6 +13,7 @@ import type {
 } from '../../drift/types.ts';
 import type {Health} from '../../health/types.ts';
 import type {Redactor} from '../../redact/types.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -92,39 +93,47 @@ const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderCo
 	reason: output.text(reason),
 });
 
+/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
+const driftChangeNames = {changed: 'changed', removed: 'missing', added: 'extra'} as const;
+
+const serializeSides = (
+	{path, change, before, after}: FieldChange,
+	serializers: FieldSerializers,
+): Readonly<Record<string, SafeJson>> => ({
+	change: safeLiteral(driftChangeNames[change]),
+	stored: serializers.stored(path, before),
+	live: serializers.live(path, after),
+});
+
 const serializeDriftChange = (
-	{path, change, stored, live, blame, next}: DriftChange,
+	{blame, next, ...field}: DriftChange,
 	serializers: FieldSerializers,
 	context: RenderContext,
 ): SafeJson => ({
-	path: context.output.text(formatFieldPath(path)),
-	change: safeLiteral(change),
-	stored: serializers.stored(path, stored),
-	live: serializers.live(path, live),
+	path: context.output.text(formatFieldPath(field.path)),
+	...serializeSides(field, serializers),
 	...serializeFieldManager(blame, context),
 	next: {upgrade: serializePrediction(next.upgrade, context), rollback: serializePrediction(next.rollback, context)},
 });
 
 const serializeIgnoredDifference = (
-	{path, change, stored, live, code, reason}: IgnoredDifference,
+	{code, reason, ...field}: IgnoredDifference,
 	serializers: FieldSerializers,
 	{output}: RenderContext,
 ): SafeJson => ({
-	path: output.text(formatFieldPath(path)),
+	path: output.text(formatFieldPath(field.path)),
 	reason: output.text(reason),
 	code: output.name(code),
-	change: safeLiteral(change),
-	stored: serializers.stored(path, stored),
-	live: serializers.live(path, live),
+	...serializeSides(field, serializers),
 });
 
 const serializeExtraField = (
-	{path, live, blame}: ExtraField,
+	{path, after, blame}: ExtraField,
 	serializers: FieldSerializers,
 	context: RenderContext,
 ): SafeJson => ({
 	path: context.output.text(formatFieldPath(path)),
-	live: serializers.live(path, live),
+	live: serializers.live(path, after),
 	...serializeFieldManager(blame, context),
 });
 

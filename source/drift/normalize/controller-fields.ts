@@ -3,12 +3,12 @@ import {findFieldController, listControllers} from '../../graph/queries.ts';
 import {getName, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isPersonManager} from '../managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
-import type {FieldDifference} from '../types.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from '../normalizer.ts';
 
 const hasAggregationRule = (role: JsonValue): boolean =>
@@ -66,8 +66,8 @@ const listTargetingControllers = ({clusterContext: {graph}, live}: NormalizerCon
 export const autoscaledReplicasNormalizer: Normalizer = {
 	code: 'autoscaled-replicas',
 	kind: 'owner',
-	reason({change, live, path}, context) {
-		if (context.shape.join('.') !== 'spec.replicas' || change === 'missing' || typeof live !== 'number') {
+	reason({change, after, path}, context) {
+		if (context.shape.join('.') !== 'spec.replicas' || change === 'removed' || typeof after !== 'number') {
 			return null;
 		}
 
@@ -78,7 +78,7 @@ export const autoscaledReplicasNormalizer: Normalizer = {
 		const isScaled = otherOwners.length === 0 ? scaler !== null : otherOwners.every(entry => isAutoscaler(entry));
 		// A count of zero is omitted from the request, so it often has no field manager.
 		const isExpected =
-			live > 0 ||
+			after > 0 ||
 			otherOwners.some(({manager}) => /^(?:keda|kube-downscaler)/u.test(manager)) ||
 			listTargetingControllers(context).some(controller => mayScaleToZero(controller));
 		return isScaled && isExpected ? `${scaler ?? 'an autoscaler'} sets the number of replicas` : null;
@@ -115,10 +115,10 @@ const stripRegistryAndDigest = (image: JsonValue): JsonValue =>
 export const admissionMutationNormalizer: Normalizer = {
 	code: 'admission-mutation',
 	kind: 'owner',
-	reason({path, stored, live}, context) {
+	reason({path, before, after}, context) {
 		const {group, shape, releaseManager, clusterContext} = context;
 		const field = containerFieldPattern.exec(shape.join('.'))?.[1];
-		if (field === undefined || !['apps', 'batch'].includes(group) || stored === null || live === null) {
+		if (field === undefined || !['apps', 'batch'].includes(group) || before === null || after === null) {
 			return null;
 		}
 
@@ -129,7 +129,7 @@ export const admissionMutationNormalizer: Normalizer = {
 		);
 		return owners.length > 0 &&
 			isLastWrittenByHelm &&
-			(field !== 'image' || stripRegistryAndDigest(stored) === stripRegistryAndDigest(live))
+			(field !== 'image' || stripRegistryAndDigest(before) === stripRegistryAndDigest(after))
 			? 'an admission controller changed this when Helm applied it'
 			: null;
 	},
@@ -164,8 +164,8 @@ const hasCaInjectionAnnotation = (object: JsonValue): boolean =>
 /** Charts use an empty value or a base64-encoded newline as the placeholder for an injected bundle. */
 const caBundlePlaceholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);
 
-const isCaBundleInjected = ({stored, path}: FieldDifference, context: NormalizerContext): boolean =>
-	caBundlePlaceholders.has(stored) ||
+const isCaBundleInjected = ({before, path}: FieldChange, context: NormalizerContext): boolean =>
+	caBundlePlaceholders.has(before) ||
 	hasCaInjectionAnnotation(context.desired) ||
 	findOwningManagers(context, path).some(({manager}) => caInjectorManagerPattern.test(manager));
 
@@ -180,8 +180,8 @@ export const caBundleNormalizer: Normalizer = {
 	kind: 'owner',
 	reason: (change, context) =>
 		(caBundlePathsByKind.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.')) &&
-		change.live !== null &&
-		change.live !== '' &&
+		change.after !== null &&
+		change.after !== '' &&
 		isCaBundleInjected(change, context)
 			? 'the CA bundle is injected at runtime'
 			: null,
@@ -223,14 +223,14 @@ const controllerAnnotationsByKind: Readonly<Record<string, readonly string[]>> =
 export const controllerAnnotationsNormalizer: Normalizer = {
 	code: 'controller-notes',
 	kind: 'owner',
-	reason({change, live}, {group, kind, shape}) {
+	reason({change, after}, {group, kind, shape}) {
 		const [metadata, annotations, name] = shape;
-		if (change !== 'extra' || metadata !== 'metadata' || annotations !== 'annotations') {
+		if (change !== 'added' || metadata !== 'metadata' || annotations !== 'annotations') {
 			return null;
 		}
 
 		const known = controllerAnnotationsByKind[`${group}/${kind}`] ?? [];
-		const names = name === undefined && isMapping(live) ? Object.keys(live) : [name ?? ''];
+		const names = name === undefined && isMapping(after) ? Object.keys(after) : [name ?? ''];
 		return names.length > 0 && names.every(annotation => known.includes(annotation))
 			? 'a Kubernetes controller manages this annotation'
 			: null;
@@ -243,7 +243,7 @@ export const lastAppliedNormalizer: Normalizer = {
 	kind: 'owner',
 	reason({change}, {shape}) {
 		const [metadata, annotations, name] = shape;
-		return change === 'extra' &&
+		return change === 'added' &&
 			metadata === 'metadata' &&
 			annotations === 'annotations' &&
 			name === 'kubectl.kubernetes.io/last-applied-configuration'
@@ -328,8 +328,8 @@ const isSetByAdmission = (live: JsonValue, {shape, desired, live: object}: Norma
 export const podAdmissionNormalizer: Normalizer = {
 	code: 'pod-admission',
 	kind: 'meaning',
-	reason: ({change, live}, context) =>
-		context.group === '' && context.kind === 'Pod' && change === 'extra' && isSetByAdmission(live, context)
+	reason: ({change, after}, context) =>
+		context.group === '' && context.kind === 'Pod' && change === 'added' && isSetByAdmission(after, context)
 			? 'an admission controller adds this to every Pod'
 			: null,
 };
@@ -358,9 +358,9 @@ const isGeneratedSecretReference = (item: JsonValue, account: JsonValue): boolea
 	);
 };
 
-const hasOnlyGeneratedSecrets = ({live}: FieldDifference, {shape, desired}: NormalizerContext): boolean => {
+const hasOnlyGeneratedSecrets = ({after}: FieldChange, {shape, desired}: NormalizerContext): boolean => {
 	const account = lookupField(desired, ['metadata', 'name'])?.value ?? null;
-	const items = shape.length === 1 && isList(live) ? live : shape.length === 2 && shape[1] === '[]' ? [live] : [];
+	const items = shape.length === 1 && isList(after) ? after : shape.length === 2 && shape[1] === '[]' ? [after] : [];
 	return (
 		(shape[0] === 'secrets' || shape[0] === 'imagePullSecrets') &&
 		items.length > 0 &&
@@ -368,9 +368,11 @@ const hasOnlyGeneratedSecrets = ({live}: FieldDifference, {shape, desired}: Norm
 	);
 };
 
-const isTokenControllerField = ({live}: FieldDifference, {shape, desired}: NormalizerContext): boolean => {
+const isTokenControllerField = ({after}: FieldChange, {shape, desired}: NormalizerContext): boolean => {
 	const keys =
-		shape.length === 1 && isMapping(live) ? Object.keys(live).map(key => `${shape[0]!}.${key}`) : [shape.join('.')];
+		shape.length === 1 && isMapping(after)
+			? Object.keys(after).map(key => `${shape[0]!}.${key}`)
+			: [shape.join('.')];
 	return (
 		lookupField(desired, ['type'])?.value === tokenSecretType &&
 		keys.length > 0 &&
@@ -387,7 +389,7 @@ export const tokenSecretsNormalizer: Normalizer = {
 	code: 'token-secrets',
 	kind: 'owner',
 	reason(change, context) {
-		if (context.group !== '' || change.change !== 'extra') {
+		if (context.group !== '' || change.change !== 'added') {
 			return null;
 		}
 

@@ -15,13 +15,13 @@ const tryDecodeBase64 = (value: JsonValue): Uint8Array | null => {
 export const base64Normalizer: Normalizer = {
 	code: 'base64',
 	kind: 'meaning',
-	reason({change, stored, live}, {group, kind, shape}) {
+	reason({change, before, after}, {group, kind, shape}) {
 		const schemaNode = findSchemaNode(group, kind, shape);
 		if (schemaNode?.shape.value.form !== 'bytes' || change !== 'changed') {
 			return null;
 		}
 
-		const [storedBytes, liveBytes] = [tryDecodeBase64(stored), tryDecodeBase64(live)];
+		const [storedBytes, liveBytes] = [tryDecodeBase64(before), tryDecodeBase64(after)];
 		return storedBytes !== null && liveBytes !== null && Buffer.compare(storedBytes, liveBytes) === 0
 			? 'the base64 values differ only in line breaks'
 			: null;
@@ -47,7 +47,7 @@ const describeEmptyValue = (value: JsonValue): string =>
 export const emptyValueNormalizer: Normalizer = {
 	code: 'empty',
 	kind: 'meaning',
-	reason({path, stored, live}, context) {
+	reason({path, before, after}, context) {
 		const schemaNode = findSchemaNode(context.group, context.kind, context.shape);
 		if (schemaNode === null || schemaNode.part === 'item') {
 			return null;
@@ -55,15 +55,15 @@ export const emptyValueNormalizer: Normalizer = {
 
 		if (schemaNode.part === 'entry') {
 			const isStringMap = schemaNode.shape.value.form === 'scalar' || schemaNode.shape.value.form === 'bytes';
-			const isEmptyLive = live === '' || isExplicitNull(context.liveParent, path.at(-1));
-			const isEmptyStored = stored === '' || isExplicitNull(context.storedParent, path.at(-1));
+			const isEmptyLive = after === '' || isExplicitNull(context.liveParent, path.at(-1));
+			const isEmptyStored = before === '' || isExplicitNull(context.storedParent, path.at(-1));
 			return isStringMap && isEmptyLive && isEmptyStored
 				? 'the API server stores null as an empty string in this field'
 				: null;
 		}
 
-		return isEquivalentToOmitted(schemaNode.shape, stored) && isEquivalentToOmitted(schemaNode.shape, live)
-			? `the API server treats ${describeEmptyValue(isEmptyValue(stored) ? live : stored)} the same as an omitted field`
+		return isEquivalentToOmitted(schemaNode.shape, before) && isEquivalentToOmitted(schemaNode.shape, after)
+			? `the API server treats ${describeEmptyValue(isEmptyValue(before) ? after : before)} the same as an omitted field`
 			: null;
 	},
 };
@@ -78,13 +78,13 @@ const toNumericString = (value: JsonValue): string | null =>
 export const intOrStringNormalizer: Normalizer = {
 	code: 'int-or-string',
 	kind: 'meaning',
-	reason({change, stored, live}, {group, kind, shape}) {
+	reason({change, before, after}, {group, kind, shape}) {
 		const schemaNode = findSchemaNode(group, kind, shape);
-		const number = toNumericString(stored);
+		const number = toNumericString(before);
 		return schemaNode?.shape.value.form === 'intOrString' &&
 			change === 'changed' &&
 			number !== null &&
-			number === toNumericString(live)
+			number === toNumericString(after)
 			? `this field treats ${number} the same with or without quotes`
 			: null;
 	},
@@ -102,12 +102,12 @@ const portGoTypes: ReadonlySet<string> = new Set([
 export const protocolNormalizer: Normalizer = {
 	code: 'protocol',
 	kind: 'meaning',
-	reason({change, stored, live}, {group, kind, shape}) {
-		const schemaNode = live === 'TCP' ? findSchemaNode(group, kind, shape) : null;
+	reason({change, before, after}, {group, kind, shape}) {
+		const schemaNode = after === 'TCP' ? findSchemaNode(group, kind, shape) : null;
 		return schemaNode?.part === 'field' &&
 			schemaNode.field === 'protocol' &&
 			portGoTypes.has(schemaNode.type) &&
-			(change === 'extra' || isEquivalentToOmitted(schemaNode.shape, stored))
+			(change === 'added' || isEquivalentToOmitted(schemaNode.shape, before))
 			? 'the port protocol defaults to TCP'
 			: null;
 	},
@@ -131,7 +131,7 @@ const formatQuantityValue = (value: JsonValue): string => (typeof value === 'str
 export const quantityNormalizer: Normalizer = {
 	code: 'quantity',
 	kind: 'meaning',
-	reason({change, stored, live}, {group, kind, shape}) {
+	reason({change, before, after}, {group, kind, shape}) {
 		const schemaNode = findSchemaNode(group, kind, shape);
 		const isQuantity =
 			schemaNode === null ? isRequestOrLimitPath(shape) : schemaNode.shape.value.form === 'quantity';
@@ -139,12 +139,12 @@ export const quantityNormalizer: Normalizer = {
 			return null;
 		}
 
-		if (isSameQuantity(stored, live)) {
-			return `${formatQuantityValue(stored)} and ${formatQuantityValue(live)} are the same quantity`;
+		if (isSameQuantity(before, after)) {
+			return `${formatQuantityValue(before)} and ${formatQuantityValue(after)} are the same quantity`;
 		}
 
-		return schemaNode?.part === 'entry' && roundsTo(stored, live)
-			? `the API server rounds ${formatQuantityValue(stored)} up to ${formatQuantityValue(live)} (precision is limited to 1m)`
+		return schemaNode?.part === 'entry' && roundsTo(before, after)
+			? `the API server rounds ${formatQuantityValue(before)} up to ${formatQuantityValue(after)} (precision is limited to 1m)`
 			: null;
 	},
 };
@@ -176,11 +176,11 @@ export const stringDataNormalizer: Normalizer = {
 			return null;
 		}
 
-		const value = top === 'stringData' ? change.stored : change.live;
+		const value = top === 'stringData' ? change.before : change.after;
 		const keys = key === undefined ? (isMapping(value) ? Object.keys(value) : []) : [key];
 		const isMatch =
 			keys.every(name => matchesLiveSecretData(name, context)) &&
-			(keys.length > 0 || (top === 'stringData' && change.change === 'missing'));
+			(keys.length > 0 || (top === 'stringData' && change.change === 'removed'));
 		return isMatch ? 'the API server stores stringData as base64-encoded data' : null;
 	},
 };

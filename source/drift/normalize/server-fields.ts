@@ -1,8 +1,8 @@
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {isApiDefault} from '../schema/defaults.ts';
 import {findGoType, findSchemaNode, hasSchemaField, isEquivalentToOmitted, isSchemaVersion} from '../schema/lookup.ts';
-import type {FieldDifference} from '../types.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from '../normalizer.ts';
 
 /** Fields that the API server or a Kubernetes controller assigns once, keyed by `group/kind`. */
@@ -81,14 +81,14 @@ const isDefaultNamespaceSpec = (live: JsonValue): boolean =>
 	(isList(live) && live.length > 0 && live.every(isDefaultNamespaceSpec)) ||
 	(isMapping(live) && Object.keys(live).length === 1 && isDefaultNamespaceSpec(live['finalizers'] ?? null));
 
-const isAllocatedField = ({live}: FieldDifference, {group, kind, shape, desired}: NormalizerContext): boolean => {
+const isAllocatedField = ({after}: FieldChange, {group, kind, shape, desired}: NormalizerContext): boolean => {
 	const key = `${group}/${kind}`;
-	if (isSystemFinalizer(key, shape, live)) {
+	if (isSystemFinalizer(key, shape, after)) {
 		return true;
 	}
 
 	if (key === 'batch/Job') {
-		return lookupField(desired, ['spec', 'manualSelector'])?.value !== true && hasOnlyJobLabels(shape, live);
+		return lookupField(desired, ['spec', 'manualSelector'])?.value !== true && hasOnlyJobLabels(shape, after);
 	}
 
 	if (!(allocatedFieldsByKind[key] ?? []).includes(shape.join('.'))) {
@@ -97,8 +97,8 @@ const isAllocatedField = ({live}: FieldDifference, {group, kind, shape, desired}
 
 	return key === '/Namespace'
 		? shape[0] === 'metadata'
-			? live === lookupField(desired, ['metadata', 'name'])?.value
-			: isDefaultNamespaceSpec(live)
+			? after === lookupField(desired, ['metadata', 'name'])?.value
+			: isDefaultNamespaceSpec(after)
 		: true;
 };
 
@@ -112,7 +112,7 @@ const controlPlaneManagers: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether the field has an owner other than the release's field manager and the control plane. */
-const hasThirdPartyOwner = ({path}: FieldDifference, context: NormalizerContext): boolean =>
+const hasThirdPartyOwner = ({path}: FieldChange, context: NormalizerContext): boolean =>
 	findOwningManagers(context, path).some(
 		({manager}) => manager !== context.releaseManager && !controlPlaneManagers.has(manager),
 	);
@@ -132,9 +132,9 @@ export const allocatedValueNormalizer: Normalizer = {
 	reason(change, context) {
 		const schemaNode = findSchemaNode(context.group, context.kind, context.shape);
 		const isStored =
-			change.change === 'missing' ||
+			change.change === 'removed' ||
 			(change.change === 'changed' &&
-				(schemaNode?.part !== 'field' || !isEquivalentToOmitted(schemaNode.shape, change.stored)));
+				(schemaNode?.part !== 'field' || !isEquivalentToOmitted(schemaNode.shape, change.before)));
 		return !isStored &&
 			isAllocatedField(change, context) &&
 			(isNamespaceKind(context) || !hasThirdPartyOwner(change, context))
@@ -151,13 +151,13 @@ export const apiDefaultNormalizer: Normalizer = {
 	code: 'api-default',
 	kind: 'meaning',
 	reason(change, context) {
-		const schemaNode = change.live === null ? null : findSchemaNode(context.group, context.kind, context.shape);
+		const schemaNode = change.after === null ? null : findSchemaNode(context.group, context.kind, context.shape);
 		const isStored =
 			schemaNode === null ||
-			(change.change !== 'extra' &&
+			(change.change !== 'added' &&
 				(schemaNode.part === 'entry'
-					? change.stored !== null
-					: !isEquivalentToOmitted(schemaNode.shape, change.stored)));
+					? change.before !== null
+					: !isEquivalentToOmitted(schemaNode.shape, change.before)));
 		if (isStored) {
 			return null;
 		}
@@ -169,7 +169,7 @@ export const apiDefaultNormalizer: Normalizer = {
 			path: change.path,
 			context,
 		};
-		return isApiDefault(schemaNode, change.live, defaultContext)
+		return isApiDefault(schemaNode, change.after, defaultContext)
 			? 'the API server sets this default when the manifest omits the field'
 			: null;
 	},
@@ -185,7 +185,7 @@ const claimTemplateDefaults: Readonly<Record<string, JsonValue>> = {
 export const volumeClaimTemplatesNormalizer: Normalizer = {
 	code: 'claim-templates',
 	kind: 'meaning',
-	reason({change, stored, live}, {group, kind, shape}) {
+	reason({change, before, after}, {group, kind, shape}) {
 		const [spec, templates, item, ...rest] = shape;
 		if (
 			group !== 'apps' ||
@@ -203,11 +203,11 @@ export const volumeClaimTemplatesNormalizer: Normalizer = {
 
 		const name = rest.join('.');
 		const isDefaulted =
-			(change === 'extra' || stored === null || stored === '') &&
+			(change === 'added' || before === null || before === '') &&
 			Object.hasOwn(claimTemplateDefaults, name) &&
-			live === claimTemplateDefaults[name];
+			after === claimTemplateDefaults[name];
 		const isDefaultSpec =
-			name === 'spec' && change === 'extra' && isMapping(live) && isJsonEqual(live, {volumeMode: 'Filesystem'});
+			name === 'spec' && change === 'added' && isMapping(after) && isJsonEqual(after, {volumeMode: 'Filesystem'});
 		return isDefaulted || isDefaultSpec ? 'the API server adds this to every entry in volumeClaimTemplates' : null;
 	},
 };
@@ -233,7 +233,7 @@ export const serverMetadataNormalizer: Normalizer = {
 		const [first, name = ''] = shape;
 		return first === 'metadata' &&
 			shape.length === 2 &&
-			(change === 'extra' ? serverMetadataFields : overwrittenMetadataFields).has(name)
+			(change === 'added' ? serverMetadataFields : overwrittenMetadataFields).has(name)
 			? `the API server sets ${name} itself`
 			: null;
 	},
@@ -246,7 +246,7 @@ export const sessionAffinityNormalizer: Normalizer = {
 	reason: ({change}, {group, kind, shape, desired}) =>
 		group === '' &&
 		kind === 'Service' &&
-		change === 'missing' &&
+		change === 'removed' &&
 		shape[0] === 'spec' &&
 		shape[1] === 'sessionAffinityConfig' &&
 		lookupField(desired, ['spec', 'sessionAffinity'])?.value !== 'ClientIP'
@@ -285,7 +285,7 @@ export const unknownFieldNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason({change}, {group, apiVersion, kind, shape}) {
 		const name = shape.at(-1);
-		if (change !== 'missing' || name === undefined || name === '[]') {
+		if (change !== 'removed' || name === undefined || name === '[]') {
 			return null;
 		}
 

@@ -1,8 +1,9 @@
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation} from '../desired.ts';
-import type {ApplyOutcome, FieldDifference} from '../types.ts';
+import type {ApplyOutcome} from '../types.ts';
 import type {ApplyContext, HelmApplyMethod, RevisionApply} from './apply-method.ts';
 import {createConflictExplainer, predictConflicts} from './conflicts.ts';
 import {areLookupsEqual, encodeStringData} from './documents.ts';
@@ -79,7 +80,7 @@ const predictResourceOutcome = (
 /** The predicted effect of the next upgrade and of a rollback on a difference. */
 export type ApplyPredictions = {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 
-type OutcomePredictor = (change: FieldDifference) => ApplyOutcome;
+type OutcomePredictor = (change: FieldChange) => ApplyOutcome;
 
 export const noRollbackTargetReason = 'There is no revision to roll back to.';
 
@@ -195,7 +196,7 @@ const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): Ou
  * server-side apply conflict or an invalid result, such as a manually added `maxUnavailable` next to the stored
  * `minAvailable`. Helm still applies the release's other resources (verified on Helm 3.22.0 and 4.3.1).
  */
-export const createApplyPredictor = (context: ApplyContext): ((change: FieldDifference) => ApplyPredictions) => {
+export const createApplyPredictor = (context: ApplyContext): ((change: FieldChange) => ApplyPredictions) => {
 	let predictors: {readonly upgrade: OutcomePredictor; readonly rollback: OutcomePredictor} | null = null;
 	return change => {
 		predictors ??= {

@@ -2,10 +2,10 @@ import type {ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {getListType, inferListTypes, isAtomicMap} from '../../drift/merge-keys.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalizer.ts';
-import type {FieldDifference} from '../../drift/types.ts';
 import type {SchemaContext} from '../../drift/walk.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {alignByListType, alignByPosition} from '../../shared/diff/align-lists.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField, lookupSegment, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
 import {
 	asMapping,
@@ -102,7 +102,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 	 * empty mapping.
 	 */
 	const isEquivalent = (
-		change: Omit<FieldDifference, 'path'>,
+		change: Omit<FieldChange, 'path'>,
 		{path, shape}: MergePosition,
 		parents: readonly [stored: JsonValue, live: JsonValue],
 	): boolean =>
@@ -124,7 +124,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 			key =>
 				getOwnField(want, key) === null &&
 				((Object.hasOwn(want, key) && have[key] === '') ||
-					isEquivalent({change: 'extra', stored: null, live: have[key]!}, descend(position, key), [
+					isEquivalent({change: 'added', before: null, after: have[key]!}, descend(position, key), [
 						want,
 						have,
 					])),
@@ -141,7 +141,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 			key =>
 				want[key] !== null &&
 				(Object.hasOwn(have, key) ||
-					!isEquivalent({change: 'missing', stored: want[key]!, live: null}, descend(position, key), [
+					!isEquivalent({change: 'removed', before: want[key]!, after: null}, descend(position, key), [
 						want,
 						have,
 					])),
@@ -171,7 +171,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 			const item = {...descend(position, segment), isPart: isAtomic};
 			if (stored === null) {
 				return isAtomic &&
-					!isEquivalent({change: 'extra', stored: null, live: have[index!]!}, item, [want, have])
+					!isEquivalent({change: 'added', before: null, after: have[index!]!}, item, [want, have])
 					? []
 					: [have[index!]!];
 			}
@@ -198,7 +198,7 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 			return mergeLists(have, want, position);
 		}
 
-		return isEquivalent({change: 'changed', stored: want, live: have}, position, parents)
+		return isEquivalent({change: 'changed', before: want, after: have}, position, parents)
 			? have
 			: withoutNulls(want);
 	};

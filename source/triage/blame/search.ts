@@ -63,17 +63,15 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
 	const resources = listLiveResources(facts).filter(resource => !wasDeletedByPlan(facts, resource));
 	return resources.flatMap(resource => {
-		const edits =
+		const edits: ReadonlyArray<Omit<ManualEdit, 'resource'>> =
 			resource.state === 'missing'
-				? [{path: [], stored: null, live: null, blame: null}]
+				? [{path: [], change: 'removed', before: null, after: null, blame: null}]
 				: [
 						...resource.changes,
-						...resource.extras
-							.filter(
-								({blame, live}) =>
-									isPersonManager(blame?.manager) && !JSON.stringify(live).includes('/restartedAt'),
-							)
-							.map(extra => ({...extra, stored: null})),
+						...resource.extras.filter(
+							({blame, after}) =>
+								isPersonManager(blame?.manager) && !JSON.stringify(after).includes('/restartedAt'),
+						),
 					];
 		return edits
 			.filter(
@@ -89,9 +87,10 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 	});
 }
 
-function describeManualEdit(facts: Facts, {resource, path, stored, live, blame}: ManualEdit): Change {
+function describeManualEdit(facts: Facts, edit: ManualEdit): Change {
+	const {resource, path, blame} = edit;
 	const redact = createDriftRedactors(facts.redactor, resource);
-	const [before, after] = [formatValue(redact.stored(path, stored)), formatValue(redact.live(path, live))];
+	const [before, after] = [formatValue(redact.stored(path, edit.before)), formatValue(redact.live(path, edit.after))];
 	const {kind, namespace, name} = resource;
 	const time = blame?.time ?? null;
 	return {

@@ -4,8 +4,7 @@ import type {ReleaseAddress} from '../../release/address.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
-import type {FieldPath} from '../../shared/field-path.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import type {ValueEdit} from '../options/upgrade-options.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Change, Evidence, Facts, Impact, Option, OptionId, ResourceReference, Triage} from '../types.ts';
@@ -86,13 +85,7 @@ export type Cause = {
 };
 
 /** A live field that differs from the manifest. An empty path means that the resource was deleted. */
-export type ManualEdit = {
-	readonly resource: ObjectDrift;
-	readonly path: FieldPath;
-	readonly stored: JsonValue;
-	readonly live: JsonValue;
-	readonly blame: FieldOwner | null;
-};
+export type ManualEdit = FieldChange & {readonly resource: ObjectDrift; readonly blame: FieldOwner | null};
 
 export type Blame = {
 	readonly changes: readonly Change[];

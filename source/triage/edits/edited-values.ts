@@ -178,11 +178,11 @@ function findSetting(facts: Facts, resource: ObjectDrift, edited: EditedField, p
  * or one value for each edited line of a config file.
  */
 export function findEditedValues(facts: Facts, resource: ObjectDrift, change: DriftChange): readonly EditedValue[] {
-	const {path, stored, live} = change;
-	if (resource.kind === 'Secret' || !isScalar(stored) || !isScalar(live) || String(stored) === String(live)) {
+	const {path, before, after} = change;
+	if (resource.kind === 'Secret' || !isScalar(before) || !isScalar(after) || String(before) === String(after)) {
 		return [{path, setting: null, candidates: [], fields: []}];
 	}
 
-	const field = {path, live, before: String(stored), after: String(live)};
+	const field = {path, live: after, before: String(before), after: String(after)};
 	return splitEdit(field).map(part => findSetting(facts, resource, field, part));
 }

@@ -83,7 +83,7 @@ function offerValues(
 export function offerKeepAllEdits(facts: Facts, objects: readonly ObjectDrift[]): Option | null {
 	const resources = objects.filter(({state}) => state !== 'equal');
 	const changes = resources.flatMap(resource => resource.changes);
-	if (changes.length > maxKeptFields || changes.some(({path, live}) => path.at(-1) === 'replicas' && live === 0)) {
+	if (changes.length > maxKeptFields || changes.some(({path, after}) => path.at(-1) === 'replicas' && after === 0)) {
 		return null;
 	}
 

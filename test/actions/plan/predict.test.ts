@@ -21,7 +21,7 @@ describe('predicted state', () => {
 			toDeployment(withContainer({args: ['a', 'c']})),
 			toDeployment(withContainer({args: ['a', 'b', 'c']})),
 		);
-		expect(fields).toMatchObject([{live: ['a', 'c'], stored: ['a', 'b', 'c']}]);
+		expect(fields).toMatchObject([{before: ['a', 'b', 'c'], after: ['a', 'c']}]);
 	});
 
 	it('lists a change of order beside a removal, and keeps an added item that is not removed', () => {

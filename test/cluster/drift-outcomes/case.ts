@@ -1,4 +1,4 @@
-import type {DriftChangeType} from '../../../source/drift/types.ts';
+import type {ChangeType} from '../../../source/shared/diff/change.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {Trial} from '../harness/trial.ts';
@@ -12,7 +12,7 @@ export type Document = Readonly<Record<string, JsonValue>> & {
 /** A difference to check, and the field manager it must be attributed to. */
 export type ExpectedDifference = {
 	readonly path: FieldPath;
-	readonly change: DriftChangeType;
+	readonly change: ChangeType;
 	/** Null for a removed field, which leaves no trace in managedFields. */
 	readonly manager: string | null;
 };
@@ -41,7 +41,7 @@ const toDifferences = (document: Document, edits: readonly Edit[]): readonly Exp
 	edits.map(([path, ...values]) => ({
 		path: path as FieldPath,
 		change:
-			values.length === 0 ? 'missing' : lookupField(document, path as FieldPath) === null ? 'extra' : 'changed',
+			values.length === 0 ? 'removed' : lookupField(document, path as FieldPath) === null ? 'added' : 'changed',
 		manager: values.length === 0 ? null : 'kubectl-edit',
 	}));
 
@@ -71,8 +71,8 @@ export const named = (name: string): {readonly keys: ReadonlyArray<readonly [str
 	keys: [['name', name]],
 });
 
-export const difference = (
-	change: DriftChangeType,
-	manager: string | null,
-	...path: FieldPath
-): ExpectedDifference => ({path, change, manager});
+export const difference = (change: ChangeType, manager: string | null, ...path: FieldPath): ExpectedDifference => ({
+	path,
+	change,
+	manager,
+});

@@ -82,8 +82,8 @@ export const otherCases: readonly DriftCase[] = [
 	editCase(service('svc-selector', {}), [[['spec', 'selector', 'zone'], 'a']]),
 	editCase(service('svc-port', {}), [[['spec', 'ports', 0, 'port'], 81]], {
 		differences: [
-			difference('missing', '*', 'spec', 'ports', port(80)),
-			difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+			difference('removed', '*', 'spec', 'ports', port(80)),
+			difference('added', 'kubectl-edit', 'spec', 'ports', port(81)),
 		],
 	}),
 	editCase(
@@ -96,8 +96,8 @@ export const otherCases: readonly DriftCase[] = [
 		[[['spec', 'ports', {keys: [['name', 'http']]}, 'port'], 81]],
 		{
 			differences: [
-				difference('missing', '*', 'spec', 'ports', port(80)),
-				difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+				difference('removed', '*', 'spec', 'ports', port(80)),
+				difference('added', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
 		},
 	),
@@ -106,8 +106,8 @@ export const otherCases: readonly DriftCase[] = [
 		[[['spec', 'ports', 0], {name: 'web', port: 81, protocol: 'TCP'}]],
 		{
 			differences: [
-				difference('missing', '*', 'spec', 'ports', port(80)),
-				difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+				difference('removed', '*', 'spec', 'ports', port(80)),
+				difference('added', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
 		},
 	),
@@ -122,14 +122,14 @@ export const otherCases: readonly DriftCase[] = [
 				'{"spec":{"ports":[{"name":"debug","port":9090}]}}',
 			]);
 		},
-		[difference('extra', 'kubectl-patch', 'spec', 'ports', port(9090))],
+		[difference('added', 'kubectl-patch', 'spec', 'ports', port(9090))],
 	),
 	commandCase(
 		service('svc-deleted', {}),
 		async trial => {
 			await trial.kubectl(['delete', 'service', 'svc-deleted']);
 		},
-		[difference('missing', null)],
+		[difference('removed', null)],
 	),
 
 	editCase(autoscaler('hpa-edited', {minReplicas: 2, metrics: [cpu(80)]}), [
@@ -147,7 +147,7 @@ export const otherCases: readonly DriftCase[] = [
 	),
 	editCase(budget('budget-edited'), [[['spec', 'minAvailable'], 2]]),
 	editCase(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {
-		differences: [difference('missing', 'kubectl-edit', 'spec', 'minAvailable')],
+		differences: [difference('removed', 'kubectl-edit', 'spec', 'minAvailable')],
 	}),
 
 	editCase(
@@ -159,7 +159,7 @@ export const otherCases: readonly DriftCase[] = [
 		{
 			differences: [
 				difference('changed', 'kubectl-edit', 'automountServiceAccountToken'),
-				difference('missing', null, 'metadata', 'annotations', 'role'),
+				difference('removed', null, 'metadata', 'annotations', 'role'),
 			],
 		},
 	),
@@ -227,7 +227,7 @@ export const otherCases: readonly DriftCase[] = [
 					'port',
 					'number',
 				),
-				difference('missing', 'kubectl-edit', 'spec', 'tls'),
+				difference('removed', 'kubectl-edit', 'spec', 'tls'),
 			],
 		},
 	),
@@ -281,16 +281,16 @@ export const otherCases: readonly DriftCase[] = [
 			differences: [
 				difference('changed', 'kubectl-edit', 'spec', 'color'),
 				difference('changed', 'kubectl-edit', 'spec', 'size'),
-				difference('missing', 'kubectl-edit', 'spec', 'gone'),
-				difference('extra', 'kubectl-edit', 'spec', 'extra'),
-				difference('extra', 'kubectl-edit', 'spec', 'list', 1),
+				difference('removed', 'kubectl-edit', 'spec', 'gone'),
+				difference('added', 'kubectl-edit', 'spec', 'extra'),
+				difference('added', 'kubectl-edit', 'spec', 'list', 1),
 				difference('changed', 'kubectl-edit', 'spec', 'items', 0, 'value'),
 			],
 		},
 	),
 	editCase(gadget('gadget-null', {size: 1, color: null}), [[['spec', 'color'], 'green']]),
 	editCase(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {
-		differences: [difference('missing', '*', 'spec', 'box', 'a')],
+		differences: [difference('removed', '*', 'spec', 'box', 'a')],
 	}),
 	editCase(gadget('gadget-deleted-field', {color: 'red', size: 1}), [[['spec', 'size']]]),
 	editCase(gadget('gadget-is-new', {color: 'red'}), [[['spec', 'color'], 'green']], {first: null}),
@@ -299,7 +299,7 @@ export const otherCases: readonly DriftCase[] = [
 		async trial => {
 			await trial.kubectl(['delete', 'gadgets.outcomes.example.test', 'gadget-gone']);
 		},
-		[difference('missing', null)],
+		[difference('removed', null)],
 	),
 	commandCase(
 		gadget('gadget-marks', {color: 'red'}),
@@ -334,6 +334,6 @@ export const otherCases: readonly DriftCase[] = [
 				'[{"op":"add","path":"/spec/template/spec/containers/-","value":{"name":"sidecar","image":"registry.example.test/sidecar:1"}}]',
 			]);
 		},
-		[difference('extra', 'kubectl-patch', 'spec', 'template', 'spec', 'containers', named('sidecar'))],
+		[difference('added', 'kubectl-patch', 'spec', 'template', 'spec', 'containers', named('sidecar'))],
 	),
 ];

@@ -38,9 +38,9 @@ export const plainCases: readonly DriftCase[] = [
 			first: configMap('cm-edited', {a: '1', b: '2', c: 'old'}),
 			differences: [
 				difference('changed', 'kubectl-edit', 'data', 'a'),
-				difference('missing', 'kubectl-edit', 'data', 'b'),
-				difference('extra', 'kubectl-edit', 'data', 'd'),
-				difference('extra', 'kubectl-edit', 'metadata', 'labels', 'team'),
+				difference('removed', 'kubectl-edit', 'data', 'b'),
+				difference('added', 'kubectl-edit', 'data', 'd'),
+				difference('added', 'kubectl-edit', 'metadata', 'labels', 'team'),
 			],
 		},
 	),
@@ -61,7 +61,7 @@ export const plainCases: readonly DriftCase[] = [
 	commandCase(
 		configMap('cm-added-by-other'),
 		async trial => applyServerSide(trial, 'ops', configMap('cm-added-by-other', {c: '3'})),
-		[difference('extra', 'ops', 'data', 'c')],
+		[difference('added', 'ops', 'data', 'c')],
 	),
 	commandCase(
 		configMap('cm-taken-by-other'),
@@ -76,7 +76,7 @@ export const plainCases: readonly DriftCase[] = [
 			await applyServerSide(trial, 'ops', configMap('cm-shared', {a: 'new'}));
 			await trial.kubectl(['patch', 'configmap', 'cm-shared', '--type=merge', '-p', '{"data":{"b":null}}']);
 		},
-		[difference('missing', '*', 'data', 'b')],
+		[difference('removed', '*', 'data', 'b')],
 		{first: configMap('cm-shared', {a: 'old', b: '2'})},
 	),
 	commandCase(
@@ -84,25 +84,25 @@ export const plainCases: readonly DriftCase[] = [
 		async trial => {
 			await trial.kubectl(['delete', 'configmap', 'cm-deleted']);
 		},
-		[difference('missing', null)],
+		[difference('removed', null)],
 	),
 	commandCase(
 		configMap('cm-new-and-deleted'),
 		async trial => {
 			await trial.kubectl(['delete', 'configmap', 'cm-new-and-deleted']);
 		},
-		[difference('missing', null)],
+		[difference('removed', null)],
 		{first: null},
 	),
 	commandCase(
 		null,
 		async trial => apply(trial, configMap('cm-unlisted', {a: '1'}, ownershipMetadata(trial.namespace))),
-		[difference('extra', null)],
+		[difference('added', null)],
 	),
 	commandCase(
 		null,
 		async trial => apply(trial, configMap('cm-old', {a: 'leaked'}, ownershipMetadata(trial.namespace))),
-		[difference('extra', null)],
+		[difference('added', null)],
 		{first: configMap('cm-old')},
 	),
 	commandCase(
@@ -151,14 +151,14 @@ export const plainCases: readonly DriftCase[] = [
 				),
 			);
 		},
-		[difference('extra', 'helm', 'metadata', 'labels', 'stray')],
+		[difference('added', 'helm', 'metadata', 'labels', 'stray')],
 	),
 	commandCase(
 		configMap('cm-own-update'),
 		async trial => {
 			await trial.kubectl(['label', '--field-manager=helm', 'configmap', 'cm-own-update', 'stray=yes']);
 		},
-		[difference('extra', 'helm', 'metadata', 'labels', 'stray')],
+		[difference('added', 'helm', 'metadata', 'labels', 'stray')],
 	),
 	commandCase(
 		configMap('cm-own-change'),
@@ -186,7 +186,7 @@ export const plainCases: readonly DriftCase[] = [
 	editCase(secret('secret-data', {data: {a: 'b25l', b: 'dHdv'}}), [[['data', 'a'], 'dGhyZWU='], [['data', 'b']]], {
 		differences: [
 			difference('changed', 'kubectl-edit', 'data', 'a'),
-			difference('missing', 'kubectl-edit', 'data', 'b'),
+			difference('removed', 'kubectl-edit', 'data', 'b'),
 		],
 	}),
 	editCase(secret('secret-text', {stringData: {a: 'one'}}), [[['data', 'a'], 'dHdv']]),

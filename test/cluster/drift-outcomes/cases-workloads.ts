@@ -91,7 +91,7 @@ export const workloadCases: readonly DriftCase[] = [
 				difference('changed', 'kubectl-edit', 'spec', 'minReadySeconds'),
 				difference('changed', 'kubectl-edit', 'spec', 'revisionHistoryLimit'),
 				difference('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxSurge'),
-				difference('extra', 'kubectl-edit', 'spec', 'template', 'metadata', 'labels', 'extra'),
+				difference('added', 'kubectl-edit', 'spec', 'template', 'metadata', 'labels', 'extra'),
 				difference('changed', 'kubectl-edit', ...podSpecPath, 'nodeSelector', 'disk'),
 				difference('changed', 'kubectl-edit', ...podSpecPath, 'terminationGracePeriodSeconds'),
 				difference('changed', 'kubectl-edit', ...podSpecPath, 'tolerations', 0, 'key'),
@@ -101,7 +101,7 @@ export const workloadCases: readonly DriftCase[] = [
 				difference('changed', 'kubectl-edit', ...container, 'args', 1),
 				difference('changed', 'kubectl-edit', ...container, 'command', 0),
 				difference('changed', 'kubectl-edit', ...container, 'env', named('MODE'), 'value'),
-				difference('missing', 'kubectl-edit', ...container, 'env', named('LEVEL')),
+				difference('removed', 'kubectl-edit', ...container, 'env', named('LEVEL')),
 				difference('changed', 'kubectl-edit', ...container, 'envFrom', 0, 'configMapRef', 'name'),
 				difference(
 					'changed',
@@ -123,7 +123,7 @@ export const workloadCases: readonly DriftCase[] = [
 				difference('changed', 'kubectl-edit', ...container, 'securityContext', 'runAsNonRoot'),
 				difference('changed', 'kubectl-edit', ...container, 'securityContext', 'capabilities', 'drop', 0),
 				difference(
-					'extra',
+					'added',
 					'kubectl-edit',
 					...container,
 					'volumeMounts',
@@ -136,7 +136,7 @@ export const workloadCases: readonly DriftCase[] = [
 	editCase(
 		deployment('limits-deleted', {resources: {limits: {memory: '64Mi'}}}),
 		[[[...container, 'resources', 'limits']], [[...container, 'resources', 'requests']]],
-		{differences: [difference('missing', null, ...container, 'resources', 'limits', 'memory')]},
+		{differences: [difference('removed', null, ...container, 'resources', 'limits', 'memory')]},
 	),
 	editCase(deployment('argument-added', {args: ['--a']}), [[[...container, 'args', 1], '--b']]),
 	editCase(deployment('selector-added', {}, {nodeSelector: {disk: 'ssd'}}), [
@@ -144,16 +144,16 @@ export const workloadCases: readonly DriftCase[] = [
 	]),
 	// A null in the manifest means that the field must be absent.
 	editCase(deployment('null-piece', {}, {nodeSelector: null}), [[[...podSpecPath, 'nodeSelector'], {disk: 'ssd'}]], {
-		differences: [difference('extra', 'kubectl-edit', ...podSpecPath, 'nodeSelector', 'disk')],
+		differences: [difference('added', 'kubectl-edit', ...podSpecPath, 'nodeSelector', 'disk')],
 	}),
 	editCase(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {
-		differences: [difference('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
+		differences: [difference('added', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
 	}),
 	editCase(deployment('null-value', {workingDir: null}), [[[...container, 'workingDir'], '/tmp']]),
 	editCase(deployment('container-renamed', {ports: [{containerPort: 8080}]}), [[[...container, 'name'], 'other']], {
 		differences: [
-			difference('missing', '*', ...container),
-			difference('extra', 'kubectl-edit', ...podSpecPath, 'containers', named('other')),
+			difference('removed', '*', ...container),
+			difference('added', 'kubectl-edit', ...podSpecPath, 'containers', named('other')),
 		],
 	}),
 	// Depending on the apply method, reverting these changes produces a resource that the API server rejects.
@@ -165,17 +165,17 @@ export const workloadCases: readonly DriftCase[] = [
 	editCase(
 		deployment('volume-swapped', {}, {volumes: [{name: 'v', configMap: {name: 'cm-shared'}}]}),
 		[[[...podSpecPath, 'volumes', named('v')], {name: 'v', emptyDir: {}}]],
-		{differences: [difference('missing', 'kubectl-edit', ...podSpecPath, 'volumes', named('v'), 'configMap')]},
+		{differences: [difference('removed', 'kubectl-edit', ...podSpecPath, 'volumes', named('v'), 'configMap')]},
 	),
 	editCase(
 		deployment('env-swapped', {env: [{name: 'A', value: 'b'}]}),
 		[[[...container, 'env', named('A')], {name: 'A', valueFrom: {fieldRef: {fieldPath: 'metadata.name'}}}]],
-		{differences: [difference('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
+		{differences: [difference('removed', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
 	),
 	editCase(
 		deployment('probe-swapped', {livenessProbe: {httpGet: {path: '/', port: 80}}}),
 		[[[...container, 'livenessProbe', 'httpGet']], [[...container, 'livenessProbe', 'tcpSocket'], {port: 80}]],
-		{differences: [difference('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
+		{differences: [difference('removed', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
 	),
 	editCase(
 		deployment('standstill', {}, {}, {strategy: {type: 'RollingUpdate', rollingUpdate: {maxUnavailable: 0}}}),
@@ -235,7 +235,7 @@ export const workloadCases: readonly DriftCase[] = [
 		[
 			difference('changed', 'kubectl-set', ...container, 'image'),
 			difference('changed', 'kubectl-set', ...container, 'env', named('A'), 'value'),
-			difference('extra', 'kubectl-set', ...container, 'env', named('B')),
+			difference('added', 'kubectl-set', ...container, 'env', named('B')),
 		],
 	),
 	commandCase(
@@ -245,7 +245,7 @@ export const workloadCases: readonly DriftCase[] = [
 		},
 		[
 			difference(
-				'extra',
+				'added',
 				'kubectl-rollout',
 				'spec',
 				'template',
@@ -272,7 +272,7 @@ export const workloadCases: readonly DriftCase[] = [
 				'[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]',
 			]);
 		},
-		[difference('missing', '*', ...container, 'args')],
+		[difference('removed', '*', ...container, 'args')],
 	),
 
 	commandCase(

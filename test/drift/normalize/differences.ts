@@ -7,8 +7,8 @@ import {
 	type Normalizer,
 	type NormalizerContext,
 } from '../../../source/drift/normalizer.ts';
-import type {FieldDifference} from '../../../source/drift/types.ts';
 import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
+import type {FieldChange} from '../../../source/shared/diff/change.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
@@ -32,11 +32,11 @@ export const listDifferences = (
 	stored: JsonValue | undefined,
 	live: JsonValue | undefined,
 	path: FieldPath = [],
-): readonly FieldDifference[] => {
+): readonly FieldChange[] => {
 	if (stored === undefined || live === undefined) {
 		return stored === live
 			? []
-			: [{path, change: stored === undefined ? 'extra' : 'missing', stored: stored ?? null, live: live ?? null}];
+			: [{path, change: stored === undefined ? 'added' : 'removed', before: stored ?? null, after: live ?? null}];
 	}
 
 	if (isMapping(stored) && isMapping(live)) {
@@ -51,7 +51,7 @@ export const listDifferences = (
 		).flat();
 	}
 
-	return isJsonEqual(stored, live) ? [] : [{path, change: 'changed', stored, live}];
+	return isJsonEqual(stored, live) ? [] : [{path, change: 'changed', before: stored, after: live}];
 };
 
 const getString = (object: JsonValue, key: string): string => {
@@ -85,7 +85,7 @@ export const buildNormalizerContext = (
 export const findIgnoreReason = (
 	normalizers: readonly Normalizer[],
 	pair: ResourcePair,
-	change: FieldDifference,
+	change: FieldChange,
 	clusterContext?: DriftClusterContext,
 ): {readonly code: string; readonly reason: string} | null => {
 	const context = buildNormalizerContext(pair, change.path, clusterContext);

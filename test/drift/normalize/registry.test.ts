@@ -47,10 +47,10 @@ describe('builtInNormalizers', () => {
 	it('ignores no differences on an empty resource', () => {
 		const pair = {desired: {}, live: {}};
 		for (const {reason} of builtInNormalizers) {
-			for (const change of ['changed', 'missing', 'extra'] as const) {
+			for (const change of ['changed', 'removed', 'added'] as const) {
 				expect(
 					reason(
-						{path: ['a'], change, stored: 'a', live: 'b'},
+						{path: ['a'], change, before: 'a', after: 'b'},
 						{
 							group: '',
 							apiVersion: '',

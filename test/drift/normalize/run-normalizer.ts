@@ -108,9 +108,9 @@ export const runNormalizer = (
 	return normalizer.reason(
 		{
 			path: at,
-			change: stored === undefined ? 'extra' : live === undefined ? 'missing' : 'changed',
-			stored: stored ?? null,
-			live: live ?? null,
+			change: stored === undefined ? 'added' : live === undefined ? 'removed' : 'changed',
+			before: stored ?? null,
+			after: live ?? null,
 		},
 		buildNormalizerContext(pair, at, {
 			...cluster,

@@ -62,9 +62,9 @@ export const predictAt = (context: ApplyContext, ...path: FieldPath): ApplyPredi
 	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
 	return createApplyPredictor(context)({
 		path,
-		change: live === null ? 'missing' : stored === null ? 'extra' : 'changed',
-		stored: stored?.value ?? null,
-		live: live?.value ?? null,
+		change: live === null ? 'removed' : stored === null ? 'added' : 'changed',
+		before: stored?.value ?? null,
+		after: live?.value ?? null,
 	});
 };
 

@@ -52,8 +52,8 @@ const buildHealth = (status: HealthStatus): Health => ({
 export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): DriftChange => ({
 	path: ['data', 'mode'],
 	change: 'changed',
-	stored: 'blue',
-	live: 'by-hand',
+	before: 'blue',
+	after: 'by-hand',
 	blame: {
 		manager: 'kubectl-patch',
 		operation: 'Update',

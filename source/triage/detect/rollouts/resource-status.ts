@@ -34,8 +34,8 @@ export const servingKinds: ReadonlySet<string> = new Set([
  */
 function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 	const replicas = resource.changes.find(
-		({path, live}) => formatFieldPath(path) === 'spec.replicas' && live === 0,
-	)?.stored;
+		({path, after}) => formatFieldPath(path) === 'spec.replicas' && after === 0,
+	)?.before;
 	if (
 		!servingKinds.has(resource.kind) ||
 		isResourceIgnored(resource) ||
