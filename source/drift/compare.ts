@@ -3,7 +3,7 @@ import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {alignByListType} from '../shared/diff/align-lists.ts';
 import {createFieldChange, type FieldChange} from '../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {isJsonEqual, isList, isMapping, asList, type JsonValue} from '../shared/json.ts';
+import {asList, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {findReleaseManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {getListType, inferListTypes} from './merge-keys.ts';

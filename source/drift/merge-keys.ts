@@ -3,7 +3,6 @@ import type {FieldPath, FieldPathSegment} from '../shared/field-path.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {findSchemaNode, type SchemaNode} from './schema/lookup.ts';
 
-/** How list items are identified: by merge keys, by value (sets) or by index (atomic lists). */
 // From `x-kubernetes-list-map-keys` in the Kubernetes 1.37.2 OpenAPI schema.
 const fieldsByMergeKeys: Readonly<Record<string, string>> = {
 	name: [

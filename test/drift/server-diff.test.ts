@@ -164,8 +164,8 @@ describe('compareWithDryRun', () => {
 			{
 				path: ['spec', 'template', 'spec', 'containers', {keys: [['name', 'a']]}, 'resources', 'limits', 'cpu'],
 				change: 'changed',
-				stored: 0.5,
-				live: '2',
+				before: 0.5,
+				after: '2',
 			},
 		]);
 	});

@@ -3,7 +3,7 @@ import {formatPathScalar, type FieldPathSegment} from '../field-path.ts';
 import {isJsonSuperset, isMapping, type JsonValue} from '../json.ts';
 import {alignTexts, type AlignedPair} from './align.ts';
 
-/** How Kubernetes identifies the items of a list. */
+/** How list items are identified: by merge keys, by value (sets) or by index (atomic lists). */
 export type ListType =
 	| {readonly by: 'keys'; readonly keys: readonly string[]}
 	| {readonly by: 'value'}

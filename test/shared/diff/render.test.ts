@@ -6,6 +6,7 @@ import {alignTexts} from '../../../source/shared/diff/align.ts';
 import {createFieldChange, getChangeType, type FieldChange} from '../../../source/shared/diff/change.ts';
 import {formatFieldChanges, realignLists} from '../../../source/shared/diff/fields.ts';
 import {layOutDiff} from '../../../source/shared/diff/layout.ts';
+import {formatFieldPath} from '../../../source/shared/field-path.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
 import type {LineDiff} from '../../../source/shared/styled-line.ts';
@@ -192,9 +193,9 @@ describe('lists without keys', () => {
 			createFieldChange(['ports', 1, 'port'], 443, 80),
 			createFieldChange(['ports', 2], null, {port: 443, protocol: 'UDP'}),
 		];
-		expect(realignLists(reported, () => lists).map(({path}) => path.join('.'))).toEqual([
-			'ports.0',
-			'ports.2.protocol',
+		expect(realignLists(reported, () => lists).map(({path}) => formatFieldPath(path))).toEqual([
+			'ports[0]',
+			'ports[2].protocol',
 		]);
 	});
 
