@@ -72,8 +72,13 @@ export type HelmText = {
 
 /** Lets an action that runs Helm apply to several releases in dependency order. */
 export type GroupSupport<Request = ActionRequest, P extends Plan = Plan> = {
-	/** Such as "roll back", "rolling back" and "rolled back". */
-	readonly verb: {readonly base: string; readonly progressive: string; readonly past: string};
+	/** Such as "roll back", "rolling back", "rolled back" and "roll them back". */
+	readonly verb: {
+		readonly base: string;
+		readonly progressive: string;
+		readonly past: string;
+		readonly withPronoun: string;
+	};
 	/** If set, dependents go first, and a resumed group skips releases that are gone. */
 	readonly removesRelease?: boolean;
 	/** The action's flags that also apply to a group. */

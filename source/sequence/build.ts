@@ -79,6 +79,7 @@ const batchHooks = (resources: readonly Resource[], event: string): readonly Bat
 		.map(resource => ({
 			...outsideGraph,
 			type: 'hook',
+			event,
 			title: `${event} hook, weight ${resource.hook!.weight}`,
 			objects: [resource],
 		}));

@@ -86,7 +86,7 @@ const hasHookSucceeded = (live: ApiObject): boolean =>
 
 const evaluateHook = (
 	{hook, address}: Resource,
-	{title}: Batch,
+	{event = ''}: Batch,
 	{release, observations}: LiveRelease,
 	progress: Progress,
 ): Verdict => {
@@ -99,7 +99,7 @@ const evaluateHook = (
 
 	// A hook for both events records only its last run.
 	const isPastPreHooks = /failed post-|post-\w+ hooks failed/u.test(release.description ?? '');
-	if (phase === 'Succeeded' || progress === 'complete' || (isPastPreHooks && title.startsWith('pre-'))) {
+	if (phase === 'Succeeded' || progress === 'complete' || (isPastPreHooks && event.startsWith('pre-'))) {
 		return ready;
 	}
 

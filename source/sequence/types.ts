@@ -48,6 +48,8 @@ export type Resource = {
 export type Batch<T = Resource> = {
 	readonly type: 'groups' | 'unsequenced' | 'kind' | 'hook';
 	readonly title: string;
+	/** The event that a hook runs for, such as `pre-upgrade`. */
+	readonly event?: string;
 	/** Such as `shop/database`. Null if the batch is not specific to a chart. */
 	readonly chart: string | null;
 	readonly groups: readonly string[];

@@ -89,7 +89,7 @@ const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
 	flags: [],
 	key: {key: 'ctrl-e', label: 'reset the release', hint: 'reset', opens: {kind: 'plan', request: {kind: 'reset'}}},
 	group: {
-		verb: {base: 'reset', progressive: 'resetting', past: 'reset'},
+		verb: {base: 'reset', progressive: 'resetting', past: 'reset', withPronoun: 'reset them'},
 		flags: [],
 		forMember: request => request,
 		execute: executeRollback,

@@ -4,10 +4,9 @@ import {checkSuspensionHolds, describeKustomization} from '../../gitops/kustomiz
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {triage} from '../../triage/evaluate.ts';
-import {resumeInstructions} from '../../triage/owners.ts';
 import {buildTriageCommand, describeGitChange, listSpecChanges} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
-import {buildBasePlan, type PlanContext} from '../plan/build.ts';
+import {buildBasePlan, formatResumeNote, type PlanContext} from '../plan/build.ts';
 import type {RollbackPlan} from '../plan/types.ts';
 import {toPlanBlocker} from '../plan/blocker.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
@@ -68,7 +67,7 @@ export async function addFluxSteps(
 		...buildBasePlan('rollback', plan.release, context, {...plan, reasons, steps}),
 		steps,
 		followUp,
-		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),
+		notes: plan.notes.filter(note => note !== formatResumeNote('flux')),
 		warnings: [...(plan.warnings ?? []), ...warnings],
 	};
 }

@@ -4,11 +4,10 @@ import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {Session} from '../../session/types.ts';
 import {checkRedeployment} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
-import {buildBasePlan, type PlanContext} from '../plan/build.ts';
+import {buildBasePlan, formatResumeNote, type PlanContext} from '../plan/build.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
 import {toPlanBlocker} from '../plan/blocker.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
-import {resumeInstructions} from '../../triage/owners.ts';
 import {readConfigsToBackUp} from './backup.ts';
 import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
 import {whileSuspended} from '../plan/flux-steps.ts';
@@ -61,7 +60,7 @@ export async function addSuspension<P extends Plan>(
 		...plan,
 		...buildBasePlan(plan.action, plan.release, context, {...plan, reasons, steps, objects}),
 		rollouts: plan.rollouts ?? [],
-		notes: plan.notes.filter(note => !note.includes(resumeInstructions.flux)),
+		notes: plan.notes.filter(note => note !== formatResumeNote('flux')),
 		warnings: [
 			...(plan.warnings ?? []),
 			...checkRedeployment(facts, flux),

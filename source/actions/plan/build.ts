@@ -296,9 +296,11 @@ export const buildClientDeadNotes = ({clientDead, lock}: Pick<HelmContext, 'clie
 		? []
 		: [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
 
+export const formatResumeNote = (tool: ExternalOwner['tool']): string => `Afterward, ${resumeInstructions[tool]}.`;
+
 /** Explains how to resume each tool that manages the release after the action. */
 export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly string[] =>
-	[...new Set(owners.map(({tool}) => tool))].map(tool => `Afterward, ${resumeInstructions[tool]}.`);
+	[...new Set(owners.map(({tool}) => tool))].map(tool => formatResumeNote(tool));
 
 export const buildClusterIdentityNotes = ({
 	cluster,

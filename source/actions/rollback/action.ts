@@ -130,7 +130,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		opens: {kind: 'plan', request: {kind: 'rollback', to: null}},
 	},
 	group: {
-		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
+		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back', withPronoun: 'roll them back'},
 		flags: [...definePolicyFlags('rollback'), keepPodsFlag, suspendFlag],
 		forMember: (request, {to}) => ({...request, to}),
 		execute: executeRollback,

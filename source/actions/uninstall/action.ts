@@ -176,7 +176,7 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 		opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}},
 	},
 	group: {
-		verb: {base: 'uninstall', progressive: 'uninstalling', past: 'uninstalled'},
+		verb: {base: 'uninstall', progressive: 'uninstalling', past: 'uninstalled', withPronoun: 'uninstall them'},
 		removesRelease: true,
 		flags: helmUninstallFlags,
 		forMember: (request, {groupMembers: alongside}) => ({...request, groupMembers: alongside}),

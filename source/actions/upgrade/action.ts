@@ -129,7 +129,7 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 		},
 	},
 	group: {
-		verb: {base: 'upgrade', progressive: 'upgrading', past: 'upgraded'},
+		verb: {base: 'upgrade', progressive: 'upgrading', past: 'upgraded', withPronoun: 'upgrade them'},
 		flags: groupFlags,
 		forMember: request => request,
 		execute: executeUpgrade,

@@ -35,13 +35,13 @@ export const sortBlockers = (blockers: readonly PlanBlocker[]): readonly PlanBlo
 export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSummary {
 	if (isGroupPlan(plan)) {
 		const members = getRemainingMembers(plan);
-		const verb = getGroupSupport(action).verb.base;
+		const {verb} = getGroupSupport(action);
 		return {
 			...plan,
 			isGroup: true,
 			isEmpty: members.length === 0,
-			title: `${capitalize(verb)} ${plan.confirm}`,
-			purpose: verb.replace(/^\w+/u, '$& them'),
+			title: `${capitalize(verb.base)} ${plan.confirm}`,
+			purpose: verb.withPronoun,
 			blockers: members.flatMap(({release, reasons}) => reasons.map(reason => ({...reason, release}))),
 			plans: members.flatMap(member => member.plan ?? []),
 		};

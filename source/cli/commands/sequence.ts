@@ -144,7 +144,8 @@ const inspect = async (context: CommandContext): Promise<Report> => {
 };
 
 const serializeReport = (report: Report, output: Output): SafeJson => {
-	const {release, sequenced, operation, progress, batches, problems, notes} = report;
+	const {release, sequenced, operation, progress, problems, notes} = report;
+	const batches = report.batches.map(({event: _event, ...batch}) => batch);
 	return {
 		release: release === null ? null : serializeReleaseReference(release, output),
 		sequenced,

@@ -66,16 +66,8 @@ const sendIssuerRequest = async (
 		return ok(httpResult);
 	}
 
-	const problem = createRequestError(httpResult, {server: url.origin, proxy: null, idle: oidcIdleTimeoutMs});
-	return {
-		ok: false,
-		problem: {
-			...problem,
-			message: problem.message
-				.replace('the cluster at', 'the OIDC issuer at')
-				.replace('The cluster at', 'The OIDC issuer at'),
-		},
-	};
+	const destination = {server: url.origin, peer: 'OIDC issuer', proxy: null, idle: oidcIdleTimeoutMs};
+	return {ok: false, problem: createRequestError(httpResult, destination)};
 };
 
 const readIssuerCa = (config: OidcConfig): Result<Buffer | null> => {

@@ -8,6 +8,8 @@ type HttpFailure = Exclude<HttpResult, {readonly ok: true}>;
 /** Connection details to include in network error messages. */
 export type RequestDestination = {
 	readonly server: string;
+	/** What the server is, if it is not the cluster. */
+	readonly peer?: string;
 	/** The proxy URL without credentials, or null for a direct connection. */
 	readonly proxy: string | null;
 	/** Idle timeout in milliseconds. */
@@ -102,11 +104,11 @@ const isMalformedCredentialCode = (code: string): boolean =>
 	code.startsWith('ERR_OSSL_') || code === 'ERR_INVALID_CHAR' || code === 'ERR_UNESCAPED_CHARACTERS';
 
 const createNetworkError = (error: Error, destination: RequestDestination): AppError => {
-	const {server, proxy} = destination;
+	const {server, peer = 'cluster', proxy} = destination;
 	if (error instanceof ProxyConnectError) {
 		return fail(
 			'unreachable',
-			`Cannot reach the cluster at ${server}: the proxy ${proxy} returned status ${error.status}.`,
+			`Cannot reach the ${peer} at ${server}: the proxy ${proxy} returned status ${error.status}.`,
 			error.status === 407
 				? 'The proxy requires authentication. Add a username and password to the proxy URL.'
 				: 'Check proxy-url in the kubeconfig, or HTTPS_PROXY and NO_PROXY.',
@@ -129,7 +131,7 @@ const createNetworkError = (error: Error, destination: RequestDestination): AppE
 	if (description !== null && description !== undefined) {
 		return fail(
 			'unreachable',
-			`Cannot reach the cluster at ${server}${proxySuffix}: ${description.message}.`,
+			`Cannot reach the ${peer} at ${server}${proxySuffix}: ${description.message}.`,
 			description.hint,
 		).problem;
 	}
@@ -142,7 +144,7 @@ const createNetworkError = (error: Error, destination: RequestDestination): AppE
 			).problem
 		: fail(
 				'unreachable',
-				`Cannot reach the cluster at ${server}${proxySuffix}: ${error.message}.`,
+				`Cannot reach the ${peer} at ${server}${proxySuffix}: ${error.message}.`,
 				checkNetworkHint,
 			).problem;
 };
@@ -155,10 +157,10 @@ export const createRequestError = (failure: HttpFailure, destination: RequestDes
 		}
 
 		case 'idle': {
-			const {server, proxy, idle: idleTimeoutMs} = destination;
+			const {server, peer = 'cluster', proxy, idle: idleTimeoutMs} = destination;
 			return fail(
 				'timed-out',
-				`The cluster at ${server} did not respond for ${idleTimeoutMs / 1000} ` +
+				`The ${peer} at ${server} did not respond for ${idleTimeoutMs / 1000} ` +
 					`s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
 				`Try again, or raise --request-timeout. ${checkNetworkHint}`,
 			).problem;

@@ -39,7 +39,7 @@ const parseFile = (
 		...input.bare.map(({stored}) => stored).filter(({object}) => object.name !== ''),
 	];
 	// The templates of a packaged chart are not live objects.
-	if (records.length === 0 && name.endsWith('.tgz') && input.notes.some(note => note.includes('/Chart.yaml'))) {
+	if (records.length === 0 && name.endsWith('.tgz') && input.hasChart) {
 		return {records, others: [], problems: [], notes: [], isSkipped: true};
 	}
 

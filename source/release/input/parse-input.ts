@@ -36,6 +36,8 @@ export type ParsedInput = {
 	readonly problems: readonly AppError[];
 	/** What was stripped or skipped. */
 	readonly notes: readonly string[];
+	/** Whether an archive holds a chart. */
+	readonly hasChart?: boolean;
 };
 
 /** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
@@ -183,6 +185,7 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 		syntaxErrors: files.flatMap(file => file.syntaxErrors),
 		problems: files.flatMap(file => file.problems),
 		notes: [...files.flatMap(file => file.notes), ...describeSkippedFiles(skipped)],
+		hasChart: skipped.some(name => name.endsWith('/Chart.yaml')) || files.some(file => file.hasChart),
 	};
 };
 

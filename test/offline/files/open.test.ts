@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {gzipSync} from 'node:zlib';
+import {zipSync} from 'fflate';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {openDirectory, type OpenedDump} from '../../../source/offline/files/open.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -227,6 +228,24 @@ describe('reading a directory', () => {
 		await put('chart.tgz', gzipSync('a chart'));
 		const {objects, readErrors} = await listAll();
 		expect(objects).toMatchObject([{origin: 'records.yaml.gz#1'}]);
+		expect(readErrors).toEqual([]);
+	});
+
+	it('skips a packaged chart, however many files precede its Chart.yaml', async () => {
+		const files = Object.fromEntries(
+			Array.from({length: 30}, (_, index) => [`web/files/${index}.txt`, Buffer.from('text')]),
+		);
+		const chart = {
+			...files,
+			'web/templates/broken.yaml': Buffer.from('apiVersion: v1\nkind: Secret\nmetadata:\n  name: [web\n'),
+			'web/templates/config.yaml': Buffer.from(
+				json({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'web'}}),
+			),
+			'web/Chart.yaml': Buffer.from('name: web\n'),
+		};
+		await put('records.json', json(secret('api', 1)));
+		await put('web.tgz', gzipSync(zipSync(chart)));
+		const {readErrors} = await listAll();
 		expect(readErrors).toEqual([]);
 	});
 
