@@ -145,10 +145,10 @@ export const usesServerSideApply = ({history}: Facts): boolean =>
  * A patch as `helm` leaves a client-side release with one field manager. Server-side apply conflicts with a patch under
  * any name, and that name would only hide who made it.
  */
-export const getFieldManagerFlags = (facts: Facts): readonly string[] =>
+const getFieldManagerFlags = (facts: Facts): readonly string[] =>
 	usesServerSideApply(facts) ? [] : ['--field-manager=helm'];
 
-export const describeLaterConflict = (facts: Facts): string =>
+const describeLaterConflict = (facts: Facts): string =>
 	usesServerSideApply(facts) ? ' An upgrade that sets another value will need --force-conflicts.' : '';
 
 export type FieldUpdate = readonly [path: ReadonlyArray<string | number>, value: unknown];
