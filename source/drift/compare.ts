@@ -298,7 +298,13 @@ const createClassifier = (
 		}
 
 		const verdict = classifyExtraField(difference, objectContext);
-		return [verdict.as === 'change' ? {as: 'change', change} : verdict];
+		if (verdict.as === 'change') {
+			return [{as: 'change', change}];
+		}
+
+		// Helm can own a defaulted map, such as `resources: {}`, whose contents someone else has set.
+		const hasOtherOwner = parts.some(part => part.as === 'extra' && getOwnerKey(part) !== getOwnerKey(verdict));
+		return hasOtherOwner ? parts : [verdict];
 	};
 
 	return classify;

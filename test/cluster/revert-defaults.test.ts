@@ -1,5 +1,4 @@
 import {expect, it} from 'vitest';
-import {createCommandLine} from './harness/in-process.ts';
 import {openChartRelease} from './harness/chart-release.ts';
 import {inTrial} from './harness/start-trial.ts';
 
@@ -30,7 +29,36 @@ it(
 		const read = async () => release.get('deployment/web', '-o=jsonpath={.spec.template.spec.containers}');
 		const installed = await read();
 		await trial.kubectl(['patch', 'deployment/web', '--type=json', `--patch=${JSON.stringify(edit)}`]);
-		await createCommandLine(trial, 4).act('repair', 'web', '--fix=drift', '--object=deployment/web');
+		await release.act('repair', 'web', '--fix=drift', '--object=deployment/web');
+		expect(await read()).toBe(installed);
+	}),
+);
+
+const policy = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: web}
+spec: {podSelector: {}, ingress: [{ports: [{port: 80}], from: [{podSelector: {}}, {namespaceSelector: {}}]}]}
+`;
+
+it(
+	'reverts edits inside a defaulted map that Helm owns, and inside a list with defaults',
+	inTrial(async trial => {
+		const release = openChartRelease(trial, 3);
+		await release.deploy([deployment.replace(/, resources: .*\}\n/v, '}\n'), policy]);
+		const edits = {
+			'deployment/web': [
+				{op: 'add', path: `${container}/resources/limits`, value: {memory: '64Mi'}},
+				{op: 'replace', path: '/spec/strategy/rollingUpdate/maxSurge', value: 2},
+			],
+			'networkpolicy/web': [{op: 'remove', path: '/spec/ingress/0/from/0'}],
+		};
+		const read = async () => release.get(...Object.keys(edits), '-o=jsonpath={.items[*].spec}');
+		const installed = await read();
+		for (const [object, patch] of Object.entries(edits)) {
+			await trial.kubectl(['patch', object, '--type=json', `--patch=${JSON.stringify(patch)}`]);
+		}
+
+		await release.act('repair', 'web', '--fix=drift', ...Object.keys(edits).map(object => `--object=${object}`));
 		expect(await read()).toBe(installed);
 	}),
 );

@@ -41,12 +41,17 @@ const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => 
 	);
 };
 
-/** The API server adds defaults to a value from a manifest and normalizes it, so its response is what must last. */
-const withStoredValues = (patch: ObjectPatch, response: JsonValue): ObjectPatch => ({
+/**
+ * The API server adds defaults to a value from a manifest and normalizes it, so its response is what must last. That
+ * can be the previous value, as when a removed default comes back. `compareWithPlan` judges the response itself.
+ */
+const withStoredValues = (patch: ObjectPatch, response: JsonValue, isPredicted: boolean): ObjectPatch => ({
 	...patch,
 	hiddenChanges: (patch.hiddenChanges ?? []).map(change => {
 		const stored = resolveJsonPointer(response, change.pointer)?.value ?? null;
-		return response === null || isJsonEqual(stored, change.from) ? change : {...change, to: stored};
+		return response === null || (!isPredicted && isJsonEqual(stored, change.from))
+			? change
+			: {...change, to: stored};
 	}),
 });
 
@@ -75,13 +80,16 @@ export const findUnappliedWrites = (
 	const last = new Map(patches.filter(patch => !changesOnlyManagers(patch)).map(patch => [patch.object, patch]))
 		.values()
 		.toArray();
+	const predicted = new Set(
+		plan.objects.filter(object => object.predicted !== undefined).map(({address}) => address),
+	);
 	return last
 		.filter(patch =>
 			patch.subject === 'record'
 				? after !== null && !resumesFlux(plan) && !isRecordPatchApplied(patch, after)
 				: targetsAfter !== null &&
 					!isResourcePatchApplied(
-						withStoredValues(patch, responses.get(patch.object) ?? null),
+						withStoredValues(patch, responses.get(patch.object) ?? null, predicted.has(patch.object)),
 						targetsAfter.get(patch.object) ?? null,
 					),
 		)

@@ -87,11 +87,12 @@ function checkSecretKeys(
 	return Object.entries(secret.data ?? {})
 		.filter(([key, value]) => value !== '' && current?.data?.[key] !== value)
 		.flatMap(([key, value]) => {
+			// A token is worthless without its Secret, so naming the deletion is enough.
 			const isNamed =
 				hasLine(`Loses key ${key} of ${address}`, `Deletes Namespace/${secret.metadata.namespace}`) ||
 				((hasLine(`Deletes ${address}`, `Changes key ${key} of ${address}`, `Changes all keys of ${address}`) ||
 					isNamedAsHook(secret, action)) &&
-					isRecorded(value, before));
+					(isRecorded(value, before) || secret.type === 'kubernetes.io/service-account-token'));
 			return [
 				...(isNamed ? [] : [`lost key ${key}, which was not named`]),
 				...(findCopy(secret, action)?.data?.[key] === value
