@@ -3,13 +3,17 @@ import {defineConfig} from 'vitest/config';
 /** Tests that run the built program, and share one build. */
 const bundleTests = ['test/docs.test.ts', 'test/cli/{bundle,mcp,commands/watch}.test.ts'];
 
-/** Tests that repeat one check for every recording, screen or point of failure. */
+/** `npm test` leaves these out, like the bundle tests. */
 const slowTests = [
-	'test/actions/writes/{crashes,races*}.test.ts',
-	'test/report/snapshot.test.ts',
+	// Every recording
 	'test/scenarios/**/*.test.ts',
-	'test/session/round-trips.test.ts',
-	'test/tui/frames.test.ts',
+	'test/{actions/arguments,offline/memory/recorded,report/snapshot,session/round-trips}.test.ts',
+	// Every point at which an action can fail
+	'test/actions/{recheck,writes/{crashes,faults*,races*}}.test.ts',
+	// Generated and very large input
+	'test/{explain/{bounds,noise},redact/{formats,properties}}.test.ts',
+	// The whole UI in a virtual terminal
+	'test/tui/{journeys/*,frames,secrets,runtime/worker-thread,screens/rollout-progress}.test.ts',
 ];
 
 export default defineConfig({

@@ -18,7 +18,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v4
         with:
@@ -29,6 +29,8 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - run: npm run test:slow
+        if: runner.os == 'Linux'
 
   # The tests on real containers need root on Debian 12 with cgroup v1 and micromamba, which GitHub's hosted runners do
   # not offer. Register such a machine as a disposable runner. Pull requests from forks never run on it.
