@@ -5,7 +5,7 @@ import {apply, majors, until} from './harness/trial.ts';
 
 type Printed = {
 	plan: {reasons: Array<{code: string}>; steps: Array<{id: string; title: string}>; rollouts: Array<{pods: number}>};
-	outcome: {written: string[]; comparison: {status: string}};
+	outcome: {written: string[]; comparison: {status: string}; recheck: {verdict: string}};
 };
 
 const secret = `apiVersion: v1
@@ -79,6 +79,20 @@ describe.each(isFullRun() ? majors : majors.slice(-1))('predicted writes with He
 			};
 
 			expect([await countRestarts('--set=tag=1'), await countRestarts('--set=tag=2')]).toEqual([0, 2]);
+		}),
+	);
+
+	it(
+		'knows that a recreated DaemonSet keeps the pods of its first template',
+		withRelease(async ({deploy, get, json, plan}) => {
+			await deploy([deployment.replace('Deployment', 'DaemonSet').replace('  replicas: 2\n', '')], '--wait');
+			const listPods = async () => get('pods', '-o=name');
+			const before = await listPods();
+			const line = await plan('upgrade', 'web', '--set=tag=2', '--recreate=daemonset/web');
+			const printed = await json<Printed>(...line.slice(0, -1), '--watch-for=5s');
+			expect(printed.plan.rollouts).toMatchObject([{pods: 0}]);
+			expect(printed.outcome.recheck.verdict).toBe('not-confirmed');
+			expect(await listPods()).toBe(before);
 		}),
 	);
 

@@ -3,7 +3,15 @@ import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
 import {listConfigUses} from '../../graph/config.ts';
 import {evaluatePod} from '../../health/pods.ts';
-import {getName, getNamespace, getPodTemplate, isPodReady, isTerminating, timeAt} from '../../kubernetes/fields.ts';
+import {
+	getName,
+	getNamespace,
+	getPodTemplate,
+	getUid,
+	isPodReady,
+	isTerminating,
+	timeAt,
+} from '../../kubernetes/fields.ts';
 import {getObjectList, getResourceStatus} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {
@@ -32,7 +40,7 @@ import {
 import {changesPodTemplate, predictRollout} from '../plan/rollout.ts';
 import type {PlannedObject, PlannedRollout} from '../plan/types.ts';
 import type {ApplyFacts} from '../preflight/apply-facts.ts';
-import {keepsPods, predictRecreatedRollout} from '../writes/recreate.ts';
+import {keepsPods, listMistakenPods, predictRecreatedRollout} from '../writes/recreated-pods.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
 	fields.some(
@@ -154,6 +162,16 @@ const planConfigRestart = (
 			};
 };
 
+function describeMistakenPods({related}: ApplyFacts, workload: Mapping): Partial<PodChanges> {
+	const pods = listMistakenPods(related, workload);
+	const label = formatWorkload(workload);
+	const warning = `The new ${label} takes its pods (${formatPods(pods)}) for up to date, so they keep the old template. Restart it afterward.`;
+	const podUids = pods.flatMap(pod => getUid(pod) ?? []);
+	return pods.length === 0
+		? {}
+		: {warnings: [warning], skippedRestarts: [{workload: label, stale: 'template', podUids}]};
+}
+
 const planWorkloadPods = (
 	facts: ApplyFacts,
 	object: PlannedObject,
@@ -172,7 +190,9 @@ const planWorkloadPods = (
 	const listed = listOwnedPods(facts.related, workload) as readonly Mapping[] | null;
 	const pods = (listed ?? []).filter(pod => !isTerminating(pod));
 	const isChanged = changesPodTemplate(live, workload);
-	const rollout = predictRollout(facts.related, live, workload);
+	const rollout = isRecreated
+		? predictRecreatedRollout(facts.related, {live, predicted: workload})!
+		: predictRollout(facts.related, live, workload);
 	// A pod that keeps running also keeps the configuration that it has read.
 	const config = isChanged && rollout.keptPods === undefined ? [] : findChangedConfig(workload, objects);
 	const isStale =
@@ -191,7 +211,7 @@ const planWorkloadPods = (
 		);
 	}
 
-	changes.push(restart);
+	changes.push(restart, isRecreated && isChanged ? describeMistakenPods(facts, live) : {});
 	const isRestarted = changes.some(({steps = []}) => steps.length > 0);
 	const stuck = pods.filter(
 		pod =>

@@ -24,9 +24,9 @@ import {
 	isNamed,
 	listRecreationChanges,
 	planRecreation,
-	predictRecreatedRollout,
 	predictRecreation,
 } from '../writes/recreate.ts';
+import {predictRecreatedRollout} from '../writes/recreated-pods.ts';
 
 type FluxRecreation = {
 	readonly steps: readonly PlanStep[];

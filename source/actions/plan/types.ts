@@ -110,7 +110,12 @@ export type PlannedRollout = {
 };
 
 /** A workload, as `Kind/name`, whose pods must be replaced to get what is `stale`, but which the plan leaves running. */
-export type SkippedRestart = {readonly workload: string; readonly stale: 'configuration' | 'template'};
+export type SkippedRestart = {
+	readonly workload: string;
+	readonly stale: 'configuration' | 'template';
+	/** The UIDs of stale pods that the workload's status counts as up to date. */
+	readonly podUids?: readonly string[];
+};
 
 /** A changed value or hook field, already redacted. */
 export type PlannedValue = FieldChange<string> & {

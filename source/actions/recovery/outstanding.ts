@@ -39,8 +39,10 @@ export function findOutstandingRestart(
 		symptoms.podUids.includes(getPodUid(pod)) &&
 		getContainerStatuses(pod).some(status => (timeAt(status, 'state.running.startedAt') ?? Infinity) <= deployedAt);
 	const outstanding = listLongRunning(facts).flatMap(workload => {
-		const {stale} = skippedRestarts.find(skipped => skipped.workload === formatResource(workload)) ?? {};
+		const {stale, podUids = []} =
+			skippedRestarts.find(skipped => skipped.workload === formatResource(workload)) ?? {};
 		const isOutstanding =
+			listActivePods(workload).some(pod => podUids.includes(getPodUid(pod))) ||
 			(stale === 'configuration' && listActivePods(workload).some(pod => hasOldConfig(pod))) ||
 			(stale === 'template' && countUpdatedPods(workload.live) < getDesiredPods(workload.live));
 		return isOutstanding ? [{workload, stale}] : [];

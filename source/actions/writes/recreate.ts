@@ -1,7 +1,7 @@
 /** Gets past an immutable field by deleting a resource and creating it again. */
 import {isConfig} from '../../consequences/config-data.ts';
 import {isCustomResource} from '../../consequences/deletions.ts';
-import {getAddress, getGroupKind, listOwnedPods} from '../../consequences/lookup.ts';
+import {getAddress, getGroupKind} from '../../consequences/lookup.ts';
 import type {RelatedLookup, ResourceChange} from '../../consequences/types.ts';
 import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
@@ -9,12 +9,10 @@ import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {encodeStringData, getPodSpecPath} from '../../drift/predict/documents.ts';
 import {toLivePath} from '../../drift/predict/next-operation.ts';
 import type {IgnoredDifference} from '../../drift/types.ts';
-import {appliesTo} from '../../graph/graph.ts';
-import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {listAt, textAt} from '../../kubernetes/fields.ts';
 import {getIntegerField, getSpec} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
-import {getDesiredPods, isRolloutKind} from '../../kubernetes/workloads.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {readFieldChange} from '../../shared/diff/change.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
@@ -22,10 +20,10 @@ import {asMapping, type ApiObject, type JsonValue, type Mapping} from '../../sha
 import {replaceValue} from '../../values/paths.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {compareWithManifest, predictState} from '../plan/predict.ts';
-import {changesPodTemplate, predictRollout} from '../plan/rollout.ts';
-import type {PlannedField, PlannedObject, PlannedRollout, PlanStep} from '../plan/types.ts';
+import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
 import {buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';
+import {keepsPods, predictRecreatedRollout} from './recreated-pods.ts';
 
 export const recreateFlag = defineValueFlag(
 	'recreate KIND/NAME',
@@ -121,17 +119,14 @@ export function predictRecreation(
 	return {change: 'recreate', why: 'deleted first, then created again', fields, wanted, predicted};
 }
 
-/** Pods that the new workload does not select would run forever, or keep the names that it needs. */
-export const keepsPods = (related: RelatedLookup, live: Mapping, predicted: Mapping): boolean =>
-	isRolloutKind(getLiveObjectName(live)) &&
-	[objectAt(live, 'spec.template'), ...(listOwnedPods(related, live) ?? [])].every(pod => appliesTo(predicted, pod));
-
 export type Recreation = {
 	readonly live: Mapping;
 	readonly wanted: Mapping;
 	readonly predicted: Mapping;
 	/** The pods outlive the deletion, and the new workload adopts them. */
 	readonly orphans: boolean;
+	/** The new workload replaces pods that it has adopted. */
+	readonly restarts: boolean;
 	/** Set if helm-triage creates the resource itself, right after the deletion. */
 	readonly createsWith: HelmApplyMethod | null;
 };
@@ -147,21 +142,8 @@ export function planRecreation(
 	method: HelmApplyMethod | null,
 ): Recreation {
 	const orphans = keepsPods(related, live, predicted);
-	return {live, wanted, predicted, orphans, createsWith: isPassive(live) ? method : null};
-}
-
-/** Returns null for a resource that is not a workload. */
-export function predictRecreatedRollout(
-	related: RelatedLookup,
-	{live, predicted}: Pick<Recreation, 'live' | 'predicted'>,
-): PlannedRollout | null {
-	if (!isRolloutKind(getLiveObjectName(live))) {
-		return null;
-	}
-
-	return keepsPods(related, live, predicted)
-		? predictRollout(related, live, predicted)
-		: {workload: getLiveObjectName(live), pods: getDesiredPods(predicted), strategy: 'recreate'};
+	const restarts = orphans && (predictRecreatedRollout(related, {live, predicted})?.pods ?? 0) > 0;
+	return {live, wanted, predicted, orphans, restarts, createsWith: isPassive(live) ? method : null};
 }
 
 function createDeletionStep({live, orphans, createsWith}: Recreation): PlanStep {
@@ -205,11 +187,9 @@ export function createRecreationSteps(recreation: Recreation): readonly PlanStep
 
 /** The deletion of a Secret or ConfigMap already covers its values. Others are also compared with their successor. */
 export const listRecreationChanges = (recreations: readonly Recreation[]): readonly ResourceChange[] =>
-	recreations.flatMap(({live, predicted, orphans}) => [
+	recreations.flatMap(({live, predicted, orphans, restarts}) => [
 		{before: live, after: null, orphans, isRecreated: true},
-		...(isConfig(live)
-			? []
-			: [{before: live, after: predicted, restarts: orphans && changesPodTemplate(live, predicted)}]),
+		...(isConfig(live) ? [] : [{before: live, after: predicted, restarts}]),
 	]);
 
 /** The Service that is about to be deleted still holds its node ports, so a dry run would find them taken. */
