@@ -97,6 +97,7 @@ export async function openStage(trial: Trial, major: Major, random: Random, log:
 			// A custom resource loses the fields that its storage version lacks only at its next write.
 			const widgets = [...before.values()].filter(({kind}) => kind === 'Widget');
 			if (
+				plan.verdict === 'go' &&
 				widgets.length > 0 &&
 				plan.objects.some(({address}) => address.startsWith('CustomResourceDefinition'))
 			) {
