@@ -49,86 +49,76 @@ describe('group rollback in the UI', () => {
 	it.each([
 		[80, 24],
 		[160, 50],
-	])(
-		'resumes after a failure and an interruption until all releases are done at %ix%i',
-		async (columns, rows) => {
-			const broken = new Set(['billing']);
-			const {session, clock, memory} = await createFailingDemo(broken);
-			const ui = openInTest(session, {size: {columns, rows}});
-			await markAll(ui);
-			ui.press('rollback');
-			await ui.see(
-				'GO',
-				'demo › 5 releases in 4 namespaces',
-				'1 search/indexer',
-				'2 legacy/billing',
-				'3 legacy/wiki',
-				'4 shop/recommend',
-				'after search/indexer',
-			);
-			ui.press('open');
-			await ui.see('back to', 'helm rollback');
-			ui.press('back');
-			await ui.see('5 releases in 4 namespaces');
-			expect(memory.files.journalled).toEqual([]);
+	])('resumes after a failure and an interruption until all releases are done at %ix%i', async (columns, rows) => {
+		const broken = new Set(['billing']);
+		const {session, clock, memory} = await createFailingDemo(broken);
+		const ui = openInTest(session, {size: {columns, rows}});
+		await markAll(ui);
+		ui.press('rollback');
+		await ui.see(
+			'GO',
+			'demo › 5 releases in 4 namespaces',
+			'1 search/indexer',
+			'2 legacy/billing',
+			'3 legacy/wiki',
+			'4 shop/recommend',
+			'after search/indexer',
+		);
+		ui.press('open');
+		await ui.see('back to', 'helm rollback');
+		ui.press('back');
+		await ui.see('5 releases in 4 namespaces');
+		expect(memory.files.journalled).toEqual([]);
 
-			ui.press('run');
-			await ui.see('To confirm, type: 5 releases in 4 namespaces');
-			ui.type('5 releases\r');
-			await ui.see('Nothing was changed.');
-			ui.type(' in 4 namespaces\r');
-			await ui.see(
-				'Rolling back 5 releases in 4 namespaces',
-				'search/indexer',
-				'is being rolled back',
-				'Press ctrl-c to stop after the current release',
-			);
-			await clock.pass(60_000);
-			await ui.see(
-				'Rolled back 2 of 5 releases',
-				'failed: The rollback of billing',
-				'was not run because it must run after legacy/billing',
-				'Run the same group',
-				'again to resume',
-			);
+		ui.press('run');
+		await ui.see('To confirm, type: 5 releases in 4 namespaces');
+		ui.type('5 releases\r');
+		await ui.see('Nothing was changed.');
+		ui.type(' in 4 namespaces\r');
+		await ui.see(
+			'Rolling back 5 releases in 4 namespaces',
+			'search/indexer',
+			'is being rolled back',
+			'Press ctrl-c to stop after the current release',
+		);
+		await clock.pass(60_000);
+		await ui.see(
+			'Rolled back 2 of 5 releases',
+			'failed: The rollback of billing',
+			'was not run because it must run after legacy/billing',
+			'Run the same group',
+			'again to resume',
+		);
 
-			broken.delete('billing');
-			ui.press('reload');
-			await ui.see(
-				'GO',
-				'3 releases in legacy, payments and shop',
-				'already done',
-				'skipped',
-				'Resuming the run',
-			);
-			ui.press('run');
-			await ui.see('To confirm, type:');
-			ui.type('3 releases in legacy, payments and shop\r');
-			await ui.see('legacy/billing', 'is being rolled back');
-			ui.press('stop');
-			await ui.see('Stop before the next release?');
-			ui.type('stop\r');
-			await ui.see('Stopping after the current release');
-			await clock.pass(60_000);
-			await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was interrupted');
+		broken.delete('billing');
+		ui.press('reload');
+		await ui.see('GO', '3 releases in legacy, payments and shop', 'already done', 'skipped', 'Resuming the run');
+		ui.press('run');
+		await ui.see('To confirm, type:');
+		ui.type('3 releases in legacy, payments and shop\r');
+		await ui.see('legacy/billing', 'is being rolled back');
+		ui.press('stop');
+		await ui.see('Stop before the next release?');
+		ui.type('stop\r');
+		await ui.see('Stopping after the current release');
+		await clock.pass(60_000);
+		await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was interrupted');
 
-			ui.press('reload');
-			await ui.see('GO', '2 releases in payments and shop');
-			ui.press('run');
-			await ui.see('To confirm, type:');
-			ui.type('2 releases in payments and shop\r');
-			await clock.pass(120_000);
-			await ui.see('Rolled back 2 releases in payments and shop');
-			expect(memory.files.backups.size).toBe(6);
-			ui.press('reload');
-			await ui.see('nothing left to do', 'already done', 'skipped');
-			ui.press('back');
-			await ui.see('5 marked');
-			ui.press('back');
-			await ui.gone('5 marked');
-		},
-		60_000,
-	);
+		ui.press('reload');
+		await ui.see('GO', '2 releases in payments and shop');
+		ui.press('run');
+		await ui.see('To confirm, type:');
+		ui.type('2 releases in payments and shop\r');
+		await clock.pass(120_000);
+		await ui.see('Rolled back 2 releases in payments and shop');
+		expect(memory.files.backups.size).toBe(6);
+		ui.press('reload');
+		await ui.see('nothing left to do', 'already done', 'skipped');
+		ui.press('back');
+		await ui.see('5 marked');
+		ui.press('back');
+		await ui.gone('5 marked');
+	});
 
 	it('acknowledges a blocker, toggles --force-conflicts and includes dependent releases', async () => {
 		const {session} = await createFailingDemo(new Set());
@@ -165,7 +155,7 @@ describe('group rollback in the UI', () => {
 		await ui.gone('replanning');
 		ui.press('dependents');
 		await ui.see('2 releases in monitoring and search');
-	}, 60_000);
+	});
 
 	it('rejects a group rollback in a read-only session', async () => {
 		const {session} = await createFailingDemo(new Set());

@@ -67,7 +67,7 @@ describe('use cases on the worker thread', () => {
 		};
 
 		expect(await read(worker)).toEqual(await read(createEffectHandlers(await openDemo())));
-	}, 60_000);
+	});
 
 	it('transfer each decoded record once', async () => {
 		const [first, second] = [await open(worker), await open(worker)];
