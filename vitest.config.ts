@@ -8,6 +8,8 @@ const slowTests = [
 	// Every recording
 	'test/scenarios/**/*.test.ts',
 	'test/{actions/arguments,offline/memory/recorded,report/snapshot,session/round-trips}.test.ts',
+	// Every released command line
+	'test/compatibility/*.test.ts',
 	// Every point at which an action can fail
 	'test/actions/{recheck,writes/{crashes,faults*,races*}}.test.ts',
 	// Generated and very large input
