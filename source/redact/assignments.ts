@@ -288,12 +288,15 @@ const isCommandSubstitution = (text: string, offset: number): boolean =>
 	findMatchEnd(commandSubstitutionPattern, text, offset) !== -1 &&
 	findMatchEnd(echoedLiteralPattern, text, offset) === -1;
 
+/** These are further fields in a call such as `read("password", "username")`. */
+const fieldNames = parseWordSet('email host id login name port url user username');
+
 /** A sentence is a message, as in `ValidationError('password', 'is too short')`, unless the function stores it. */
 const findCallSecretSpans = (text: string, name: KeyMatch, isKept: (name: string) => boolean): SecretSpan[] => {
 	const {isSetter = false, literals = []} = findCallValue(text, name) ?? {};
 	return literals.filter(
 		({secret}) =>
-			(isSetter || !isProse(secret)) &&
+			(isSetter || !(isProse(secret) || fieldNames.has(secret))) &&
 			!isAlreadyMasked(secret) &&
 			shouldMaskValue(name.found, secret, isKept) &&
 			!isKept(formatAllowlistField(text.slice(name.start, name.end), secret)),
