@@ -97,12 +97,14 @@ function checkListedField(field: PrintedField, before: Resource, after: Resource
 	const [from, to] = [locate(before, field.path, field.live), locate(after, field.path, field.wanted)];
 	const [was, is] = [from ? getAt(before, from) : undefined, to ? getAt(after, to) : undefined];
 	const isUnchanged = isDeepStrictEqual(was, is);
+	// The API server allocates an address to a Service that has none.
+	const isAllocated = field.path === 'spec.clusterIP' && field.wanted === null && is !== 'None';
 	const isTrue =
 		field.outcome === 'survives'
 			? isUnchanged
 			: !isUnchanged &&
 				matchesPrinted(field.live, was, from?.at(-1)) &&
-				matchesPrinted(field.wanted, is, to?.at(-1));
+				(isAllocated || matchesPrinted(field.wanted, is, to?.at(-1)));
 	return isTrue
 		? null
 		: `${field.path}: planned ${formatValue(field.live)} → ${formatValue(field.wanted)} (${field.outcome}), but was ${formatValue(was)} → ${formatValue(is)}`;
