@@ -2,6 +2,7 @@
 import {findOwner} from '../graph/owners.ts';
 import {listDirectDependents} from '../graph/queries.ts';
 import {getAnnotations, getName, getNamespace, getUid, listAt, textAt} from '../kubernetes/fields.ts';
+import {getIntegerField, getResourceStatus} from '../kubernetes/object-fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
 import {formatCount} from '../shared/format.ts';
@@ -24,6 +25,8 @@ export type Deletion = {
 	readonly cause: string | null;
 	/** The resource goes with its namespace or CRD, whose own consequence covers it. */
 	readonly isContained?: boolean;
+	/** The cause is about this resource alone, so no other one can share its sentence. */
+	readonly hasOwnCause?: boolean;
 };
 
 export const crdGroupKind = 'CustomResourceDefinition.apiextensions.k8s.io';
@@ -70,7 +73,10 @@ function listPossibleDependents(owners: readonly ApiObject[], lookup: RelatedLoo
 		(isEverywhere ? lookup({...type, namespace: null}) : null) ??
 		[...namespaces].flatMap(namespace => lookup({...type, namespace}) ?? []);
 	const hasOperator = clusterScoped.some(owner => isCustomResource(owner));
+	const hasCronJob = owners.some(owner => getGroupKind(owner) === 'CronJob.batch');
+	const jobs = hasCronJob ? list({apiVersion: 'batch/v1', kind: 'Job'}, false) : [];
 	return [
+		...jobs.filter(job => (getIntegerField(getResourceStatus(job), 'active') ?? 0) > 0),
 		...list(claimType, clusterScoped.length > 0),
 		...namespacedDependentTypes.flatMap(type => list(type, hasOperator)),
 		...(clusterScoped.length > 0 ? clusterDependentTypes : []).flatMap(
@@ -154,7 +160,7 @@ export const listDeletions = (changes: readonly ResourceChange[], lookup: Relate
 	return [
 		...changes.flatMap(change =>
 			change.before !== null && change.after === null
-				? [{object: change.before, cause: explainDeletion(change)}]
+				? [{object: change.before, cause: explainDeletion(change), hasOwnCause: true}]
 				: [],
 		),
 		...cascading.flatMap(({before, after}) =>

@@ -117,7 +117,7 @@ const findLoss = (
 const describeDeletions = (deletions: readonly Deletion[], context: Context): readonly Consequence[] => {
 	const assessed = deletions.map(deletion => ({...deletion, loss: findLoss(deletion, context)}));
 	const harmless = Map.groupBy(assessed, ({cause, loss}) => (loss === null ? cause : null));
-	return assessed.flatMap(({object, cause, loss}): Consequence[] => {
+	return assessed.flatMap(({object, cause, loss, hasOwnCause = false}): Consequence[] => {
 		const base = {object: getAddress(object), isDeleted: true, isDirect: cause === null, live: object};
 		if (loss !== null) {
 			const {detail, ...rest} = loss;
@@ -125,7 +125,8 @@ const describeDeletions = (deletions: readonly Deletion[], context: Context): re
 			return [{impact: 'data-loss', ...base, ...rest, message}];
 		}
 
-		const labels = cause === null ? [] : harmless.get(cause)!.map(other => formatWorkload(other.object));
+		const sharing = cause === null || hasOwnCause ? [{object}] : harmless.get(cause)!;
+		const labels = sharing.map(other => formatWorkload(other.object));
 		const message = `${joinWithAnd(labels, 4)} ${labels.length === 1 ? 'is' : 'are'} deleted because ${cause}.`;
 		return cause === null ? [] : [{kind: 'dependent', impact: 'note', ...base, message}];
 	});

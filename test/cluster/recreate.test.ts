@@ -18,7 +18,13 @@ data:
 const service = `apiVersion: v1
 kind: Service
 metadata: {name: web}
-spec: {type: NodePort, ports: [{name: http, port: {{ .Values.port | default 80 }} }]}`;
+spec:
+  type: LoadBalancer
+  externalTrafficPolicy: Local
+  ports:
+  - {name: http, port: {{ .Values.port | default 80 }} }
+  - {name: tcp, port: 53}
+  - {name: udp, port: 53, protocol: UDP}`;
 
 const deployment = `apiVersion: apps/v1
 kind: Deployment
@@ -57,13 +63,13 @@ describe.each(isFullRun() ? majors : majors.slice(-1))('predicted writes with He
 	);
 
 	it(
-		'keeps the cluster IP and the node port of a recreated Service',
+		'keeps the cluster IP and the node ports of a recreated Service',
 		withRelease(async ({deploy, get, act}) => {
 			await deploy([service]);
 			const read = async (path: string) => get('service/web', `-o=jsonpath=${path}`);
-			const assigned = '{.spec.clusterIP} {.spec.ports[0].nodePort}';
+			const assigned = '{.spec.clusterIP} {.spec.ports[*].nodePort} {.spec.healthCheckNodePort}';
 			const [before, uid] = [await read(assigned), await read('{.metadata.uid}')];
-			await act('upgrade', 'web', '--set=port=81', '--recreate=service/web');
+			await act('upgrade', 'web', '--set=port=81', '--recreate=service/web', '--wait=hookOnly');
 			expect(await read('{.metadata.uid}')).not.toBe(uid);
 			expect(await read(`${assigned} {.spec.ports[0].port}`)).toBe(`${before} 81`);
 		}),

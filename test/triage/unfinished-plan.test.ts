@@ -129,6 +129,13 @@ describe('a plan that was killed after it deleted a resource', () => {
 		expect(findings.map(({row}) => row)).not.toContain('unattended-action');
 	});
 
+	it('is still reported after a deploy that failed before it created the resource', async () => {
+		const fixture = await killAfterDeletion(service);
+		writeAs(fixture, 'helm', {...fixture.latest, revision: 3, status: 'failed'});
+		const {findings} = await fixture.diagnose();
+		expect(findings[0]?.cause?.code).toBe('unfinished-plan');
+	});
+
 	it('is not blamed once another revision has been deployed', async () => {
 		const fixture = await killAfterDeletion(secret);
 		writeAs(fixture, 'helm', {...fixture.latest, status: 'superseded'});

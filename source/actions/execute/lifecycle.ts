@@ -2,6 +2,7 @@
 import {notConfirmed} from '../../audit/entries.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import {triage} from '../../triage/evaluate.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
@@ -163,8 +164,19 @@ async function compareResult(session: Session, outcome: BaseOutcome): Promise<Pl
 	const isUnread = outcome.after === null || ('targetsAfter' in outcome && outcome.targetsAfter === null);
 	// Flux has yet to create what the plan deleted, so those resources are compared after the wait for it.
 	const differences = outcome.plan.action === 'flux' ? [] : await compareWithPlan(session, outcome.plan);
-	const release = {address: `Release ${outcome.plan.release.name}`, state: 'unread', fields: []} as const;
-	return summarizeDifferences(isUnread ? [...differences, release] : differences);
+	const address = `Release ${outcome.plan.release.name}`;
+	if (isUnread) {
+		return summarizeDifferences([...differences, {address, state: 'unread', fields: []}]);
+	}
+
+	// A template that uses lookup can change resources that the plan lists as unchanged.
+	const {expectedManifest = null} = outcome.plan;
+	const isAsPreviewed =
+		expectedManifest === null ||
+		getLastRevision(outcome.after)?.record.decoded?.release?.manifest === expectedManifest;
+	return summarizeDifferences(
+		isAsPreviewed ? differences : [...differences, {address, state: 'differs', fields: ['manifest']}],
+	);
 }
 
 /** Journals a completed action. `conflict` is the error for writes that another client made meanwhile. */

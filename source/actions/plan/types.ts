@@ -113,8 +113,10 @@ export type PlannedRollout = {
 export type SkippedRestart = {
 	readonly workload: string;
 	readonly stale: 'configuration' | 'template';
-	/** The UIDs of stale pods that the workload's status counts as up to date. */
+	/** The stale pods, if the plan knows them and their workload's status does not show it. */
 	readonly podUids?: readonly string[];
+	/** A container that starts after this time has the new configuration. The default is the time of the deploy. */
+	readonly staleUntil?: number;
 };
 
 /** A changed value or hook field, already redacted. */
@@ -176,6 +178,8 @@ export type Plan = {
 	readonly consequences?: readonly Consequence[];
 	readonly rollouts?: readonly PlannedRollout[];
 	readonly skippedRestarts?: readonly SkippedRestart[];
+	/** The manifest that an upgrade previewed, or null if it differs at every render. */
+	readonly expectedManifest?: string | null;
 	/** The chart's name and version before and after. */
 	readonly chart?: {readonly from: string; readonly to: string};
 	readonly values?: readonly PlannedValue[];

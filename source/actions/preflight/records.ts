@@ -172,7 +172,7 @@ export const checkNoOpRollback: ApplyCheck = ({history, to, current, target}, ch
 					message:
 						to === last.revision
 							? `Revision ${to} is already deployed.`
-							: `Revision ${to} has the same manifest as deployed revision ${last.revision}, so no resources would change.`,
+							: `Revision ${to} has the same manifest as deployed revision ${last.revision}, so only hooks could change anything.`,
 					object: null,
 				},
 			]

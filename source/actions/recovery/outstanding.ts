@@ -35,16 +35,20 @@ export function findOutstandingRestart(
 ): Assessment | null {
 	const deployedAt = parseTimestamp(getLastRevision(facts.history)?.created ?? null) ?? Number.MAX_SAFE_INTEGER;
 	// A container reads its environment again whenever it restarts.
-	const hasOldConfig = (pod: ApiObject): boolean =>
+	const hasOldConfig = (pod: ApiObject, until: number): boolean =>
 		symptoms.podUids.includes(getPodUid(pod)) &&
-		getContainerStatuses(pod).some(status => (timeAt(status, 'state.running.startedAt') ?? Infinity) <= deployedAt);
+		getContainerStatuses(pod).some(status => (timeAt(status, 'state.running.startedAt') ?? Infinity) <= until);
 	const outstanding = listLongRunning(facts).flatMap(workload => {
-		const {stale, podUids = []} =
-			skippedRestarts.find(skipped => skipped.workload === formatResource(workload)) ?? {};
-		const isOutstanding =
-			listActivePods(workload).some(pod => podUids.includes(getPodUid(pod))) ||
-			(stale === 'configuration' && listActivePods(workload).some(pod => hasOldConfig(pod))) ||
-			(stale === 'template' && countUpdatedPods(workload.live) < getDesiredPods(workload.live));
+		const skipped = skippedRestarts.find(other => other.workload === formatResource(workload));
+		if (skipped === undefined) {
+			return [];
+		}
+
+		const {stale, podUids, staleUntil = deployedAt} = skipped;
+		const pods = listActivePods(workload).filter(pod => podUids?.includes(getPodUid(pod)) ?? true);
+		const hasOldTemplate =
+			podUids === undefined ? countUpdatedPods(workload.live) < getDesiredPods(workload.live) : pods.length > 0;
+		const isOutstanding = stale === 'template' ? hasOldTemplate : pods.some(pod => hasOldConfig(pod, staleUntil));
 		return isOutstanding ? [{workload, stale}] : [];
 	});
 	if (outstanding.length === 0) {

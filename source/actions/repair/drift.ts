@@ -16,6 +16,7 @@ import {createRepairSuggestion, describeRewrites, offerEditRevert} from '../../t
 import type {Facts} from '../../triage/types.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
 import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../plan/writes.ts';
+import {findStalePods} from './stale-pods.ts';
 import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 
 /** After a failed operation, a difference from the latest manifest is an edit only if a person made it. */
@@ -106,6 +107,17 @@ function planRevert(
 const matches = ({address, kind, name}: ObjectDrift, argument: string): boolean =>
 	[address, `${kind}/${name}`].some(spelling => spelling.toLowerCase() === argument.toLowerCase());
 
+function explainNoEdit({drift}: Facts, name: string): string {
+	const resource = drift.known ? drift.value.report.objects.find(object => matches(object, name)) : undefined;
+	if (resource === undefined) {
+		return 'The release has no such resource, or it was not read.';
+	}
+
+	return resource.state === 'missing'
+		? 'It is missing from the cluster. An upgrade creates it again.'
+		: 'It has no drift that a revert could undo.';
+}
+
 export const driftFix: Fix = {
 	offers: facts =>
 		listEditedResources(facts)
@@ -135,7 +147,7 @@ export const driftFix: Fix = {
 			return createBlockedRepair(
 				unknown === undefined
 					? createBlocker('name-one', `Specify the resources to revert with --object. ${choices}`)
-					: createBlocker('nothing-to-repair', `It has no drift to revert. ${choices}`, unknown),
+					: createBlocker('nothing-to-repair', `${explainNoEdit(facts, unknown)} ${choices}`, unknown),
 			);
 		}
 
@@ -145,6 +157,7 @@ export const driftFix: Fix = {
 			from: null,
 			writes: reverts.flatMap(({steps}) => steps),
 			objects,
+			skippedRestarts: findStalePods(facts, objects),
 			blockers: [],
 			notes: [
 				describeRewrites(objects.flatMap(({fields}) => fields.map(({owner}) => owner?.manager))),

@@ -46,12 +46,21 @@ export type RepairPlan = Plan & {readonly action: 'repair'};
  */
 export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
-	const {from, writes, blockers, notes, check, objects = []} = fixesByCode[choice.fix].plan(repair);
+	const {
+		from,
+		writes,
+		blockers,
+		notes,
+		check,
+		objects = [],
+		skippedRestarts = [],
+	} = fixesByCode[choice.fix].plan(repair);
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
-	return buildWritePlan('repair', repair, {
+	const plan = buildWritePlan('repair', repair, {
 		from,
 		discardsValues: choice.fix === 'drift',
 		objects,
+		warnings: skippedRestarts.map(({workload}) => `${workload} keeps the edited values until you restart it.`),
 		steps:
 			writes.length === 0
 				? []
@@ -73,4 +82,5 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 			...buildClusterIdentityNotes(repair),
 		],
 	});
+	return {...plan, skippedRestarts};
 };

@@ -34,7 +34,7 @@ export type RepairTarget = {
 };
 
 /** The ordered writes, blockers and notes of one fix. */
-export type PlannedRepair = Partial<Pick<Plan, 'objects'>> & {
+export type PlannedRepair = Partial<Pick<Plan, 'objects' | 'skippedRestarts'>> & {
 	/** The affected revision, or null unless there is exactly one. */
 	readonly from: number | null;
 	readonly writes: readonly PlanStep[];

@@ -102,6 +102,9 @@ const listRecoveryWarnings = (facts: ApplyFacts, objects: readonly PlannedObject
 		...(facts.policy.wait.value === 'hookOnly'
 			? [`With hookOnly, pods that never become ready do not trigger the ${recovery.kind}.`]
 			: []),
+		...(recovery.kind === 'rollback' && objects.some(({change}) => change === 'recreate')
+			? ['The automatic rollback recreates nothing, so it is blocked if this plan changes an immutable field.']
+			: []),
 		...(recovery.kind === 'uninstall' && existing > 0
 			? [`An uninstall after a failure also deletes ${formatCount(existing, 'existing resource')}.`]
 			: []),

@@ -72,16 +72,25 @@ function withAssignedValues(wanted: Mapping, live: Mapping): Mapping {
 		);
 	let result = keepsAddress ? replaceValue(wanted, ['spec', 'clusterIP'], address) : wanted;
 	const ports = ['NodePort', 'LoadBalancer'].includes(type) ? listAt(wanted, 'spec.ports') : [];
-	const taken = new Set(ports.map(port => getIntegerField(port, 'nodePort')));
+	// Ports with the same number, one for TCP and one for UDP, can share a node port.
+	const holders = new Map(ports.map(port => [getIntegerField(port, 'nodePort'), port['port']]));
 	for (const [index, port] of ports.entries()) {
 		const nodePort = getIntegerField(
 			listAt(live, 'spec.ports').find(other => isSamePort(port, other)) ?? {},
 			'nodePort',
 		);
-		if (nodePort !== null && !taken.has(nodePort) && (getIntegerField(port, 'nodePort') ?? 0) === 0) {
+		const isFree = !holders.has(nodePort) || holders.get(nodePort) === port['port'];
+		if (nodePort !== null && isFree && (getIntegerField(port, 'nodePort') ?? 0) === 0) {
 			result = replaceValue(result, ['spec', 'ports', index, 'nodePort'], nodePort);
-			taken.add(nodePort);
+			holders.set(nodePort, port['port']);
 		}
+	}
+
+	const healthPort = getIntegerField(getSpec(live), 'healthCheckNodePort');
+	const hasHealthCheck = type === 'LoadBalancer' && textAt(wanted, 'spec.externalTrafficPolicy') === 'Local';
+	const isUnset = (getIntegerField(getSpec(wanted), 'healthCheckNodePort') ?? 0) === 0;
+	if (hasHealthCheck && isUnset && healthPort !== null && !holders.has(healthPort)) {
+		result = replaceValue(result, ['spec', 'healthCheckNodePort'], healthPort);
 	}
 
 	return asMapping(result);

@@ -132,7 +132,7 @@ function formatField(change: NotedChange, options: FieldDiffOptions): readonly S
 		];
 	}
 
-	const heading = name === '' ? '' : `${name}:${suffix}`;
+	const heading = name === '' ? '' : `${name}${suffix}:`;
 	if (typeof before === 'string' && typeof after === 'string') {
 		return [createStyledLine(`    ${heading}`), ...formatTextDiff(before, after, options)];
 	}

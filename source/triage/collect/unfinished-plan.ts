@@ -2,6 +2,7 @@ import {buildAuditEntries, isMutation, type AuditEntry} from '../../audit/entrie
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {findPartialProgress} from '../../audit/unfinished.ts';
 import {parseResourceAddress} from '../../manifest/address.ts';
+import {isPending} from '../../release/history/status.ts';
 import type {History} from '../../release/history/types.ts';
 import {isReversible, parseBackup} from '../../session/backups.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
@@ -21,14 +22,17 @@ async function hasEnded({files}: Session, run: AuditEntry, entries: readonly Jou
 	return log?.ok === true && log.value !== null;
 }
 
-/** A revision that the action did not write itself has applied the manifest again. */
-function wasDeployedSince({intent}: AuditEntry, written: readonly string[], {revisions}: History): boolean {
-	return revisions.some(
+/** Lists the later revisions, apart from records that the action wrote itself. */
+const listRevisionsSince = (
+	{intent}: AuditEntry,
+	written: readonly string[],
+	{revisions}: History,
+): History['revisions'] =>
+	revisions.filter(
 		({revision, record}) =>
 			(revision ?? 0) > (intent?.latestRevision ?? 0) &&
 			!written.some(address => parseResourceAddress(address).name === record.object.name),
 	);
-}
 
 async function listRestorable({files}: Session, {action, backupId}: AuditEntry): Promise<readonly string[]> {
 	// Reverting a restart would restart the workload again.
@@ -64,9 +68,10 @@ export async function collectUnfinishedPlan(session: Session, history: History):
 
 	const progress = findPartialProgress(run)!;
 	const later = runs.slice(runs.indexOf(run) + 1);
+	const deploys = listRevisionsSince(run, progress.written, history);
 	if (
 		later.some(entry => isSettledBy(run, entry)) ||
-		wasDeployedSince(run, progress.written, history) ||
+		deploys.some(({status}) => status !== 'failed' && !isPending(status)) ||
 		!(await hasEnded(session, run, entries))
 	) {
 		return {};
@@ -84,6 +89,7 @@ export async function collectUnfinishedPlan(session: Session, history: History):
 			...intent,
 			...progress,
 			isRecent: later.length === 0 && session.clock.now() - Date.parse(began) < maxAgeMs,
+			hasFailedDeploy: deploys.length > 0,
 			restorable: await listRestorable(session, run),
 		},
 	};

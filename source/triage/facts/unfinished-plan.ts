@@ -8,6 +8,8 @@ export type UnfinishedPlan = Pick<AuditEntry, 'action' | 'began' | 'person' | 'r
 	Progress & {
 		/** Whether it began within the last day, and no other action has run since. */
 		readonly isRecent: boolean;
+		/** Whether a deploy has begun since, usually the action's own, and has not succeeded. */
+		readonly hasFailedDeploy: boolean;
 		/** The written resources that `undo` can restore from the backup. */
 		readonly restorable: readonly string[];
 	};

@@ -54,7 +54,7 @@ export const detectHookFailed: Detector = facts => {
 			problem: `${hook} did not succeed`,
 			meaning: isPostHook
 				? "All resources were applied before this hook ran. The hook's own work may be incomplete."
-				: 'The hook ran before the new manifest, so nothing was applied. Any changes made by the hook remain.',
+				: 'The hook ran before the new manifest, so Helm applied nothing. Any changes made by the hook remain.',
 			needs: `a fix for ${hook}: read and save its logs, fix the cause, and delete any finished leftover Job by name`,
 			effect: 'All hooks run again, so they must be idempotent.',
 			notChecked: 'the live Job, its pods and their logs',

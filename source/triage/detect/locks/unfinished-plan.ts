@@ -77,6 +77,11 @@ export const detectUnfinishedPlan: Detector = facts => {
 	}
 
 	const missing = listMissing(facts);
+	// The failed deploy has its own finding, which lacks only what the action had deleted.
+	if (plan.hasFailedDeploy && missing.length === 0) {
+		return [];
+	}
+
 	const [finish, undo] = [offerFinish(facts, plan), offerUndo(facts, plan)];
 	// Only the backup has the values of a deleted Secret or ConfigMap that are in no release record.
 	const fixes = (missing.length > 0 ? [undo, finish] : [finish, undo]).filter(option => option !== null);

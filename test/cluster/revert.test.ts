@@ -62,3 +62,20 @@ it(
 		expect(await read()).toBe(installed);
 	}),
 );
+
+it(
+	'confirms no recovery while a pod keeps the reverted value in its environment',
+	inTrial(async trial => {
+		const release = openChartRelease(trial, 4);
+		const reader = deployment.replace(/readinessProbe: .*\n/v, 'envFrom: [{configMapRef: {name: settings}}]}\n');
+		await release.deploy([reader.replace('  replicas: 0\n', '')], '--wait');
+		await trial.kubectl(['patch', 'configmap/settings', '--patch={"data":{"build":"edited"}}']);
+		await trial.kubectl(['delete', 'pods', '--all']);
+		await trial.kubectl(['rollout', 'status', 'deployment/web']);
+		await trial.kubectl(['wait', '--for=condition=Ready', 'pods', '--all']);
+		const line = await release.plan('repair', 'web', '--fix=drift', '--object=configmap/settings');
+		expect(await release.json(...line.slice(0, -1), '--watch-for=5s')).toMatchObject({
+			outcome: {recheck: {verdict: 'not-confirmed', next: expect.stringContaining('restart') as string}},
+		});
+	}),
+);
