@@ -51,7 +51,7 @@ function indexStoredConfigs(release: Release): ReadonlyMap<string, readonly ApiO
 }
 
 /** Lists the keys whose current value is changed or removed. Losing an empty value is no loss. */
-function listOverwrittenKeys(before: ApiObject, after: ApiObject | null): readonly string[] {
+export function listOverwrittenKeys(before: ApiObject, after: ApiObject | null): readonly string[] {
 	const next = readEncodedData(after);
 	return [...readEncodedData(before)].flatMap(([key, value]) => (value === '' || next.get(key) === value ? [] : key));
 }

@@ -148,6 +148,18 @@ const describeUnknownDependents = (object: ApiObject, lookup: RelatedLookup): re
 	].map(subject => describeEffect(object, 'dependent', 'unknown', `Not checked: ${subject}.`));
 };
 
+/** The next step waits until the resource is gone. */
+function describeAwaitedFinalizers({before, isRecreated}: ResourceChange): readonly Consequence[] {
+	if (before === null || isRecreated !== true || getFinalizers(before).length === 0) {
+		return [];
+	}
+
+	const message =
+		`Not checked: whether a controller removes ${joinWithAnd(getFinalizers(before))} from ${formatWorkload(before)} ` +
+		'in time. Otherwise the plan stops after the deletion.';
+	return [describeEffect(before, 'dependent', 'unknown', message)];
+}
+
 /** Claims in other namespaces may be unreadable, and any cluster-scoped resource can own them. */
 const describeUnsearchedNamespaces = (deleted: readonly ApiObject[], lookup: RelatedLookup): readonly Consequence[] => {
 	const owner = deleted.find(object => getNamespace(object) === null && getUid(object) !== null);
@@ -223,6 +235,7 @@ export const predictConsequences = (
 		...changes.flatMap(change => describeOverwrittenData(change, history)),
 		...describeCrdChanges(writes, lookup),
 		...owners.flatMap(object => (isCustomResource(object) ? describeUnknownDependents(object, lookup) : [])),
+		...writes.flatMap(change => describeAwaitedFinalizers(change)),
 		...describeUnsearchedNamespaces(owners, lookup),
 		...describeOutages(writes, deletions, lookup),
 		...describeRevokedTokens(changes, lookup),

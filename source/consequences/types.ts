@@ -42,6 +42,7 @@ export type Consequence = {
 		| 'downgrade'
 		| 'pruned-fields'
 		| 'pruned-defaults'
+		| 'pruned-early'
 		| 'new-defaults'
 		| 'invalid-values'
 		| 'unserved-version'

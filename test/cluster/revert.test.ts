@@ -79,3 +79,24 @@ it(
 		});
 	}),
 );
+
+it(
+	'confirms no recovery while a pod keeps the value of a hook Secret that a rollback changed',
+	inTrial(async trial => {
+		const release = openChartRelease(trial, 4);
+		const reader = deployment.replace(/readinessProbe: .*\n/v, 'envFrom: [{secretRef: {name: creds}}]}\n');
+		const hook = `apiVersion: v1
+kind: Secret
+metadata: {name: creds, annotations: {helm.sh/hook: "pre-install,pre-upgrade,pre-rollback"}}
+stringData: {password: "made-up-{{ .Values.build }}"}`;
+		await release.deploy([reader.replace('replicas: 0', 'replicas: 1'), hook], '--wait');
+		await release.deploy([reader.replace('replicas: 0', 'replicas: 1'), hook], '--wait');
+		await trial.kubectl(['delete', 'pods', '--all']);
+		await trial.kubectl(['rollout', 'status', 'deployment/web']);
+		await trial.kubectl(['wait', '--for=condition=Ready', 'pods', '--all']);
+		const line = await release.plan('rollback', 'web', '1');
+		expect(await release.json(...line.slice(0, -1), '--watch-for=5s')).toMatchObject({
+			outcome: {recheck: {verdict: 'not-confirmed'}},
+		});
+	}),
+);

@@ -1,19 +1,7 @@
-import {isConfig} from '../../consequences/config-data.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
 import {limitItems} from '../../diff/condense.ts';
-import {listConfigUses} from '../../graph/config.ts';
 import {evaluatePod} from '../../health/pods.ts';
-import {
-	getName,
-	getNamespace,
-	getPodTemplate,
-	getUid,
-	isPodReady,
-	isTerminating,
-	timeAt,
-} from '../../kubernetes/fields.ts';
-import {getObjectList, getResourceStatus} from '../../kubernetes/object-fields.ts';
-import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {getName, getUid, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import {
 	findRolloutObstacle,
 	formatWorkload,
@@ -25,9 +13,8 @@ import {
 	isRolloutKind,
 	waitsForUnreadyPods,
 } from '../../kubernetes/workloads.ts';
-import {isPathPrefix} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
+import {asMapping, isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
 import {
 	createPodDeletionStep,
 	createRestartStep,
@@ -41,39 +28,13 @@ import {changesPodTemplate, predictRollout} from '../plan/rollout.ts';
 import type {PlannedObject, PlannedRollout} from '../plan/types.ts';
 import type {ApplyFacts} from '../preflight/apply-facts.ts';
 import {keepsPods, listMistakenPods, predictRecreatedRollout} from '../writes/recreated-pods.ts';
-
-const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
-	fields.some(
-		({path, outcome}) => outcome === 'restored' && (isPathPrefix(prefix, path) || isPathPrefix(path, prefix)),
-	);
-
-/** The kubelet refreshes mounted files, but not env or subPath mounts. */
-type ConfigReference = {readonly kind: string; readonly name: string; readonly isRefreshed: boolean};
-
-const findChangedConfig = (workload: ApiObject, objects: readonly PlannedObject[]): readonly ConfigReference[] =>
-	objects
-		.filter(({live}) => isMapping(live) && isConfig(live) && getNamespace(live) === getNamespace(workload))
-		.flatMap(config => {
-			const {kind, name} = getLiveObjectName(config.live);
-			const isChanged = (...key: readonly string[]): boolean =>
-				['data', 'binaryData'].some(field => changesField(config, field, ...key));
-			return listConfigUses(getPodTemplate(workload), {kind, name})
-				.filter(({keys}) => keys?.some(key => isChanged(key)) ?? isChanged())
-				.map(({via}) => ({kind, name, isRefreshed: via === 'volume'}));
-		});
-
-/** Such a pod never read the configuration that is being rolled back. */
-const predatesNextRevision = (pod: ApiObject, {history, to}: ApplyFacts): boolean => {
-	const next = history.revisions.find(({revision}) => revision === to + 1);
-	const deployedAt = Date.parse(next?.record.decoded?.release?.lastDeployed ?? '');
-	// Container start times are rounded down to seconds.
-	return (
-		isPodReady(pod) &&
-		getObjectList(getResourceStatus(pod), 'containerStatuses').every(
-			status => (timeAt(status, 'state.running.startedAt') ?? Infinity) + 1000 <= deployedAt,
-		)
-	);
-};
+import {
+	findChangedConfig,
+	keepStaleConfig,
+	planHookConfig,
+	predatesNextRevision,
+	type ConfigReference,
+} from './config-readers.ts';
 
 /** A pod that is ready between two crashes counts too, so that the plan is the same throughout the cycle. */
 export const isPodStuck = (pod: ApiObject, {now}: Pick<ApplyFacts, 'now'>): boolean =>
@@ -156,14 +117,12 @@ const planConfigRestart = (
 					...listRolloutWarnings(workload),
 				],
 			}
-		: {
-				warnings: [`${label} keeps the current values of ${sources} until its pods are replaced.`],
-				skippedRestarts: [{workload: label, stale: 'configuration'}],
-			};
+		: keepStaleConfig(label, sources);
 };
 
-function describeMistakenPods({related}: ApplyFacts, workload: Mapping): Partial<PodChanges> {
-	const pods = listMistakenPods(related, workload);
+function describeMistakenPods({related}: ApplyFacts, {change, live}: PlannedObject): Partial<PodChanges> {
+	const workload = asMapping(live);
+	const pods = change === 'recreate' ? listMistakenPods(related, workload) : [];
 	const label = formatWorkload(workload);
 	const warning = `The new ${label} takes its pods (${formatPods(pods)}) for up to date, so they keep the old template. Restart it afterward.`;
 	const podUids = pods.flatMap(pod => getUid(pod) ?? []);
@@ -208,17 +167,20 @@ const planWorkloadPods = (
 				pods.filter(pod => isPodReady(pod)),
 				rollout,
 			),
+			describeMistakenPods(facts, object),
 		);
 	}
 
-	changes.push(restart, isRecreated && isChanged ? describeMistakenPods(facts, live) : {});
+	changes.push(restart);
 	const isRestarted = changes.some(({steps = []}) => steps.length > 0);
+	const replacesPods = isChanged || isRestarted;
+	changes.push(replacesPods ? {} : planHookConfig(facts, workload, pods));
 	const stuck = pods.filter(
 		pod =>
 			canGetStuck &&
 			isPodStuck(pod, facts) &&
 			!isBelowPartition(pod, workload) &&
-			(isChanged || isRestarted || isPodOutdated(pod, workload)),
+			(replacesPods || isPodOutdated(pod, workload)),
 	);
 	if (stuck.length > 0) {
 		const deletions = planStuckPods(facts, workload, stuck);
@@ -247,14 +209,3 @@ export const planRollbackPods = (facts: ApplyFacts, objects: readonly PlannedObj
 			.filter(object => isRolloutKind(object) && object.wanted !== null && object.refusal === null)
 			.flatMap(object => planWorkloadPods(facts, object, objects)),
 	);
-
-/** The resources whose changes must be live before the pods of a workload are replaced. */
-export const listPodInputs = (workload: PlannedObject, objects: readonly PlannedObject[]): readonly PlannedObject[] => {
-	const config = isMapping(workload.live) ? findChangedConfig(workload.live, objects) : [];
-	return [
-		workload,
-		...objects.filter(object =>
-			config.some(({kind, name}) => object.kind === kind && getLiveObjectName(object.live).name === name),
-		),
-	];
-};

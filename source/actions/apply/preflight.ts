@@ -181,7 +181,7 @@ export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, 
 					{
 						code: 'autoscaled',
 						message:
-							`${scaler ?? 'An autoscaler'} has scaled this workload to ${field.before} replicas. ` +
+							`${scaler ?? 'An autoscaler'} scales this workload, which has ${field.before} replicas. ` +
 							`Helm will immediately reduce it to ${desiredReplicas} despite the current load.`,
 						object: address,
 					},

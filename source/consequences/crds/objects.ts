@@ -12,6 +12,7 @@ import type {CrdVersion, VersionCheck} from './versions.ts';
 export type FieldEffect =
 	| 'pruned'
 	| 'pruned-default'
+	| 'pruned-early'
 	| 'defaulted'
 	| 'may-follow-default'
 	| 'invalid'
@@ -54,13 +55,17 @@ export function listExistingObjects(
 
 type Finding = Pick<FieldFinding, 'effect' | 'field'>;
 
-/** A field that the plan removes from the object anyway is no loss. */
+/** A field that the plan removes from the object anyway is no loss, unless the plan fails in between. */
 function checkPruning({live, planned}: ExistingObject, source: CrdVersion, target: CrdVersion): readonly Finding[] {
 	const schemas = {path: '', current: source.pruningSchema, target: target.pruningSchema};
 	const remaining = new Set(findPrunedFields({...schemas, value: planned}).map(({field}) => field));
-	return findPrunedFields({...schemas, value: live})
-		.filter(({field}) => remaining.has(field))
-		.map(({field, isDefault}) => ({effect: isDefault ? 'pruned-default' : 'pruned', field}));
+	return findPrunedFields({...schemas, value: live}).map(({field, isDefault}): Finding => {
+		if (isDefault) {
+			return {effect: 'pruned-default', field};
+		}
+
+		return {effect: remaining.has(field) ? 'pruned' : 'pruned-early', field};
+	});
 }
 
 const checkNode = (node: SchemaNode): readonly Finding[] => [

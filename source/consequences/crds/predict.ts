@@ -29,6 +29,12 @@ const effects: Readonly<Record<FieldEffect, EffectDefinition>> = {
 		impact: 'note',
 		describe: (schema, objects) => `${schema} prunes fields that have their default value from ${objects}.`,
 	},
+	'pruned-early': {
+		kind: 'pruned-early',
+		impact: 'note',
+		describe: (schema, objects) =>
+			`${schema} prunes fields that this plan also removes from ${objects}. They are gone even if a later step fails.`,
+	},
 	invalid: {
 		kind: 'invalid-values',
 		impact: 'note',

@@ -358,7 +358,7 @@ describe('autoscaled workloads', () => {
 	it('requires acknowledgment to reduce replicas that an autoscaler added', () => {
 		const clusterContext = {scaledByAutoscaler: () => 'HorizontalPodAutoscaler web'};
 		const message = expect.stringContaining(
-			'HorizontalPodAutoscaler web has scaled this workload to 6 replicas. Helm will immediately reduce it to 2',
+			'HorizontalPodAutoscaler web scales this workload, which has 6 replicas. Helm will immediately reduce it to 2',
 		) as string;
 		expect(buildPlan(buildRevisions(undefined), {...live(6), clusterContext}).reasons).toMatchObject([
 			{code: 'autoscaled', object: address, acknowledge: 'autoscaled', message},

@@ -233,7 +233,7 @@ describe('related workloads', () => {
 			{
 				code: 'autoscaled',
 				message: expect.stringContaining(
-					'HorizontalPodAutoscaler busy has scaled this workload to 7 replicas. Helm will immediately reduce it to 2',
+					'HorizontalPodAutoscaler busy scales this workload, which has 7 replicas. Helm will immediately reduce it to 2',
 				) as string,
 			},
 		]);

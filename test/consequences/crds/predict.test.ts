@@ -115,6 +115,14 @@ describe('versions', () => {
 		]);
 	});
 
+	it('warns that a field which the plan also removes is pruned first', () => {
+		const before = widget({size: 'big', owner: 'team-a'});
+		const consequences = predict(crd([wide]), crd([narrow]), [before], {before, after: widget({size: 'big'})});
+		expect(consequences).toMatchObject([
+			{kind: 'pruned-early', impact: 'note', affected: [{fields: ['spec.owner']}]},
+		]);
+	});
+
 	it.each<[string, Mapping | null, string[]]>([
 		['deletes the object', null, []],
 		['removes the field', widget({size: 'big', owner: null}), []],

@@ -1,3 +1,4 @@
+import type {Release} from '../../../helm/types.ts';
 import {
 	getDeployedRevision,
 	getLastRevision,
@@ -187,6 +188,14 @@ export const detectRollbackNoEffect: Detector = facts => {
 	const {created, changed, dropped} = compareReleaseManifests(before.release, after.release);
 	// Naming the current revision is the usual way to recreate deleted resources.
 	if (created.length + changed.length + dropped.length > 0 || target === before.revision.revision) {
+		return [];
+	}
+
+	const listRollbackHooks = ({hooks}: Release): string =>
+		JSON.stringify(
+			hooks.filter(({events}) => events.some(event => event.endsWith('-rollback'))).map(({manifest}) => manifest),
+		);
+	if (listRollbackHooks(before.release) !== listRollbackHooks(after.release)) {
 		return [];
 	}
 

@@ -10,6 +10,16 @@ const toJob = (name: string, status: object) => ({
 	status,
 });
 
+it('does not know whether the finalizer of a recreated resource is removed', () => {
+	const before = {
+		apiVersion: 'v1',
+		kind: 'Service',
+		metadata: {name: 'web', namespace: 'shop', finalizers: ['a.test/b']},
+	};
+	const consequences = predictConsequences([{before, after: null, isRecreated: true}], () => []);
+	expect(consequences.map(({impact}) => impact)).toEqual(['unknown', 'note']);
+});
+
 it('names the running Jobs that are deleted with their CronJob', () => {
 	const objects = [cronJob, toJob('running', {active: 1}), toJob('finished', {succeeded: 1})];
 	const consequences = predictConsequences([{before: cronJob, after: null}], ({kind}) =>
