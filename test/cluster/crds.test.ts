@@ -3,6 +3,7 @@ import {describe, expect, it} from 'vitest';
 import type {Plan} from '../../source/actions/plan/types.ts';
 import type {Mapping} from '../../source/shared/json.ts';
 import {openChartRelease} from './harness/chart-release.ts';
+import {createCommandLine} from './harness/in-process.ts';
 import {inTrial} from './harness/start-trial.ts';
 import {majors, until, type Major, type Trial} from './harness/trial.ts';
 
@@ -40,6 +41,7 @@ function openWidgets(trial: Trial, major: Major) {
 		readSpec,
 		upgrade: ['upgrade', 'web', `--chart=${release.directory}`],
 		install: ['upgrade', 'second', '--install', `--chart=${release.directory}`],
+		second: createCommandLine(trial, major, {}, 'second'),
 		writeCrd: async (...versions: Mapping[]) => release.write('crds/widgets.yaml', crd(versions)),
 		create: async (name: string, spec: Mapping) =>
 			until('the CRD is served', async () => {
@@ -98,7 +100,7 @@ describe.each(majors)('changed CRDs with Helm %i', major => {
 
 	it(
 		'previews what an install does to an existing CRD',
-		withWidgets(async ({writeCrd, write, deploy, create, preview, install, act, readSpec, waitForPruning}) => {
+		withWidgets(async ({writeCrd, write, deploy, create, preview, install, second, readSpec, waitForPruning}) => {
 			await writeCrd(version('v1', both));
 			await deploy([]);
 			await create('one', team);
@@ -108,7 +110,7 @@ describe.each(majors)('changed CRDs with Helm %i', major => {
 			const plan = await preview(...install);
 			expect(listChanges(plan)).toContain(`CustomResourceDefinition ${major === 4 ? 'patch' : 'same'}`);
 			expect(listCodes(plan)).toEqual(major === 4 ? ['prunes-fields'] : []);
-			await act(...install, '--acknowledge=prunes-fields');
+			await second.act(...install, '--acknowledge=prunes-fields');
 			if (major === 4) {
 				await waitForPruning();
 			}
@@ -119,7 +121,7 @@ describe.each(majors)('changed CRDs with Helm %i', major => {
 
 	it(
 		'installs a new CRD together with an object of its kind',
-		withWidgets(async ({writeCrd, write, widget, preview, install, act, readSpec}) => {
+		withWidgets(async ({writeCrd, write, widget, preview, install, second, readSpec}) => {
 			await writeCrd(version('v1', both));
 			await write('Chart.yaml', '{apiVersion: v2, name: web, version: 1.0.0}');
 			await write('templates/all.yaml', widget('one', team));
@@ -127,7 +129,7 @@ describe.each(majors)('changed CRDs with Helm %i', major => {
 				'CustomResourceDefinition create',
 				'Widget create',
 			]);
-			await act(...install);
+			await second.act(...install);
 			expect(await readSpec()).toEqual(team);
 		}),
 	);

@@ -5,6 +5,8 @@ import {execa} from 'execa';
 import {describe, expect, inject, it, vi} from 'vitest';
 import type {Triage} from '../../source/triage/types.ts';
 import {diagnose} from './causes/release.ts';
+import {runPrinted} from './harness/follow.ts';
+import {createCommandLine} from './harness/in-process.ts';
 import {openClusterSession} from './harness/session.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
@@ -260,7 +262,12 @@ async function waitForCause(trial: Trial, major: Major, code: string | null, isO
 	);
 }
 
-async function followRecommendation(trial: Trial, {recommended}: Triage): Promise<void> {
+async function followRecommendation(trial: Trial, major: Major, {recommended}: Triage): Promise<void> {
+	if (recommended!.command!.startsWith('helm-triage ')) {
+		await runPrinted(trial, major, createCommandLine(trial, major), recommended!.command!);
+		return;
+	}
+
 	const searchPath = [path.dirname(inject('cluster').programs.kubectl), process.env['PATH']].join(path.delimiter);
 	await execa('sh', ['-c', recommended!.command!], {
 		env: {HOME: trial.home, KUBECONFIG: trial.kubeconfig, PATH: searchPath},
@@ -285,7 +292,7 @@ describe.concurrent('pod failures', () => {
 				const triage = await waitForCause(trial, major, incident.code, incident.isOverdue);
 				expect(triage.findings[0]?.changes?.[0]?.path).toContain(incident.path);
 				expect(triage.recommended?.id).toBe(incident.option ?? 'rollback');
-				await followRecommendation(trial, triage);
+				await followRecommendation(trial, major, triage);
 				await waitForCause(trial, major, null);
 			}),
 		);
@@ -305,7 +312,7 @@ describe.concurrent('pod failures', () => {
 				await trial.kubectl(command);
 				const triage = await waitForCause(trial, major, code);
 				expect(triage.findings[0]?.changes?.[0]?.revision).toBeNull();
-				await followRecommendation(trial, triage);
+				await followRecommendation(trial, major, triage);
 				await waitForCause(trial, major, null);
 			}),
 		);

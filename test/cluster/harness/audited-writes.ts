@@ -23,10 +23,12 @@ const isHarmless = ({requestURI, objectRef}: AuditEvent): boolean =>
  */
 export const requestsSince = async (auditLog: string, position: number, namespace: string): Promise<Requests> => {
 	const all = await readEventsSince(auditLog, position);
+	// Tests that run at the same time put their namespace in the names of cluster-scoped resources.
+	const isOfOtherTest = (name = ''): boolean => !namespace.startsWith(/trial-[\da-f]{8}/v.exec(name)?.[0] ?? '');
 	const events = all.filter(
 		({objectRef, userAgent = ''}) =>
 			(objectRef?.namespace === namespace && /^helm/iv.test(userAgent)) ||
-			(objectRef?.namespace === undefined && userAgent === 'helm-triage'),
+			(objectRef?.namespace === undefined && userAgent === 'helm-triage' && !isOfOtherTest(objectRef?.name)),
 	);
 	const others = events.filter(event => !isRead(event));
 	const formatRequest = (event: AuditEvent): string => `${event.verb} ${event.requestURI}`;
