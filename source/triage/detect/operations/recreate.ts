@@ -28,7 +28,7 @@ const deletions: Readonly<Record<string, Deletion>> = {
 	StorageClass: storagePause,
 	CSIDriver: storagePause,
 	Job: {risk: 'medium', effect: 'Its pods and logs are deleted, and Helm runs the Job again.'},
-	Service: {risk: 'high', effect: 'The Service is briefly unreachable, and gets new addresses.'},
+	Service: {risk: 'high', effect: 'The Service is briefly unreachable, and its addresses may change.'},
 	ConfigMap: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
 	Secret: {risk: 'medium', effect: 'Running pods keep the old values until they are replaced.'},
 	PriorityClass: {risk: 'medium', effect: 'Running pods keep their priority.'},
@@ -53,7 +53,7 @@ function planDeletion(resource: ReleaseResource): Deletion | undefined {
 				: '';
 		return {
 			risk: 'medium',
-			effect: `The pods are orphaned and keep running, and the new ${kind} adopts them.${volumes}`,
+			effect: `The new ${kind} adopts the pods, and replaces them if its pod template differs.${volumes}`,
 			shouldOrphan: true,
 		};
 	}
