@@ -126,7 +126,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 	),
 	'a Deployment scaled to zero': manualChange(
 		'scaled-to-zero',
-		/^kubectl patch/v,
+		/^helm-triage repair web --fix=drift/v,
 		[workload({spec: {replicas: 1}})],
 		'scale deployment/web --replicas=0',
 	),

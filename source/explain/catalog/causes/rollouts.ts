@@ -26,7 +26,7 @@ export const rolloutCauses: CauseEntries = {
 		title: "A Job's work is done, but a proxy or agent keeps its pod running",
 		fix: 'Disable it, or use a native sidecar',
 	},
-	'scaled-to-zero': {title: 'A workload was scaled to 0 outside Helm', fix: 'Patch the replicas'},
+	'scaled-to-zero': {title: 'A workload was scaled to 0 outside Helm', fix: 'Revert the edit'},
 	'daemonset-no-nodes': {title: 'Changed scheduling constraints match no node', fix: 'Correct the values'},
 	'config-not-reloaded': {
 		title: 'A revision changed a ConfigMap or Secret key after a container read it',

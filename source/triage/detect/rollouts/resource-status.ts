@@ -8,12 +8,12 @@ import {getConditions, hasStatus, type Condition} from '../../../kubernetes/obje
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
-import {formatCount} from '../../../shared/format.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
+import {offerEditRevert} from '../../edits/revert-edits.ts';
 import {offerRetry} from '../../options/upgrade-options.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {buildPatchFix, createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
+import {createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import {wasDeletedByPlan} from '../../facts/unfinished-plan.ts';
@@ -54,12 +54,7 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 			summary: `${name} was scaled to 0 replicas outside Helm`,
 			impact: {level: 'outage', summary: 'It runs no pods.'},
 			evidence: [observe(resource, `spec.replicas is 0, but the manifest has ${replicas}`)],
-			fixes: [
-				buildPatchFix(facts, `Scale back to ${formatCount(replicas, 'replica')}`, resource, [
-					['spec', 'replicas'],
-					replicas,
-				]),
-			],
+			fixes: [offerEditRevert(facts, [resource])],
 			prefersFix: true,
 		});
 	}
