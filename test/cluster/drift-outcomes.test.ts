@@ -20,6 +20,7 @@ import {
 	type DriftRun,
 	type Mode,
 } from './drift-outcomes/run.ts';
+import {waitForCrds} from './harness/crds.ts';
 import {openTrial} from './harness/trial.ts';
 
 const cases: readonly DriftCase[] = [...plainCases, ...workloadCases, ...otherCases];
@@ -184,12 +185,7 @@ describe.each(modes)('$name', mode => {
 	beforeAll(async () => {
 		const trial = await openTrial(programs, admin);
 		await trial.kubectl(['apply', '-f', '-'], {input: JSON.stringify(gadgetDefinition)});
-		await trial.kubectl([
-			'wait',
-			'--for=condition=Established',
-			'crd/gadgets.outcomes.example.test',
-			'--timeout=30s',
-		]);
+		await waitForCrds(trial.kubectl, ['crd/gadgets.outcomes.example.test']);
 		await trial.end();
 	});
 

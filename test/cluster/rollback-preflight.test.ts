@@ -4,6 +4,7 @@ import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
 import {workloadCases} from './drift-outcomes/cases-workloads.ts';
 import {createDriftedRelease, type Mode} from './drift-outcomes/run.ts';
+import {waitForCrds} from './harness/crds.ts';
 import {isOwnCluster, startTrial, sampleEvery} from './harness/start-trial.ts';
 import {chart, majors, openTrial, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
@@ -112,12 +113,7 @@ describe.skipIf(!isOwnCluster())('rollback plan after extensive manual edits', (
 		} = inject('cluster');
 		const trial = await openTrial(programs, admin);
 		await trial.kubectl(['apply', '-f', '-'], {input: JSON.stringify(gadgetDefinition)});
-		await trial.kubectl([
-			'wait',
-			'--for=condition=Established',
-			'crd/gadgets.outcomes.example.test',
-			'--timeout=30s',
-		]);
+		await waitForCrds(trial.kubectl, ['crd/gadgets.outcomes.example.test']);
 		await trial.end();
 	});
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {afterAll, describe, expect, it} from 'vitest';
 import {listExplanations, recordedErrorsFile, type RecordedErrors} from '../../explain/explanations.ts';
+import {waitForCrds} from '../harness/crds.ts';
 import {inTrial, sample} from '../harness/start-trial.ts';
 import {majors, type Major, type Trial} from '../harness/trial.ts';
 import {scenarios, type Scenario} from './scenarios.ts';
@@ -40,6 +41,9 @@ const produceError = async (trial: Trial, major: Major, scenario: Scenario): Pro
 	if (scenario.applied !== undefined) {
 		write({'applied.yaml': scenario.applied});
 		await trial.kubectl(['apply', '-f', path.join(chart, 'applied.yaml')]);
+		if (scenario.applied.includes('kind: CustomResourceDefinition')) {
+			await waitForCrds(trial.kubectl, [fill('crd/rules.NS.example.test')]);
+		}
 	}
 
 	for (const command of scenario.kubectl ?? []) {

@@ -63,7 +63,6 @@ const crd = (version = 'v1'): string =>
 		`spec: {group: NS.example.test, scope: Namespaced, names: {kind: Rule, plural: rules}, versions: [{name: ${version}, served: true, storage: true, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {size: {type: integer, maximum: 9} } } } } } }] }`,
 		'name: rules.NS.example.test',
 	);
-const waitForCrd = ['wait', 'crd/rules.NS.example.test', '--for=condition=Established'];
 const rule = (spec: string): string => resource('NS.example.test/v1 Rule', `spec: {${spec}}`);
 const quota = (hard: string): string => resource('v1 ResourceQuota', `spec: {hard: {${hard}} }`);
 const waitForQuota = ['wait', 'quota/web', '--for=jsonpath={.status.used}', '--timeout=60s'];
@@ -215,12 +214,8 @@ const table: ReadonlyArray<readonly [title: string, expected: string, details: D
 		deployment({container: 'resources: {limits: {cpu: 1}, requests: {cpu: 2} }'}),
 	],
 	['unsupported value', 'object-invalid', service('type: Public')],
-	['schema of a CRD', 'object-invalid', {applied: crd(), kubectl: [waitForCrd], template: rule('size: 10')}],
-	[
-		'field that a CRD lacks',
-		'crd-outdated',
-		{majors: [4], applied: crd(), kubectl: [waitForCrd], template: rule('color: red')},
-	],
+	['schema of a CRD', 'object-invalid', {applied: crd(), template: rule('size: 10')}],
+	['field that a CRD lacks', 'crd-outdated', {majors: [4], applied: crd(), template: rule('color: red')}],
 	['stored version', 'stored-version-dropped', {installed: crd(), template: crd('v2')}],
 	[
 		'managedFields',

@@ -11,6 +11,7 @@ import {listAt, textAt} from '../../../source/kubernetes/fields.ts';
 import type {Mapping} from '../../../source/shared/json.ts';
 import {modulesFolder} from './build-tool.ts';
 import {registerClient} from './clients.ts';
+import {waitForCrds} from './crds.ts';
 import {helmController} from './tool-list.ts';
 import {ensureTool, findTool} from './tools.ts';
 import {until, type Trial} from './trial.ts';
@@ -48,7 +49,7 @@ export async function installFlux({kubectl}: Pick<Sandbox, 'kubectl'>): Promise<
 	const files = ['-f', path.join((JSON.parse(stdout) as {Dir: string}).Dir, 'config/crd/bases'), '-f', '-'];
 	const input = buildSourceCrd('HelmChart', 'helmcharts') + buildSourceCrd('OCIRepository', 'ocirepositories');
 	await kubectl(['apply', '--server-side', ...files], {input});
-	await kubectl(['wait', '--for=condition=Established', ...files], {input});
+	await waitForCrds(kubectl, files, input);
 }
 
 export type Flux = Awaited<ReturnType<typeof startFlux>>;
