@@ -126,7 +126,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 	),
 	'a Deployment scaled to zero': manualChange(
 		'scaled-to-zero',
-		/^helm-triage repair web --fix=drift/v,
+		/^helm-triage repair shop --fix=drift/v,
 		[workload({spec: {replicas: 1}})],
 		'scale deployment/web --replicas=0',
 	),

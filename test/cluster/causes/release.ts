@@ -130,7 +130,7 @@ export async function openRelease(trial: Trial, major: Major) {
 			const {recommended} = await expectCause(code);
 			const command = recommended?.command ?? '';
 			expect(command).toMatch(expectedCommand);
-			const plan = /^helm-triage (?:delete-pod|restart|rollback|upgrade) /v.test(command)
+			const plan = /^helm-triage (?:delete-pod|repair|restart|rollback|upgrade) /v.test(command)
 				? await shell(`${command} --dry-run -o json`)
 				: null;
 			await shell(
