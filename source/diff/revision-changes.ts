@@ -12,6 +12,22 @@ type RevisionContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;
 type ValueRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 type ImageChange = Sides<string>;
 
+/** The optional parts let a narrow column shorten the text. */
+export type ChangePhrase = {
+	readonly text: string;
+	/** The text with only the last key of its path. */
+	readonly brief?: string;
+	/** `before` is null for a value that was added. */
+	readonly values?: {readonly name: string; readonly before: string | null; readonly after: string};
+};
+
+export const formatPhrases = (phrases: readonly ChangePhrase[]): string => phrases.map(({text}) => text).join(', ');
+
+function describeTransition(name: string, before: string | null, after: string, key = name): ChangePhrase {
+	const transition = before === null ? `set to ${after}` : `${before} → ${after}`;
+	return {text: `${name} ${transition}`, brief: `${key} ${transition}`, values: {name: key, before, after}};
+}
+
 /** Fits an address or an image, but not a file or a certificate. */
 const maxValueLength = 100;
 
@@ -68,16 +84,17 @@ function splitIntoValues(change: LocatedChange): readonly LocatedChange[] {
 const formatValue = (value: JsonValue): string =>
 	typeof value === 'string' && /^\S+$/u.test(value) ? value : JSON.stringify(value);
 
-function describeValue({path, change, before, after}: FieldChange): string {
+function describeValue({path, change, before, after}: FieldChange): ChangePhrase {
 	const name = formatFieldPath(path);
+	const key = formatFieldPath(path.slice(path.findLastIndex(segment => typeof segment === 'string')));
 	// Quotes are all that distinguishes 1 from "1".
 	const format = formatValue(before) === formatValue(after) ? JSON.stringify : formatValue;
 	const [from, to] = [format(before), format(after)];
 	if (change === 'removed' || Math.max(from.length, to.length) > maxValueLength) {
-		return `${name} ${change}`;
+		return {text: `${name} ${change}`, brief: `${key} ${change}`};
 	}
 
-	return change === 'added' ? `${name} set to ${to}` : `${name} ${from} → ${to}`;
+	return describeTransition(name, change === 'added' ? null : from, to, key);
 }
 
 const repeatsImageChange = ({path, after}: LocatedChange, images: readonly ImageChange[]): boolean =>
@@ -89,7 +106,7 @@ function describeValues(
 	images: readonly ImageChange[],
 	redactor: ValueRedactor,
 	maxListed: number,
-): readonly string[] {
+): readonly ChangePhrase[] {
 	const redact = createValuesDiffRedactor(redactor, {...values, computed: false});
 	const changes = [...compareValues(values.before, values.after, null)]
 		.flatMap(change => splitIntoValues(change))
@@ -97,16 +114,16 @@ function describeValues(
 	return ['removed', 'changed', 'added'].flatMap(type => {
 		const group = changes.filter(({change}) => change === type);
 		return group.length > maxListed
-			? [`${formatCount(group.length, 'value')} ${type}`]
+			? [{text: `${formatCount(group.length, 'value')} ${type}`}]
 			: group.map(change => describeValue(redact(change)));
 	});
 }
 
-function describeChart(before: Release['chart'], after: Release['chart']): readonly string[] {
+function describeChart(before: Release['chart'], after: Release['chart']): readonly ChangePhrase[] {
 	const [from, to] = [before, after].map(
 		({name, version}) => `${before.name === after.name ? '' : `${name ?? 'unnamed'} `}${version ?? 'unknown'}`,
 	);
-	return from === to ? [] : [`chart ${from} → ${to}`];
+	return from === to ? [] : [describeTransition('chart', from!, to!)];
 }
 
 /**
@@ -121,20 +138,21 @@ export function describeRevisionChanges(
 	after: RevisionContent,
 	redactor: ValueRedactor,
 	maxListed = 2,
-): readonly string[] {
+): readonly ChangePhrase[] {
 	const [oldDocuments, newDocuments] = [splitDocuments(before), splitDocuments(after)];
 	const [removed, added] = [oldDocuments.difference(newDocuments), newDocuments.difference(oldDocuments)];
 	const images = compareImages(removed, added);
-	const imagePhrases = new Set(
+	const imagePhrases = new Map(
 		images
 			.map(image => shortenImages(image.before, image.after))
-			.map(image => `image ${image.before} → ${image.after}`),
+			.map(image => describeTransition('image', image.before, image.after))
+			.map(phrase => [phrase.text, phrase]),
 	);
 	const phrases = [
-		...(imagePhrases.size > maxListed ? [`${imagePhrases.size} images changed`] : imagePhrases),
+		...(imagePhrases.size > maxListed ? [{text: `${imagePhrases.size} images changed`}] : imagePhrases.values()),
 		...describeChart(before.chart, after.chart),
 		...describeValues({before: before.config, after: after.config}, images, redactor, maxListed),
 	];
 	const resources = Math.max(removed.size, added.size);
-	return phrases.length === 0 && resources > 0 ? [`${formatCount(resources, 'resource')} changed`] : phrases;
+	return phrases.length === 0 && resources > 0 ? [{text: `${formatCount(resources, 'resource')} changed`}] : phrases;
 }

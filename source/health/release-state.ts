@@ -61,6 +61,10 @@ export function decideReleaseState(row: RowWithHealth, clock: LockClock, triaged
 	return listed === 'ready' ? 'unchecked' : listed;
 }
 
+/** The state of a release that has no row. As in the list, a running operation does not hide a failure. */
+export const decideOpenReleaseState = ({status}: Verdict, triaged: TriagedState): TriagedState =>
+	status === 'failing' ? 'needs' : triaged;
+
 /** Ready pods do not show that a release works, so the list's own checks can only find that it fails. */
 export function getRowVerdict({health, fluxProblem}: Pick<RowWithHealth, 'health' | 'fluxProblem'>): Verdict {
 	const problem = isUnhealthy(health) ? health.problem : fluxProblem;

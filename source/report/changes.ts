@@ -1,3 +1,4 @@
+import type {ChangePhrase} from '../diff/revision-changes.ts';
 import {listAt} from '../kubernetes/fields.ts';
 import {buildHistory} from '../release/history/build.ts';
 import {isPending, isUninstallStatus} from '../release/history/status.ts';
@@ -30,7 +31,7 @@ export type RevisionChange = ReleaseQuery &
 	Pick<Revision, 'revision' | 'status' | 'writer' | 'description'> & {
 		readonly time: number;
 		readonly outcome: string;
-		readonly changes: readonly string[];
+		readonly changes: readonly ChangePhrase[];
 	};
 
 /** Times are in epoch milliseconds on the server's clock. */
@@ -124,7 +125,9 @@ async function readReleaseChanges(
 			const base = {namespace, name, revision, status, writer, description, outcome: describeOutcome(item)};
 			const [created, uninstalled] = [parseTimestamp(item.created), getUninstallTime(item)];
 			return [
-				...(isInWindow(uninstalled, window) ? [{...base, time: uninstalled, changes: ['uninstall']}] : []),
+				...(isInWindow(uninstalled, window)
+					? [{...base, time: uninstalled, changes: [{text: 'uninstall'}]}]
+					: []),
 				...(isInWindow(created, window)
 					? [{...base, time: created, changes: listChanges(item, revisions[index + 1], session.redactor)}]
 					: []),

@@ -1,6 +1,6 @@
 import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
 import {commitReminder, formatAuditResult, overwriteReminder} from '../audit/entries.ts';
-import {describeRevisionChanges} from '../diff/revision-changes.ts';
+import {formatPhrases, describeRevisionChanges, type ChangePhrase} from '../diff/revision-changes.ts';
 import {unknown, type Verdict} from '../health/verdict.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isPending} from '../release/history/status.ts';
@@ -53,10 +53,14 @@ export function describeOutcome({status, completed, abandoned, decodeError, reco
 }
 
 /** Says what a revision changed, or why that is unknown. */
-export function listChanges(revision: Revision, previous: Revision | undefined, redactor: Redactor): readonly string[] {
+export function listChanges(
+	revision: Revision,
+	previous: Revision | undefined,
+	redactor: Redactor,
+): readonly ChangePhrase[] {
 	const [before, after] = [previous?.record.decoded?.release, revision.record.decoded?.release];
 	if (!after) {
-		return [`changes unknown: ${revision.decodeError?.message ?? 'the record cannot be read'}`];
+		return [{text: `changes unknown: ${revision.decodeError?.message ?? 'the record cannot be read'}`}];
 	}
 
 	if (before) {
@@ -65,8 +69,8 @@ export function listChanges(revision: Revision, previous: Revision | undefined, 
 
 	const chart = `chart ${after.chart.name ?? 'unnamed'} ${after.chart.version ?? 'unknown'}`;
 	return revision.revision === 1
-		? [`first install of ${chart}`]
-		: [chart, 'no readable previous revision to compare'];
+		? [{text: `first install of ${chart}`}]
+		: [{text: chart}, {text: 'no readable previous revision to compare'}];
 }
 
 /** The latest revision when an action began. The journal has it even if the backup is gone. */
@@ -138,7 +142,7 @@ function describeRevision(facts: IncidentFacts, number: number | null | undefine
 	const revisions = listRevisions(facts);
 	const index = revisions.findIndex(({revision}) => revision === number);
 	const changes = index === -1 ? [] : listChanges(revisions[index]!, revisions[index + 1], facts.redactor);
-	return changes.length === 0 ? null : `Revision ${number}: ${changes.join(', ')}`;
+	return changes.length === 0 ? null : `Revision ${number}: ${formatPhrases(changes)}`;
 }
 
 const getCurrentVerdict = ({current}: IncidentFacts): Verdict => current?.triage.observed ?? unknown('not installed');
@@ -186,7 +190,7 @@ export function buildTimeline(facts: IncidentFacts): readonly TimelineEvent[] {
 	const addRevisions = (after: number, upTo: number): void => {
 		for (const [index, item] of [...revisions.slice(0, maxTimelineRevisions).entries()].toReversed()) {
 			if ((item.revision ?? 0) > after && (item.revision ?? 0) <= upTo) {
-				const changes = listChanges(item, revisions[index + 1], redactor).join(', ') || 'no changes';
+				const changes = formatPhrases(listChanges(item, revisions[index + 1], redactor)) || 'no changes';
 				const writer = item.record.object.writers[0]?.manager ?? 'an unknown client';
 				add(
 					item.created,

@@ -2,13 +2,10 @@ import type {ForegroundColorName} from 'chalk';
 import {createContext, useContext} from 'react';
 import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
 import {fitToWidth} from '../shared/text-layout.ts';
-import type {Tone} from './state/model.ts';
-
-/** A status icon, always displayed next to a text label. */
-type StatusGlyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
+import {statusIcons, type Tone, type Glyph} from './state/model.ts';
 
 export type Glyphs = {
-	readonly status: Readonly<Record<StatusGlyph, SafeText>>;
+	readonly status: Readonly<Record<Glyph, SafeText>>;
 	/** The width of a status icon in columns. */
 	readonly statusWidth: number;
 	readonly cursor: SafeText;
@@ -23,14 +20,7 @@ export type Glyphs = {
 };
 
 const unicodeGlyphs: Glyphs = {
-	status: {
-		fine: safeLiteral('✔'),
-		attention: safeLiteral('▲'),
-		broken: safeLiteral('✖'),
-		progress: safeLiteral('◷'),
-		unreadable: safeLiteral('◆'),
-		gone: safeLiteral('○'),
-	},
+	status: statusIcons,
 	statusWidth: 1,
 	cursor: safeLiteral('▸'),
 	rule: safeLiteral('─'),
@@ -185,5 +175,5 @@ export const PaletteProvider = PaletteContext.Provider;
 export const usePalette = (): Palette => useContext(PaletteContext);
 
 /** Null means that nothing is known to be wrong, but no workload was seen to be ready. */
-export const getStatusGlyph = (glyph: StatusGlyph | null, {status, statusWidth, separator}: Glyphs): SafeText =>
+export const getStatusGlyph = (glyph: Glyph | null, {status, statusWidth, separator}: Glyphs): SafeText =>
 	glyph === null ? fitToWidth(separator, statusWidth) : status[glyph];

@@ -7,7 +7,9 @@ type Content = Partial<Parameters<typeof describeRevisionChanges>[0]>;
 const chart = {name: 'web', version: '2.3.1', appVersion: null};
 const base = {chart, config: {}, manifest: '', hooks: []};
 const compare = (before: Content, after: Content) =>
-	describeRevisionChanges({...base, ...before}, {...base, ...after}, createRedactor(new Uint8Array(32)));
+	describeRevisionChanges({...base, ...before}, {...base, ...after}, createRedactor(new Uint8Array(32))).map(
+		({text}) => text,
+	);
 const resource = (kind: string, body: object) => ({
 	manifest: `---\n${JSON.stringify({apiVersion: 'v1', kind, metadata: {name: 'web'}, ...body})}\n`,
 });

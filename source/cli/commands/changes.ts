@@ -1,3 +1,4 @@
+import {formatPhrases} from '../../diff/revision-changes.ts';
 import {listFleetChanges, type FleetChanges} from '../../report/changes.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
@@ -54,7 +55,7 @@ async function formatChanges({from, to, anchor, revisions}: FleetChanges, output
 	const [header, ...rows] = splitSafeLines(table);
 	const body = revisions.flatMap(({changes}, index) => [
 		rows[index]!,
-		...indentLines(wrap(changes.join(', ') || 'no changes')),
+		...indentLines(wrap(formatPhrases(changes) || 'no changes')),
 	]);
 	return joinSafeText(
 		[
@@ -90,7 +91,11 @@ export const changesCommand: Command = {
 						from: formatUtcTime(from),
 						to: formatUtcTime(to),
 						anchor,
-						revisions: revisions.map(item => ({...item, time: formatUtcTime(item.time)})),
+						revisions: revisions.map(item => ({
+							...item,
+							time: formatUtcTime(item.time),
+							changes: item.changes.map(({text}) => text),
+						})),
 						notChecked,
 					},
 					output.text,

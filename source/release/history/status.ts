@@ -63,6 +63,10 @@ export const parseDescription = (description: string | null): ParsedDescription 
 	return {kind: matchedKind ?? 'other', rollbackTo: null};
 };
 
+/** Removes the start of Helm's description of a failure, such as `Upgrade "api" failed: `. */
+export const stripFailurePrefix = (description: string): string =>
+	description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
+
 /** Descriptions that Helm, Flux or this tool leave on a revision that did not complete. */
 export const unfinishedDescriptionKinds: readonly DescriptionKind[] = [
 	'install-underway',

@@ -1,16 +1,10 @@
+import type {ChangePhrase} from '../../diff/revision-changes.ts';
 import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth, truncateEnd, truncateMiddle} from '../../shared/text-layout.ts';
-
-/** Splits after redaction, so the parts are as safe as the whole. A quoted value may contain a comma. */
-const splitPhrases = (text: SafeText): SafeText[] =>
-	(text.match(/(?:"(?:[^"\\]|\\.)*"|(?!, | · ).)+(?:, | · )?/gu) ?? []) as SafeText[];
-
-const changePattern = /^(?<name>\S+) (?:(?<before>.+) → |set to )(?<after>.+?)(?:, | · )?$/u;
+import type {ChangeList} from '../state/table.ts';
+import type {SafeModel} from './span.ts';
 
 const minMessageColumns = 20;
-
-const keepLastKey = (phrase: SafeText): SafeText =>
-	phrase.replace(/^[^\s"]+\.(?=[^\s"]+ (?:.+ → |set to |removed|changed|added))/u, '') as SafeText;
 
 /** Drops the words at the start of a value that the other value has too. */
 function dropSharedStart(value: SafeText, other: SafeText): SafeText {
@@ -22,15 +16,15 @@ function dropSharedStart(value: SafeText, other: SafeText): SafeText {
 }
 
 /** Gives up the name before the values. */
-function fitPhrase(phrase: SafeText, columns: number): SafeText {
-	const {name, before, after} = (changePattern.exec(phrase)?.groups ?? {}) as Partial<Record<string, SafeText>>;
-	if (name === undefined || after === undefined) {
-		return truncateEnd(phrase, columns);
+function fitPhrase({text: full, brief = full, values: sides}: SafeModel<ChangePhrase>, columns: number): SafeText {
+	if (sides === undefined) {
+		return truncateEnd(brief, columns);
 	}
 
-	const from = before === undefined ? safeLiteral('') : safeText`${before} `;
+	const {name, before, after} = sides;
+	const from = before === null ? safeLiteral('') : safeText`${before} `;
 	const [oldEnd, newEnd] =
-		before === undefined
+		before === null
 			? [from, after]
 			: [safeText`${dropSharedStart(before, after)} `, dropSharedStart(after, before)];
 	const values = [safeText`${from}→ ${after}`, safeText`${oldEnd}→ ${newEnd}`].find(
@@ -48,30 +42,30 @@ function fitPhrase(phrase: SafeText, columns: number): SafeText {
 	return room < Math.min(getDisplayWidth(name), 5) ? values : safeText`${truncateMiddle(name, room)} ${values}`;
 }
 
-/** Fits a list such as `resources.limits.memory 1Gi → 64Mi, image 1 → 2`. It shortens paths, and then counts whole changes. */
-export function fitChanges(text: SafeText, columns: number): SafeText {
-	if (getDisplayWidth(text) <= columns) {
-		return text;
-	}
-
+/** Fits `text`, the whole list, to a width. It shortens paths, and then counts whole changes. */
+export function fitChanges(text: SafeText, {groups, message}: SafeModel<ChangeList>, columns: number): SafeText {
+	const phrases = groups.flatMap(group =>
+		group.map((phrase, index) => ({...phrase, separator: safeLiteral(index === 0 ? ' · ' : ', ')})),
+	);
+	const join = (shown: number, form: 'text' | 'brief'): SafeText =>
+		joinSafeText(
+			phrases
+				.slice(0, shown)
+				.flatMap(phrase => [phrase.separator, phrase[form] ?? phrase.text])
+				.slice(1),
+		);
+	const whole = join(phrases.length, 'text');
 	// Helm's message is not a change, so it is cut off instead of counted.
-	const messageAt = text.indexOf(' · Helm: ');
-	if (messageAt !== -1) {
-		const changes = sliceSafeText(text, 0, messageAt);
-		return getDisplayWidth(changes) + minMessageColumns <= columns
-			? truncateEnd(text, columns)
-			: fitChanges(changes, columns);
+	const hasRoomForMessage = message !== undefined && getDisplayWidth(whole) + minMessageColumns <= columns;
+	if (hasRoomForMessage || getDisplayWidth(text) <= columns) {
+		return truncateEnd(text, columns);
 	}
 
-	const phrases = splitPhrases(text).map(phrase => keepLastKey(phrase));
 	const count = (shown: number): SafeText =>
 		shown === phrases.length ? safeLiteral('') : safeText` +${phrases.length - shown}`;
-	const join = (shown: number): SafeText =>
-		joinSafeText(phrases.slice(0, shown)).replace(/(?:, | · )$/u, '') as SafeText;
+	const candidates = [...phrases.map((_, index) => safeText`${join(index + 1, 'brief')}${count(index + 1)}`), whole];
 	return (
-		phrases
-			.map((_, index) => safeText`${join(index + 1)}${count(index + 1)}`)
-			.findLast(candidate => getDisplayWidth(candidate) <= columns) ??
-		safeText`${fitPhrase(join(1), columns - count(1).length)}${count(1)}`
+		candidates.findLast(candidate => getDisplayWidth(candidate) <= columns) ??
+		safeText`${fitPhrase(phrases[0]!, columns - count(1).length)}${count(1)}`
 	);
 }

@@ -48,11 +48,16 @@ function allocateColumns({columns, rows}: Table, available: number, spacing: num
 	return {widths, spacing, isCramped};
 }
 
-function fitCell(text: SafeText, kind: Table['columns'][number]['kind'], width: number): SafeText {
+type Cell = Table['rows'][number]['cells'][number];
+
+function fitCell({text, changes}: Cell, kind: Table['columns'][number]['kind'], width: number): SafeText {
+	if (changes !== undefined) {
+		return fitToWidth(fitChanges(text, changes, width), width);
+	}
+
 	const slash = kind === 'qualified' ? text.indexOf('/') : -1;
-	const shorten = kind === 'changes' ? fitChanges : kind === 'name' ? truncateMiddle : null;
 	return slash === -1
-		? fitToWidth(shorten?.(text, width) ?? text, width, kind === 'number' ? 'right' : 'left')
+		? fitToWidth(kind === 'name' ? truncateMiddle(text, width) : text, width, kind === 'number' ? 'right' : 'left')
 		: fitQualifiedName(sliceSafeText(text, 0, slash), sliceSafeText(text, slash + 1), width);
 }
 
@@ -63,12 +68,12 @@ export function renderTable(table: Table, columns: number, glyphs: Glyphs): [Lin
 	const gutter = (hasMarks ? 2 : 1) + iconWidth;
 	const spacious = allocateColumns(table, columns - gutter - 1, 2);
 	const {widths, spacing} = spacious.isCramped ? allocateColumns(table, columns - gutter - 1, 1) : spacious;
-	const renderCells = (cells: readonly TextPiece[]): TextPiece[] =>
+	const renderCells = (cells: readonly Cell[]): TextPiece[] =>
 		cells
-			.flatMap(({text, tone}, index) =>
+			.flatMap((cell, index) =>
 				widths[index] === 0
 					? []
-					: [gap(spacing), piece(fitCell(text, table.columns[index]!.kind, widths[index]!), tone)],
+					: [gap(spacing), piece(fitCell(cell, table.columns[index]!.kind, widths[index]!), cell.tone)],
 			)
 			.slice(1);
 	return [

@@ -1,5 +1,5 @@
 /** The effects behind the log viewer, the History tab, the namespace picker and the report prompt. */
-import {describeRevisionChanges} from '../../diff/revision-changes.ts';
+import {describeRevisionChanges, type ChangePhrase} from '../../diff/revision-changes.ts';
 import {LogReader} from '../../health/logs/reader.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
 import {omitManagedFields} from '../../kubernetes/fields.ts';
@@ -12,6 +12,7 @@ import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
+import type {ChangesByRevision} from '../state/diagnosis.ts';
 import type {EffectSignatures} from '../state/effect.ts';
 
 const logTail = {lines: 2000, bytes: 512 * 1024};
@@ -51,26 +52,30 @@ export async function* readLog(
 	return fail('interrupted', 'Reading the log was interrupted.');
 }
 
+const appendToPhrase = ({text, brief = text, values}: ChangePhrase, suffix: string): ChangePhrase => ({
+	text: text + suffix,
+	brief: brief + suffix,
+	values: values && {...values, after: values.after + suffix},
+});
+
 const revisionsPerUpdate = 20;
 
 /**
  * Compares each readable revision with the readable one before it.
  * @yields The newest revisions of a long history first.
  */
-export async function* readRevisionChanges(
-	{redactor}: Session,
-	{revisions}: History,
-): AsyncTask<ReadonlyMap<number, string>> {
+export async function* readRevisionChanges({redactor}: Session, {revisions}: History): AsyncTask<ChangesByRevision> {
 	const readable = revisions.flatMap(({revision, record}) => {
 		const release = record.decoded?.release ?? null;
 		return revision === null || release === null ? [] : [{revision, release}];
 	});
-	const changes = new Map<number, string>();
+	const changes = new Map<number, readonly ChangePhrase[]>();
 	for (const [index, before] of readable.slice(1).entries()) {
 		const {revision, release} = readable[index]!;
 		const phrases = describeRevisionChanges(before.release, release, redactor);
 		const baseline = before.revision === revision - 1 ? '' : ` since revision ${before.revision}`;
-		changes.set(revision, (phrases.length === 0 ? 'no changes' : phrases.join(', ')) + baseline);
+		const last = phrases.at(-1) ?? {text: 'no changes'};
+		changes.set(revision, [...phrases.slice(0, -1), appendToPhrase(last, baseline)]);
 		if (changes.size % revisionsPerUpdate === 0) {
 			yield {kind: 'partial', value: new Map(changes)};
 		}

@@ -1,3 +1,4 @@
+import type {ChangePhrase} from '../../diff/revision-changes.ts';
 import type {ReleaseState, TriagedState} from '../../health/release-state.ts';
 import {getRevisionVerdict} from '../../health/verdict.ts';
 import {doubtLabels} from '../../triage/facts/doubts.ts';
@@ -26,6 +27,8 @@ const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as con
 export const getFindingGlyph = ({triage, history}: TriagedRelease, finding?: Finding): Glyph | null =>
 	glyphsByState[getTriagedState(triage, history, finding)];
 
+export type ChangesByRevision = ReadonlyMap<number | null, readonly ChangePhrase[]>;
+
 /** `requests` is the number of API requests that it took. */
 export type Diagnosis = {
 	readonly state: TriagedState;
@@ -37,7 +40,7 @@ export type Diagnosis = {
 		readonly revision: number | null;
 		readonly glyph: Glyph | null;
 		readonly created: string | null;
-		readonly changes: string;
+		readonly changes: readonly ChangePhrase[];
 	}>;
 	readonly option: Pick<Option, 'title' | 'risk'> | null;
 	readonly avoid: string | null;
@@ -55,7 +58,7 @@ export const previewedRevisions = 5;
 /** Keeps only what the list shows, because it holds a diagnosis for every release that was on screen. */
 export function summarizeRelease(
 	{triage, history}: TriagedRelease,
-	changes: ReadonlyMap<number | null, string>,
+	changes: ChangesByRevision,
 	requests = 0,
 ): Diagnosis {
 	const verdict = getHealthVerdict(triage);
@@ -77,7 +80,7 @@ export function summarizeRelease(
 						? 'broken'
 						: verdictGlyphs[getRevisionVerdict(item, index === 0 ? triage.observed : null).status],
 				created: item.created,
-				changes: changes.get(item.revision) ?? item.description ?? '',
+				changes: changes.get(item.revision) ?? [{text: item.description ?? ''}],
 			})),
 		option: triage.recommended && {title: triage.recommended.title, risk: triage.recommended.risk},
 		avoid: finding?.avoid[0] ?? null,

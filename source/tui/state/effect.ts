@@ -25,7 +25,7 @@ import type {StyledLine} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
 import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
-import type {Diagnosis} from './diagnosis.ts';
+import type {Diagnosis, ChangesByRevision} from './diagnosis.ts';
 import type {TonedText} from './model.ts';
 import type {RecordRequest, RecordText} from './record.ts';
 
@@ -105,7 +105,7 @@ export type EffectSignatures = {
 		readonly value: readonly string[];
 	};
 	/** What each revision changed, by revision number. */
-	'describe-revisions': {readonly input: History; readonly value: ReadonlyMap<number, string>};
+	'describe-revisions': {readonly input: History; readonly value: ChangesByRevision};
 	/** Never overwrites a file. Returns the path that was written. */
 	'write-report': {readonly input: {readonly release: ReleaseName; readonly path: string}; readonly value: string};
 	'list-namespaces': {readonly input: null; readonly value: readonly string[]};

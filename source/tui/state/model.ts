@@ -1,3 +1,5 @@
+import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+
 /** Semantic text styles. Models use these names, and the theme maps them to colors. */
 export type Tone =
 	| 'plain'
@@ -17,6 +19,15 @@ export type Tone =
 	| 'addedWord';
 
 export type Glyph = 'fine' | 'attention' | 'broken' | 'progress' | 'unreadable' | 'gone';
+
+export const statusIcons: Readonly<Record<Glyph, SafeText>> = {
+	fine: safeLiteral('✔'),
+	attention: safeLiteral('▲'),
+	broken: safeLiteral('✖'),
+	progress: safeLiteral('◷'),
+	unreadable: safeLiteral('◆'),
+	gone: safeLiteral('○'),
+};
 
 export type TonedText = {readonly text: string; readonly tone: Tone};
 

@@ -1,12 +1,12 @@
+import {formatPhrases, type ChangePhrase} from '../../diff/revision-changes.ts';
 import {withTone, type Glyph, type Tone, type TonedText} from './model.ts';
 
 type ColumnLayout = {
 	readonly title: string;
 	/**
-	 * `number` is right-aligned. `name` is shortened in the middle, `qualified` loses its namespace first, and `changes`
-	 * keeps its values.
+	 * `number` is right-aligned. `name` is shortened in the middle, and `qualified` loses its namespace first.
 	 */
-	readonly kind: 'text' | 'number' | 'name' | 'qualified' | 'changes';
+	readonly kind: 'text' | 'number' | 'name' | 'qualified';
 	/** The width to which the column may shrink. Without it, the column is as wide as its content. */
 	readonly min?: number;
 	readonly max?: number;
@@ -19,10 +19,18 @@ type ColumnLayout = {
 	readonly comfortable?: number;
 };
 
-export type Column<Row> = Partial<ColumnLayout> & {
-	readonly title: string;
-	readonly cell: (row: Row) => string | TonedText;
-};
+/** `groups` of phrases are set apart from each other. `message` is Helm's description of the revision. */
+export type ChangeList = {readonly groups: ReadonlyArray<readonly ChangePhrase[]>; readonly message?: string};
+
+type Cell = TonedText & {readonly changes?: ChangeList};
+
+/** A cell that keeps the changed values when it is shortened. */
+export function createChangesCell({groups, message}: ChangeList): Cell {
+	const texts = [...groups.map(group => formatPhrases(group)), message && `Helm: ${message}`];
+	return {...withTone(texts.filter(Boolean).join(' · ')), changes: {groups, message}};
+}
+
+export type Column<Row> = Partial<ColumnLayout> & {readonly title: string; readonly cell: (row: Row) => string | Cell};
 
 type RowState = {
 	/** The status icon. Null is a neutral dot, and without the property the row has no icon. */
@@ -35,7 +43,7 @@ type RowState = {
 	readonly note?: string;
 };
 
-export type TableRow = RowState & {readonly cells: readonly TonedText[]};
+export type TableRow = RowState & {readonly cells: readonly Cell[]};
 
 export type TableModel = {readonly columns: readonly ColumnLayout[]; readonly rows: readonly TableRow[]};
 

@@ -1,3 +1,4 @@
+import type {ChangePhrase} from '../../../diff/revision-changes.ts';
 import type {FleetChanges, RevisionChange} from '../../../report/changes.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
@@ -28,7 +29,8 @@ type ChangesState = {
 	readonly position: ListPosition;
 };
 
-type ChangeRow = Readonly<Record<'time' | 'release' | 'outcome' | 'writer' | 'changes', string>> & {
+type ChangeRow = Readonly<Record<'time' | 'release' | 'outcome' | 'writer', string>> & {
+	readonly changes: readonly ChangePhrase[];
 	readonly tone: Tone;
 	readonly current: boolean;
 };
@@ -119,7 +121,7 @@ function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['
 				outcome: item.outcome,
 				tone: item.outcome === 'succeeded' ? 'fine' : item.outcome === 'failed' ? 'bad' : 'attention',
 				writer: `by ${item.writer ?? 'unknown'}`,
-				changes: item.changes.join(', ') || 'no changes',
+				changes: item.changes.length === 0 ? [{text: 'no changes'}] : item.changes,
 				current: top + index === cursor,
 			})),
 	};

@@ -1,3 +1,5 @@
+import {formatPhrases} from '../../../diff/revision-changes.ts';
+import type {SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../../shared/text-layout.ts';
 import {fitChanges} from '../../components/changes.ts';
 import {renderCursor} from '../../components/lines.tsx';
@@ -30,7 +32,10 @@ function renderChanges(
 					piece(row.writer, 'quiet'),
 				],
 			},
-			line(gap(5), piece(fitChanges(row.changes, columns - 6))),
+			line(
+				gap(5),
+				piece(fitChanges(formatPhrases(row.changes) as SafeText, {groups: [row.changes]}, columns - 6)),
+			),
 		]),
 	];
 }

@@ -1,12 +1,14 @@
+import {decideOpenReleaseState} from '../../../health/release-state.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {isListed} from '../../../triage/render/view.ts';
 import type {LogFacts, Triage} from '../../../triage/types.ts';
-import {getFindingGlyph} from '../../state/diagnosis.ts';
+import {getTriagedState} from '../../../triage/verdict.ts';
+import {glyphsByState} from '../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
-import {tonesByGlyph, tonesByStatus, withTone, type Glyph, type TonedText} from '../../state/model.ts';
+import {statusIcons, tonesByGlyph, tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
 import {getReleaseBindings} from './bindings.ts';
@@ -93,15 +95,6 @@ const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
 			);
 };
 
-const verdictIcons: Readonly<Record<Glyph, string>> = {
-	fine: '✔',
-	attention: '▲',
-	broken: '✖',
-	progress: '◷',
-	unreadable: '◆',
-	gone: '○',
-};
-
 /** The verdict is also `failing` when pods work but upgrades are blocked. That must not look like an outage. */
 function labelProblem({observed, lock, findings, workloads}: Triage): string {
 	const isOnlyBlocked =
@@ -120,14 +113,15 @@ function labelProblem({observed, lock, findings, workloads}: Triage): string {
 }
 
 /** The Triage tab says more, but the other tabs would not show that the release is failing. */
-function selectVerdict({opened: {value}}: ReleaseState): TonedText | null {
-	const glyph = value && (value.triage.observed.status === 'failing' ? 'broken' : getFindingGlyph(value));
-	if (value === null || glyph === null || glyph === 'gone') {
+function selectVerdict({triage, history}: LoadedRelease): TonedText | null {
+	const state = decideOpenReleaseState(triage.observed, getTriagedState(triage, history));
+	const glyph = glyphsByState[state];
+	if (glyph === null || state === 'gone') {
 		return null;
 	}
 
 	return withTone(
-		`${verdictIcons[glyph]} ${glyph === 'fine' ? value.triage.observed.status : labelProblem(value.triage)}`,
+		`${statusIcons[glyph]} ${state === 'fine' ? triage.observed.status : labelProblem(triage)}`,
 		tonesByGlyph[glyph],
 	);
 }
@@ -156,7 +150,7 @@ export const releaseScreen: Screen<
 	header: state => ({
 		crumbs: getReleaseBreadcrumbs(state.release),
 		title: selectReleaseTitle(state),
-		verdict: selectVerdict(state),
+		verdict: state.opened.value && selectVerdict(state.opened.value),
 		loading: state.opened,
 	}),
 	tabs: selectTabs,

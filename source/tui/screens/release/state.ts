@@ -1,6 +1,7 @@
 import type {AuditEntry} from '../../../audit/entries.ts';
 import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {Finding, LogFacts} from '../../../triage/types.ts';
+import type {ChangesByRevision} from '../../state/diagnosis.ts';
 import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
@@ -37,7 +38,7 @@ export type ReleaseState = {
 	/** Audit entries from the local journal, oldest first. They load when the History tab is first opened. */
 	readonly acts: LoadState<readonly AuditEntry[]>;
 	/** What each revision changed, and the records that were compared. */
-	readonly changes: LoadState<ReadonlyMap<number, string>>;
+	readonly changes: LoadState<ChangesByRevision>;
 	readonly changesOf: string | null;
 	/** The diff that follows the cursor on the History tab. `key` names its two revisions. */
 	readonly diff: {readonly key: string; readonly text: LoadState<DiffText>};

@@ -5,7 +5,7 @@ import type {Result} from '../../../shared/result.ts';
 import {advanceAges} from '../../state/ages.ts';
 import type {Diagnosis} from '../../state/diagnosis.ts';
 import {withGlyphTone, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
-import {buildTable, type TableModel} from '../../state/table.ts';
+import {createChangesCell, buildTable, type TableModel} from '../../state/table.ts';
 import type {ReleaseRowStatus} from './row-status.ts';
 
 /** A short diagnosis of the selected release. */
@@ -53,7 +53,7 @@ export function selectPreview(
 			[
 				{title: 'REV', kind: 'number', cell: ({revision}) => String(revision ?? '·')},
 				{title: 'AGE', kind: 'number', cell: ({created}) => withTone(formatAgeOf(created), 'quiet')},
-				{title: 'CHANGES', kind: 'changes', min: 8, cell: ({changes}) => changes},
+				{title: 'CHANGES', min: 8, cell: ({changes}) => createChangesCell({groups: [changes]})},
 			],
 			diagnosis?.revisions ?? [],
 			({glyph}) => withGlyphTone(glyph),

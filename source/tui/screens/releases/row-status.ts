@@ -1,7 +1,12 @@
 import {decideReleaseState, getRowVerdict, isHelm2, type ReleaseState} from '../../../health/release-state.ts';
 import {isUnhealthy} from '../../../health/releases/evaluate.ts';
 import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
-import {isPending} from '../../../release/history/status.ts';
+import {
+	stripFailurePrefix,
+	parseDescription,
+	isPending,
+	type DescriptionKind,
+} from '../../../release/history/status.ts';
 import {getReleaseUrgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
@@ -18,20 +23,18 @@ export type ReleaseRowStatus = {
 };
 
 /** Default descriptions in Helm 3 and 4 that add nothing to the status. */
-const defaultHelmDescriptions = new Set([
-	'Install complete',
-	'Upgrade complete',
-	'Preparing upgrade',
-	'Initial install underway',
-	'Uninstallation complete',
-	'Deletion in progress (or silently failed)',
+const defaultDescriptionKinds: ReadonlySet<DescriptionKind> = new Set([
+	'install-complete',
+	'upgrade-complete',
+	'upgrade-preparing',
+	'install-underway',
+	'uninstall-complete',
+	'deleting',
 ]);
 
 /** Removes text that only repeats the release name and status. */
 const shortenDescription = (description: string | null): string =>
-	description === null || defaultHelmDescriptions.has(description)
-		? ''
-		: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
+	defaultDescriptionKinds.has(parseDescription(description).kind) ? '' : stripFailurePrefix(description ?? '');
 
 const formatTimeUntilStale = ({created}: ReleaseSummary, {now, staleAfter}: LockClock): string => {
 	const since = parseTimestamp(created);

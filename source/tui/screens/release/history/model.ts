@@ -1,23 +1,28 @@
 import {formatAuditResult, type AuditEntry} from '../../../../audit/entries.ts';
+import type {ChangePhrase} from '../../../../diff/revision-changes.ts';
 import {getRevisionVerdict} from '../../../../health/verdict.ts';
 import {formatChartWithVersion} from '../../../../release/history/revisions.ts';
-import {parseDescription} from '../../../../release/history/status.ts';
+import {stripFailurePrefix, parseDescription} from '../../../../release/history/status.ts';
 import type {Revision} from '../../../../release/history/types.ts';
 import {createStyledLine} from '../../../../shared/styled-line.ts';
-import {formatAge, formatDuration} from '../../../../shared/time.ts';
+import {parseTimestamp, formatAge, formatDuration} from '../../../../shared/time.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import {estimateServerTime, isWideLayout, type ScreenContext} from '../../../state/environment.ts';
 import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state/model.ts';
-import {buildTable, type Column, type TableModel} from '../../../state/table.ts';
+import {createChangesCell, buildTable, type Column, type TableModel, type ChangeList} from '../../../state/table.ts';
 import {toDiffRow, type DiffRow} from '../../../state/text-pane.ts';
 import {getComparedRevisions} from '../navigation.ts';
 import {getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 import {drawRevisionPath} from './machine.ts';
 
 /** A revision, an action from the local journal, or a `note` about missing revisions. */
-type HistoryRow = Partial<
-	Record<'when' | 'took' | 'chart' | 'app' | 'writer' | 'changes' | 'revision' | 'note', string>
-> & {readonly status?: TonedText; readonly result?: TonedText; readonly selected?: boolean; readonly marked?: boolean};
+type HistoryRow = Partial<Record<'when' | 'took' | 'chart' | 'app' | 'writer' | 'revision' | 'note', string>> & {
+	readonly changes?: ChangeList;
+	readonly status?: TonedText;
+	readonly result?: TonedText;
+	readonly selected?: boolean;
+	readonly marked?: boolean;
+};
 
 const historyColumns: ReadonlyArray<Column<HistoryRow>> = [
 	{title: 'REV', kind: 'number', cell: ({revision = ''}) => withTone(revision, 'strong')},
@@ -30,13 +35,17 @@ const historyColumns: ReadonlyArray<Column<HistoryRow>> = [
 		isOptional: true,
 		cell: (row: HistoryRow) => withTone(row[key] ?? '', 'quiet'),
 	})),
-	{title: 'CHANGES', kind: 'changes', min: 8, comfortable: 28, reserved: 48, cell: ({changes = ''}) => changes},
+	{
+		title: 'CHANGES',
+		min: 8,
+		comfortable: 28,
+		reserved: 48,
+		cell: ({changes}) => (changes ? createChangesCell(changes) : ''),
+	},
 ];
 
-const parseTimestampMs = (time: string | null): number | null => {
-	const parsed = time === null ? NaN : Date.parse(time);
-	return Number.isNaN(parsed) ? null : parsed;
-};
+const toPhrases = (...texts: ReadonlyArray<string | null>): readonly ChangePhrase[] =>
+	texts.flatMap(text => (text ? [{text}] : []));
 
 const getAuditEntryTone = ({result, ended}: AuditEntry): Tone => {
 	if (ended === null) {
@@ -48,16 +57,14 @@ const getAuditEntryTone = ({result, ended}: AuditEntry): Tone => {
 
 /** `now` must be the local time, because journal timestamps use the local clock. */
 const toAuditRow = (entry: AuditEntry, now: number): HistoryRow => {
-	const began = parseTimestampMs(entry.began);
-	const ended = parseTimestampMs(entry.ended);
+	const began = parseTimestamp(entry.began);
+	const ended = parseTimestamp(entry.ended);
 	return {
 		status: withTone(`◂ ${entry.action}`, 'accent'),
 		result: withTone(formatAuditResult(entry), getAuditEntryTone(entry)),
 		when: formatAge(began, now),
 		took: formatDuration(began === null || ended === null ? null : (ended - began) / 1000),
-		changes: [entry.person === null ? null : `by ${entry.person}`, entry.about]
-			.filter(part => part !== null && part !== '')
-			.join(', '),
+		changes: {groups: [toPhrases(entry.person && `by ${entry.person}`, entry.about)]},
 	};
 };
 
@@ -68,7 +75,7 @@ const toAuditRow = (entry: AuditEntry, now: number): HistoryRow => {
 const getRevisionTimes = (revisions: ReadonlyArray<{readonly created: string | null}>): readonly number[] => {
 	let newerTime = Infinity;
 	return revisions.map(({created}) => {
-		newerTime = Math.min(newerTime, parseTimestampMs(created) ?? newerTime);
+		newerTime = Math.min(newerTime, parseTimestamp(created) ?? newerTime);
 		return newerTime;
 	});
 };
@@ -80,7 +87,7 @@ const findAuditEntriesBetween = (
 ): readonly AuditEntry[] =>
 	auditEntries
 		.filter(({ended, began}) => {
-			const timestamp = parseTimestampMs(ended ?? began) ?? -Infinity;
+			const timestamp = parseTimestamp(ended ?? began) ?? -Infinity;
 			return timestamp < before && timestamp >= since;
 		})
 		.toReversed();
@@ -97,28 +104,30 @@ export type HistoryModel = {
 	readonly machine: ReadonlyArray<readonly TonedText[]>;
 };
 
-const stripFailurePrefix = (text: string): string =>
-	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /u, '').trim();
-
-const summarizeRevision = ({abandoned, decodeError, description, mismatches}: Revision, changes = ''): string => {
+function summarizeRevision(
+	{abandoned, decodeError, description, mismatches}: Revision,
+	changes: readonly ChangePhrase[] = [],
+): ChangeList {
 	if (abandoned !== null) {
-		return [`stuck until revision ${abandoned.releasedBy}`, changes].filter(Boolean).join(' · ');
+		return {groups: [toPhrases(`stuck until revision ${abandoned.releasedBy}`), changes]};
 	}
 
 	if (decodeError !== null) {
-		return 'cannot be decoded';
+		return {groups: [toPhrases('cannot be decoded')]};
 	}
 
 	const message = stripFailurePrefix(description ?? '');
-	const mismatch =
-		mismatches.length === 0 ? '' : `${mismatches.map(({field}) => field).join(' and ')} differs from its label`;
-	const repeatsStatus = changes !== '' && ['Upgrade complete', 'Preparing upgrade'].includes(message);
-	const parts =
-		parseDescription(description).kind === 'rollback-to'
-			? [message, changes]
-			: [changes, repeatsStatus ? '' : `${changes === '' || message === '' ? '' : 'Helm: '}${message}`];
-	return [mismatch, ...parts].filter(Boolean).join(' · ');
-};
+	const mismatch = toPhrases(
+		mismatches.length === 0 ? null : `${mismatches.map(({field}) => field).join(' and ')} differs from its label`,
+	);
+	const {kind} = parseDescription(description);
+	if (kind === 'rollback-to' || changes.length === 0) {
+		return {groups: [mismatch, toPhrases(message), changes]};
+	}
+
+	const repeatsStatus = message === '' || kind === 'upgrade-complete' || kind === 'upgrade-preparing';
+	return {groups: [mismatch, changes], message: repeatsStatus ? undefined : message};
+}
 
 /** Helm calls a revision deployed whether or not it works, so this says what was observed. */
 function describeResult(revision: Revision, {triage, history}: LoadedRelease): TonedText {
@@ -140,7 +149,7 @@ function describeResult(revision: Revision, {triage, history}: LoadedRelease): T
 
 function toRevisionRow(revision: Revision, state: ReleaseState, now: number | null): HistoryRow {
 	const status = revision.decodeError === null ? (revision.status ?? '·') : 'unreadable';
-	const created = parseTimestampMs(revision.created);
+	const created = parseTimestamp(revision.created);
 	return {
 		revision: String(revision.revision ?? '·'),
 		status: withTone(status, revision.abandoned === null ? (tonesByStatus[status] ?? 'plain') : 'quiet'),
