@@ -1,6 +1,9 @@
 import type {Release} from '../helm/types.ts';
-import type {StoredRecord} from '../kubernetes/object-metadata.ts';
+import type {StoredRecord, StoredObject} from '../kubernetes/object-metadata.ts';
+import {buildHistory} from '../release/history/build.ts';
+import {getRecordReleaseName} from '../release/history/identity.ts';
 import {parseDescription, type DescriptionKind} from '../release/history/status.ts';
+import type {History} from '../release/history/types.ts';
 import {maxInputBytes, parseInput, type InputLimits, type ParsedInput} from '../release/input/parse-input.ts';
 import type {DumpParseError} from '../release/input/read-objects.ts';
 import {createDecodeError} from '../release/record/decode-errors.ts';
@@ -152,3 +155,10 @@ const standardDescriptionKinds: ReadonlySet<DescriptionKind> = new Set([
  */
 const hasFreeTextDescription = ({description}: Release): boolean =>
 	!standardDescriptionKinds.has(parseDescription(description).kind);
+
+/** Returns a record from a file as a history of one revision. */
+export const buildRecordHistory = (object: StoredObject, decoded: DecodedRecord): History =>
+	buildHistory(
+		{namespace: object.namespace, name: getRecordReleaseName(object), driver: object.driver, revision: null},
+		[{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded}],
+	);

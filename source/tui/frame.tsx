@@ -4,16 +4,16 @@ import {safeLiteral} from '../shared/safe-text.ts';
 import {renderHeader, renderHintBar, renderHorizontalRule, renderTabBar} from './components/bars.ts';
 import {clipLines, Line, Lines, renderParagraph} from './components/lines.tsx';
 import type {SafeModel, ViewProperties} from './components/span.ts';
-import {getModal, isModal, type ModalModel} from './modals/registry.ts';
-import type {FrameModel} from './root/select.ts';
-import {getScreen, type ScreenModel} from './screens/registry.ts';
+import {getModal, isModal} from './modals/registry.ts';
+import type {FrameModel, PanelModel} from './root/select.ts';
+import {getScreen} from './screens/registry.ts';
 import type {TerminalSize} from './state/environment.ts';
 import {useGlyphs} from './theme.ts';
 
-const Panel = ({model, columns, height}: ViewProperties<ScreenModel | ModalModel>): ReactElement =>
-	isModal(model)
-		? createElement(getModal(model.kind).view, {model, columns, height})
-		: createElement(getScreen(model.kind).view, {model, columns, height});
+const Panel = ({model: panel, ...size}: ViewProperties<PanelModel>): ReactElement =>
+	isModal(panel)
+		? createElement(getModal(panel.kind).view, {model: panel.model, ...size})
+		: createElement(getScreen(panel.kind).view, {model: panel.model, ...size});
 
 type FrameProperties = {readonly frame: SafeModel<FrameModel>; readonly size: TerminalSize};
 
@@ -28,6 +28,7 @@ export const Frame = ({frame, size: {columns, rows}}: FrameProperties): ReactEle
 	// A long message covers the last rows of the screen, so that its advice is not cut off.
 	const message =
 		flash === null ? [] : clipLines(renderParagraph(flash.text, columns, {tone: flash.tone}), Math.min(height, 3));
+	const pinnedHints = lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints;
 	const coveredRows = Math.max(message.length - 1, 0);
 	return (
 		<Box flexDirection="column" height={rows} width={columns}>
@@ -39,17 +40,7 @@ export const Frame = ({frame, size: {columns, rows}}: FrameProperties): ReactEle
 			</Box>
 			{foot === null ? null : <Panel model={foot} columns={columns} height={footHeight} />}
 			<Lines lines={message} columns={columns} height={coveredRows + 1} />
-			<Lines
-				lines={[
-					renderHintBar(
-						hints,
-						lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints,
-						columns,
-					),
-				]}
-				columns={columns}
-				height={1}
-			/>
+			<Lines lines={[renderHintBar(hints, pinnedHints, columns)]} columns={columns} height={1} />
 		</Box>
 	);
 };

@@ -1,3 +1,4 @@
+import {once} from 'node:events';
 import process from 'node:process';
 import pLimit from 'p-limit';
 import {setImmediate as nextTurn} from 'node:timers/promises';
@@ -12,7 +13,8 @@ import {copyToSystemClipboard} from './runtime/clipboard.ts';
 import {splitTerminalInput} from './runtime/terminal-input.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
-import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
+import {buildClipboardSequence} from './runtime/terminal.ts';
+import type {RuntimeCommand} from './state/effect.ts';
 import type {TerminalSize, UiSettings} from './state/environment.ts';
 import {getGlyphs, getPalette, PaletteProvider, supportsUnicode} from './theme.ts';
 
@@ -32,11 +34,6 @@ const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({
 
 /** How long displayed ages keep updating every second after new data arrives. */
 const idleAfterMs = 65_000;
-
-/** Suspends the process group, as the terminal driver does on ctrl-z. Execution resumes here after `fg`. */
-const suspendProcessGroup = (): void => {
-	process.kill(0, 'SIGTSTP');
-};
 
 type RunOptions = Pick<UiSettings, 'contexts'> & {
 	readonly release: InitialRelease | null;
@@ -95,12 +92,9 @@ export const runTui = async (
 		}
 
 		await lendTerminal(async () => {
-			const continued = new Promise<void>(resolve => {
-				process.once('SIGCONT', () => {
-					resolve();
-				});
-			});
-			suspendProcessGroup();
+			const continued = once(process, 'SIGCONT');
+			// Suspends the process group, as the terminal driver does on ctrl-z.
+			process.kill(0, 'SIGTSTP');
 			await continued;
 		});
 	};
@@ -109,27 +103,29 @@ export const runTui = async (
 		void suspend();
 	};
 
-	const port: TerminalControls = {
-		copy(text, isRevealed = false) {
-			const content = isRevealed ? text : session.redactor.text(text);
+	const redraw = (): void => {
+		if (suspensions.activeCount > 0) {
+			return;
+		}
+
+		stdout.write('\u{1B}[2J\u{1B}[H');
+		instance.clear();
+		instance.rerender(renderApp());
+	};
+
+	const perform = (command: RuntimeCommand): void => {
+		if (command.kind === 'run') {
+			runner.run(command.effect);
+		} else if (command.kind === 'stop') {
+			runner.stop(command.owner, command.use);
+		} else if (command.kind === 'copy') {
+			const content = command.isRevealed === true ? command.text : session.redactor.text(command.text);
 			stdout.write(buildClipboardSequence(content, environment));
 			void copyToSystemClipboard(content, environment, process.platform);
-		},
-		redraw() {
-			if (suspensions.activeCount > 0) {
-				return;
-			}
-
-			stdout.write('\u{1B}[2J\u{1B}[H');
-			instance.clear();
-			instance.rerender(renderApp());
-		},
-		suspend() {
-			void suspend();
-		},
-		quit() {
-			controls?.exit();
-		},
+		} else {
+			const actions = {redraw, suspend: onSuspendSignal, quit: controls?.exit};
+			actions[command.kind]?.();
+		}
 	};
 
 	const runner = createEffectRunner(
@@ -165,7 +161,7 @@ export const runTui = async (
 			flash: error === null ? null : {tone: 'wrong', text: error, at: clock.now()},
 		},
 		update: updateRoot,
-		perform: createCommandHandler(runner, port),
+		perform,
 	});
 
 	const renderApp = () => (
@@ -187,7 +183,7 @@ export const runTui = async (
 		store.dispatch({kind: 'resized', size: getTerminalSize(terminal), now: clock.now()});
 		// Ink draws one more frame at the old size. A smaller terminal wraps and scrolls it, so a full redraw is
 		// needed.
-		port.redraw();
+		redraw();
 	};
 
 	if (stdin.isTTY) {

@@ -40,6 +40,13 @@ const matchRecordName = (pattern: RegExp, name: string): RecordName | null => {
  */
 export const parseRecordName = (name: string): RecordName | null => matchRecordName(helmRecordNamePattern, name);
 
+/** Also accepts the name as kubectl prints it: `secret/sh.helm.release.v1.api.v3`. */
+export function parseRecordReference(text: string): (RecordName & {readonly objectName: string}) | null {
+	const objectName = text.replace(/^(?:secrets?|configmaps?|cm)\//u, '');
+	const record = parseRecordName(objectName);
+	return record && {...record, objectName};
+}
+
 /** Parses the Helm 2 format `RELEASE.vREVISION`, or returns null. */
 export const parseTillerName = (name: string): RecordName | null => matchRecordName(tillerRecordNamePattern, name);
 

@@ -7,21 +7,22 @@ import {
 	type SafeText,
 } from '../../shared/safe-text.ts';
 import {getDisplayWidth, takeTrailingColumns} from '../../shared/text-layout.ts';
-import type {Tone} from '../state/model.ts';
+import type {TonedText} from '../state/model.ts';
+import type {TabLabel} from '../state/screen.ts';
 import type {Glyphs} from '../theme.ts';
-import {gap, justifyLine, measurePieces, piece, type LineSpec, type TextPiece} from './span.ts';
+import {gap, justifyLine, measurePieces, piece, type LineSpec, type TextPiece, type SafeModel} from './span.ts';
 
 export type HeaderModel = {
-	readonly crumbs: readonly SafeText[];
+	readonly crumbs: readonly string[];
 	readonly isProtected?: boolean;
-	readonly verdict?: {readonly text: SafeText; readonly tone: Tone} | null;
+	readonly verdict?: TonedText | null;
 	/** Follows the last breadcrumb, for example with the revision and status. */
-	readonly title: {readonly text: SafeText; readonly tone: Tone} | null;
-	readonly readOnly: SafeText | null;
-	readonly helm: {readonly text: SafeText; readonly tone: Tone};
+	readonly title: TonedText | null;
+	readonly readOnly: string | null;
+	readonly helm: TonedText;
 	/** A badge such as `DEMO`, displayed when the data does not come from a live cluster. */
-	readonly mark: {readonly text: SafeText; readonly tone: Tone} | null;
-	readonly fresh: {readonly text: SafeText; readonly tone: Tone};
+	readonly mark: TonedText | null;
+	readonly fresh: TonedText;
 };
 
 const breadcrumbEllipsis = safeLiteral('…');
@@ -64,7 +65,7 @@ const renderBreadcrumbs = (crumbs: readonly SafeText[], {crumb}: Glyphs): TextPi
 	]);
 
 const renderHeaderStatus = (
-	{readOnly, helm, mark, fresh}: HeaderModel,
+	{readOnly, helm, mark, fresh}: SafeModel<HeaderModel>,
 	separator: TextPiece,
 	withHelm: boolean,
 ): TextPiece[] => [
@@ -76,7 +77,7 @@ const renderHeaderStatus = (
 ];
 
 /** On a narrow terminal, the Helm version is hidden unless it is a warning, and then the breadcrumbs are shortened. */
-export const renderHeader = (model: HeaderModel, columns: number, glyphs: Glyphs): LineSpec => {
+export const renderHeader = (model: SafeModel<HeaderModel>, columns: number, glyphs: Glyphs): LineSpec => {
 	const separator = gap(columns < 100 ? 2 : 3);
 	const title = [model.title, model.verdict].flatMap(part => (part ? [separator, piece(part.text, part.tone)] : []));
 	const badge = model.isProtected === true ? [piece(safeLiteral('PROD'), 'alert'), gap(1)] : [];
@@ -99,16 +100,16 @@ export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec 
 	pieces: [piece(repeatSafeText(rule, columns), 'quiet')],
 });
 
-/** A key and its short label in the hint bar. */
-type HintModel = {readonly key: SafeText; readonly name?: string; readonly label: SafeText};
+/** `key` is the label of the key whose name is `name`. */
+export type HintModel = {readonly key: string; readonly name?: string; readonly label: string};
 
-const renderHint = ({key, name = key, label}: HintModel): TextPiece[] =>
+const renderHint = ({key, name = key, label}: SafeModel<HintModel>): TextPiece[] =>
 	[piece(key, 'accent'), piece(safeText` ${label}`, 'quiet')].map(part => ({...part, keys: [name]}));
 
 /** Pinned hints (help, back and quit) are always visible. The others are dropped from the end until the bar fits. */
 export const renderHintBar = (
-	hints: readonly HintModel[],
-	pinnedHints: readonly HintModel[],
+	hints: SafeModel<readonly HintModel[]>,
+	pinnedHints: SafeModel<readonly HintModel[]>,
 	columns: number,
 ): LineSpec => {
 	const pinnedPieces = pinnedHints.flatMap(hint => [gap(2), ...renderHint(hint)]);
@@ -125,16 +126,14 @@ export const renderHintBar = (
 	return {pieces: [...pieces, ...(pieces.length === 1 ? pinnedPieces.slice(1) : pinnedPieces)]};
 };
 
-type TabsModel = ReadonlyArray<{readonly digit: SafeText; readonly label: SafeText; readonly current: boolean}>;
-
-const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boolean): TextPiece[] =>
+const renderTab = ({digit, label, current}: SafeModel<TabLabel>, withLabels: boolean): TextPiece[] =>
 	[
 		piece(digit, current ? 'accent' : 'quiet'),
 		...(current || withLabels ? [piece(safeText` ${label}`, current ? 'accent' : 'plain')] : []),
 	].map(part => ({...part, keys: [digit]}));
 
 /** On a narrow terminal, only the active tab keeps its label. */
-export const renderTabBar = (tabs: TabsModel, columns: number): LineSpec => {
+export const renderTabBar = (tabs: SafeModel<readonly TabLabel[]>, columns: number): LineSpec => {
 	// The marker identifies the active tab without color.
 	const renderTabs = (withLabels: boolean, spacing = 2): TextPiece[] =>
 		tabs.flatMap((tab, index) => [

@@ -7,7 +7,6 @@ import type {Region} from './mouse.ts';
 import type {Tone} from '../state/model.ts';
 import {useGlyphs, usePalette, type Glyphs, type TextStyle} from '../theme.ts';
 import {
-	blankLine,
 	gap,
 	justifyLine,
 	line,
@@ -16,6 +15,8 @@ import {
 	truncatePieces,
 	type LineSpec,
 	type TextPiece,
+	type SafeModel,
+	type ViewProperties,
 } from './span.ts';
 
 /** Renders the three-column gutter of a selectable line. */
@@ -26,15 +27,10 @@ export const renderCursor = (isSelected: boolean, {cursor}: Pick<Glyphs, 'cursor
 ];
 
 /** A text input. `before` and `after` are the text on either side of the caret. */
-type InputModel = {
-	readonly prompt: SafeText;
-	readonly before: SafeText;
-	readonly after: SafeText;
-	readonly aside: SafeText | null;
-};
+type InputModel = Readonly<Record<'prompt' | 'before' | 'after', SafeText>> & {readonly aside?: SafeText | null};
 
 export const renderInputLine = (
-	{prompt, before, after, aside}: InputModel,
+	{prompt, before, after, aside = null}: InputModel,
 	columns: number,
 	{caret}: Glyphs,
 ): LineSpec => {
@@ -162,6 +158,15 @@ export const Lines = ({lines: allLines, columns, height}: LinesProperties): Reac
 	);
 };
 
+export type RenderLines<Model> = (model: Model, columns: number, height: number, glyphs: Glyphs) => readonly LineSpec[];
+
+/** Creates a view that is one block of lines. */
+export const createLinesView =
+	<Model,>(render: RenderLines<SafeModel<Model>>) =>
+	({model, columns, height}: ViewProperties<Model>): ReactElement => (
+		<Lines lines={render(model, columns, height, useGlyphs())} columns={columns} height={height} />
+	);
+
 /** Wraps and indents text. `hanging` is the indent of continuation lines. */
 export const renderParagraph = (
 	text: SafeText,
@@ -205,16 +210,13 @@ export const clipLines = (lines: readonly LineSpec[], rows: number): LineSpec[] 
 				: spec,
 		);
 
-/** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
+/** Only `middle` scrolls. The first selected line stays visible. */
 type PinnedLayout = {
 	readonly top: readonly LineSpec[];
 	readonly middle: readonly LineSpec[];
-	readonly bottom: readonly LineSpec[];
-	readonly focus?: number;
+	readonly bottom?: readonly LineSpec[];
 	/** The numbers of lines before and after `middle` that are too far from the focus to be visible. */
 	readonly omitted?: {readonly above: number; readonly below: number};
-	/** Whether to put a blank line above `bottom` when there is room. */
-	readonly spaced: boolean;
 };
 
 /** The number of lines kept visible below the focused line. */
@@ -251,23 +253,15 @@ const clipToViewport = (
  * around its focused line when it does not fit.
  */
 export const renderPinnedLayout = (
-	{
-		top,
-		middle,
-		bottom,
-		focus = Math.max(
-			middle.findIndex(({selected}) => selected === true),
-			0,
-		),
-		omitted = {above: 0, below: 0},
-		spaced,
-	}: PinnedLayout,
+	{top, middle, bottom = [], omitted = {above: 0, below: 0}}: PinnedLayout,
 	height: number,
 ): LineSpec[] => {
 	const availableRows = Math.max(height - top.length - bottom.length, 0);
+	const focus = Math.max(
+		middle.findIndex(({selected}) => selected === true),
+		0,
+	);
 	const visibleMiddle =
-		middle.length <= availableRows
-			? [...middle, ...(spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : [])]
-			: clipToViewport(middle, focus, availableRows, omitted);
+		middle.length <= availableRows ? middle : clipToViewport(middle, focus, availableRows, omitted);
 	return [...top, ...visibleMiddle, ...bottom].slice(0, height);
 };

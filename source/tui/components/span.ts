@@ -53,6 +53,9 @@ export const justifyLine = (left: readonly TextPiece[], right: readonly TextPiec
 	return {pieces: [...visible, gap(availableColumns - measurePieces(visible)), ...right]};
 };
 
+export const renderTitle = (title: SafeText, aside: SafeText, columns: number): LineSpec =>
+	justifyLine([gap(1), piece(title, 'strong')], [piece(aside, 'quiet'), gap(1)], columns);
+
 const namespaceEllipsis = safeLiteral('…');
 
 /** Fits `NAMESPACE/NAME` to the given width, truncating the namespace first. */

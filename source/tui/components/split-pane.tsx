@@ -1,12 +1,12 @@
 import {Box} from 'ink';
 import type {ReactElement} from 'react';
 import {isWideLayout} from '../state/environment.ts';
-import {useGlyphs} from '../theme.ts';
+import {useGlyphs, type Glyphs} from '../theme.ts';
 import {renderHorizontalRule} from './bars.ts';
 import {Lines} from './lines.tsx';
 import {piece, type LineSpec} from './span.ts';
 
-type RenderPane = (columns: number, height: number) => readonly LineSpec[];
+type RenderPane = (columns: number, height: number, glyphs: Glyphs) => readonly LineSpec[];
 
 type SplitPaneProperties = {
 	readonly main: RenderPane;
@@ -32,11 +32,11 @@ export function SplitPane({
 	const glyphs = useGlyphs();
 	if (detail !== null && isWideLayout({columns})) {
 		const mainColumns = Math.floor(columns * share);
-		const lines = detail(columns - mainColumns - 1, height);
+		const lines = detail(columns - mainColumns - 1, height, glyphs);
 		const wall = piece(glyphs.wall, 'quiet');
 		return (
 			<Box>
-				<Lines lines={main(mainColumns, height)} columns={mainColumns} height={height} />
+				<Lines lines={main(mainColumns, height, glyphs)} columns={mainColumns} height={height} />
 				<Lines
 					lines={Array.from({length: height}, (_, row) => ({pieces: [wall, ...(lines[row]?.pieces ?? [])]}))}
 					columns={columns - mainColumns}
@@ -47,10 +47,10 @@ export function SplitPane({
 	}
 
 	if (detail === null || detailRows === 0 || height < 2 * detailRows) {
-		return <Lines lines={main(columns, height)} columns={columns} height={height} />;
+		return <Lines lines={main(columns, height, glyphs)} columns={columns} height={height} />;
 	}
 
-	const above = main(columns, height - detailRows).slice(0, height - detailRows);
-	const below = [renderHorizontalRule(columns, glyphs), ...detail(columns, height - above.length - 1)];
+	const above = main(columns, height - detailRows, glyphs).slice(0, height - detailRows);
+	const below = [renderHorizontalRule(columns, glyphs), ...detail(columns, height - above.length - 1, glyphs)];
 	return <Lines lines={[...above, ...below]} columns={columns} height={height} />;
 }

@@ -1,41 +1,31 @@
-import type {ReactElement} from 'react';
 import {joinSafeText, safeLiteral, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth, splitGraphemes, wrapText} from '../../shared/text-layout.ts';
 import type {Tone} from '../state/model.ts';
 import type {NoticeModel, PaneModel, TextModel} from '../state/text-pane.ts';
-import {useGlyphs, type Glyphs} from '../theme.ts';
+import type {Glyphs} from '../theme.ts';
 import {renderDiffRow} from './diff.ts';
-import {Lines, renderParagraph} from './lines.tsx';
+import {createLinesView, renderParagraph, type RenderLines} from './lines.tsx';
 import {
+	renderTitle,
 	blankLine,
 	gap,
-	justifyLine,
 	line,
 	piece,
 	truncatePieces,
 	type LineSpec,
 	type SafeModel,
 	type TextPiece,
-	type ViewProperties,
 } from './span.ts';
 import {highlightYaml} from './yaml.ts';
 
 /** Displays a loading message or an error in place of the screen content. */
-export const NoticeView = ({
-	model: {title, hint, tone},
-	columns,
-	height,
-}: ViewProperties<NoticeModel>): ReactElement => (
-	<Lines
-		lines={[
-			blankLine,
-			...renderParagraph(title, columns, {tone}),
-			...(hint === null ? [] : renderParagraph(hint, columns)),
-		]}
-		columns={columns}
-		height={height}
-	/>
-);
+export const renderNotice = ({title, hint, tone}: SafeModel<NoticeModel>, columns: number): LineSpec[] => [
+	blankLine,
+	...renderParagraph(title, columns, {tone}),
+	...(hint === null ? [] : renderParagraph(hint, columns)),
+];
+
+export const NoticeView = createLinesView<NoticeModel>(renderNotice);
 
 /** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
 type PaneView = Omit<SafeModel<PaneModel>, 'top' | 'where'> & {
@@ -129,52 +119,26 @@ export const renderTextPane = (pane: PaneView, columns: number, height: number, 
 	return lines.slice(0, height);
 };
 
+/** Shows a notice until there is content. */
+export const createContentView = <Content extends {readonly kind: 'list' | 'text'}>(
+	render: RenderLines<SafeModel<Content>>,
+) =>
+	createLinesView<Content | NoticeModel>((model, columns, height, glyphs) =>
+		model.kind === 'said'
+			? renderNotice(model as SafeModel<NoticeModel>, columns)
+			: render(model as SafeModel<Content>, columns, height, glyphs),
+	);
+
 /** Renders scrollable text such as values, a manifest or a diff. */
-export const TextView = ({
-	model: {title, where, aside, pane, tones},
+export const renderText: RenderLines<SafeModel<TextModel>> = (
+	{title, where, aside, pane, tones},
 	columns,
 	height,
-}: ViewProperties<TextModel>): ReactElement => {
-	const glyphs = useGlyphs();
-	const titleLine = justifyLine([gap(1), piece(title, 'strong')], [piece(where, 'quiet'), gap(1)], columns);
-	const legendLine = aside === null ? blankLine : line(gap(1), piece(aside, 'quiet'));
-	return (
-		<Lines
-			lines={[titleLine, legendLine, ...renderTextPane({...pane, tones}, columns, height - 2, glyphs)]}
-			columns={columns}
-			height={height}
-		/>
-	);
-};
+	glyphs,
+) => [
+	renderTitle(title, where, columns),
+	aside === null ? blankLine : line(gap(1), piece(aside, 'quiet')),
+	...renderTextPane({...pane, tones}, columns, height - 2, glyphs),
+];
 
-/** The view for any screen that shows one text, or a notice until that text has loaded. */
-export const TextScreenView = ({
-	model: {body},
-	columns,
-	height,
-}: ViewProperties<{readonly body: TextModel | NoticeModel}>): ReactElement =>
-	body.kind === 'said' ? (
-		<NoticeView model={body} columns={columns} height={height} />
-	) : (
-		<TextView model={body} columns={columns} height={height} />
-	);
-
-/** Creates the view of a screen that shows a list, or a notice while it has none. */
-export const createListView =
-	<List extends {readonly kind: 'list'}>(
-		render: (list: List, columns: number, height: number, glyphs: Glyphs) => readonly LineSpec[],
-	) =>
-	({
-		model: {body},
-		columns,
-		height,
-	}: Omit<ViewProperties<never>, 'model'> & {
-		readonly model: {readonly body: List | SafeModel<NoticeModel>};
-	}): ReactElement => {
-		const glyphs = useGlyphs();
-		return body.kind === 'said' ? (
-			<NoticeView model={body} columns={columns} height={height} />
-		) : (
-			<Lines lines={render(body, columns, height, glyphs)} columns={columns} height={height} />
-		);
-	};
+export const TextView = createContentView<TextModel>(renderText);

@@ -1,3 +1,6 @@
+import type {Key} from 'ink';
+import {splitGraphemes} from '../../shared/text-layout.ts';
+
 /**
  * A single key press. Bindings match on `name`, which is a grapheme (`j`, `G`, `/`) or a key name (`enter`,
  * `shift-tab`, `ctrl-d`). `text` is what a text input inserts, or null for a non-printing key.
@@ -5,24 +8,7 @@
 export type Keystroke = {readonly name: string; readonly text: string | null};
 
 /** The key flags that Ink passes to a `useInput` handler, limited to those used here. */
-export type KeyFlags = {
-	readonly upArrow: boolean;
-	readonly downArrow: boolean;
-	readonly leftArrow: boolean;
-	readonly rightArrow: boolean;
-	readonly pageDown: boolean;
-	readonly pageUp: boolean;
-	readonly home: boolean;
-	readonly end: boolean;
-	readonly return: boolean;
-	readonly escape: boolean;
-	readonly ctrl: boolean;
-	readonly shift: boolean;
-	readonly tab: boolean;
-	readonly backspace: boolean;
-	readonly delete: boolean;
-	readonly meta: boolean;
-};
+export type KeyFlags = Omit<Key, 'super' | 'hyper' | 'capsLock' | 'numLock' | 'eventType'>;
 
 const keyNamesByFlag: ReadonlyArray<readonly [keyof KeyFlags, string]> = [
 	['upArrow', 'up'],
@@ -40,42 +26,20 @@ const keyNamesByFlag: ReadonlyArray<readonly [keyof KeyFlags, string]> = [
 	['escape', 'escape'],
 ];
 
-const graphemeSegmenter = new Intl.Segmenter(undefined, {granularity: 'grapheme'});
-
-const getControlKeyName = (code: number): string | null => {
-	switch (code) {
-		case 0: {
-			return 'ctrl-space';
-		}
-
-		case 8:
-		case 127: {
-			return 'backspace';
-		}
-
-		case 9: {
-			return 'tab';
-		}
-
-		case 10:
-		case 13: {
-			return 'enter';
-		}
-
-		case 27: {
-			return 'escape';
-		}
-
-		default: {
-			return code < 27 ? `ctrl-${String.fromCodePoint(code + 96)}` : null;
-		}
-	}
+const controlKeyNames: Readonly<Record<number, string>> = {
+	0: 'ctrl-space',
+	8: 'backspace',
+	9: 'tab',
+	10: 'enter',
+	13: 'enter',
+	27: 'escape',
+	127: 'backspace',
 };
 
 const graphemeToKeystrokes = (grapheme: string): Keystroke[] => {
 	const code = grapheme.codePointAt(0) ?? 0;
 	if (code < 32 || code === 127) {
-		const name = getControlKeyName(code);
+		const name = controlKeyNames[code] ?? (code < 27 ? `ctrl-${String.fromCodePoint(code + 96)}` : null);
 		return name === null ? [] : [{name, text: null}];
 	}
 
@@ -100,7 +64,7 @@ export const splitKeystrokes = (input: string, flags: KeyFlags): Keystroke[] => 
 		return [{name: input === ' ' ? 'ctrl-space' : `ctrl-${input}`, text: null}];
 	}
 
-	const keys = [...graphemeSegmenter.segment(input)].flatMap(({segment}) => graphemeToKeystrokes(segment));
+	const keys = splitGraphemes(input).flatMap(grapheme => graphemeToKeystrokes(grapheme));
 	// Escape followed by a key sends the same bytes as Alt plus that key. No binding uses Alt, so treat it as two
 	// presses.
 	return flags.meta && keys.length > 0 ? [{name: 'escape', text: null}, ...keys] : keys;

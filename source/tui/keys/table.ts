@@ -7,7 +7,7 @@ export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 export type KeyGroup = (typeof keyGroups)[number];
 
 type KeyDefinition = {
-	readonly keys: readonly string[];
+	readonly keys: readonly [string, ...string[]];
 	/** The description in help and the command palette. It starts with a verb and has no final period. */
 	readonly label: string;
 	/** One or two words for the hint bar. */
@@ -17,36 +17,19 @@ type KeyDefinition = {
 	readonly danger: boolean;
 };
 
-const defineViewKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
-	keys,
-	label,
-	hint,
-	group: 'look',
-	danger: false,
-});
-const defineNavigationKey = (keys: readonly string[], label: string): KeyDefinition => ({
-	keys,
-	label,
-	hint: label,
-	group: 'move',
-	danger: false,
-});
-const defineGlobalKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
-	keys,
-	label,
-	hint,
-	group: 'everywhere',
-	danger: false,
-});
+const createKeyDefiner =
+	(group: KeyGroup, danger = false) =>
+	(keys: KeyDefinition['keys'], label: string, hint = label): KeyDefinition => ({keys, label, hint, group, danger});
+
+const defineViewKey = createKeyDefiner('look');
+const defineNavigationKey = createKeyDefiner('move');
+const defineGlobalKey = createKeyDefiner('everywhere');
+const definePlanKey = createKeyDefiner('act');
+const defineWriteKey = createKeyDefiner('act', true);
 
 /** A key that only opens a listing stays available with `--read-only`. */
-const defineActionKey = ({key: {key, label, hint, opens}}: Action): KeyDefinition => ({
-	keys: [key],
-	label,
-	hint,
-	group: 'act',
-	danger: opens.kind !== 'screen',
-});
+const defineActionKey = ({key: {key, label, hint, opens}}: Action): KeyDefinition =>
+	(opens.kind === 'screen' ? definePlanKey : defineWriteKey)([key], label, hint);
 
 const actionKeys = Object.fromEntries(listActions().map(action => [action.name, defineActionKey(action)])) as Record<
 	ActionName,
@@ -106,63 +89,15 @@ export const keyTable = {
 	reveal: defineViewKey(['x'], 'reveal or hide secrets', 'reveal'),
 	save: defineViewKey(['ctrl-s'], 'save this part of the record to a file', 'save'),
 	...actionKeys,
-	'keep-history': {
-		keys: ['H'],
-		label: 'replan, keeping the release history or resources',
-		hint: 'keep history',
-		group: 'act',
-		danger: true,
-	},
-	dependents: {
-		keys: ['W'],
-		label: 'include dependent releases',
-		hint: 'with dependents',
-		group: 'act',
-		danger: false,
-	},
-	options: {
-		keys: ['O'],
-		label: 'edit timeout, wait and hooks, then replan',
-		hint: 'options',
-		group: 'act',
-		danger: false,
-	},
-	acknowledge: {
-		keys: ['a'],
-		label: 'acknowledge the selected blocker',
-		hint: 'acknowledge',
-		group: 'act',
-		danger: true,
-	},
-	run: {keys: ['r'], label: 'run the plan (asks for the release name)', hint: 'run', group: 'act', danger: true},
-	force: {
-		keys: ['F'],
-		label: 'replan, taking ownership of conflicting fields',
-		hint: 'force conflicts',
-		group: 'act',
-		danger: true,
-	},
-	recreate: {
-		keys: ['+'],
-		label: 'replan, recreating resources with an immutable change',
-		hint: 'delete and recreate',
-		group: 'act',
-		danger: true,
-	},
-	'skip-watch': {
-		keys: ['S'],
-		label: 'stop watching the release records',
-		hint: 'stop watching',
-		group: 'act',
-		danger: false,
-	},
-	'client-dead': {
-		keys: ['K'],
-		label: 'confirm that the Helm client is dead',
-		hint: 'client is dead',
-		group: 'act',
-		danger: false,
-	},
+	'keep-history': defineWriteKey(['H'], 'replan, keeping the release history or resources', 'keep history'),
+	dependents: definePlanKey(['W'], 'include dependent releases', 'with dependents'),
+	options: definePlanKey(['O'], 'edit timeout, wait and hooks, then replan', 'options'),
+	acknowledge: defineWriteKey(['a'], 'acknowledge the selected blocker', 'acknowledge'),
+	run: defineWriteKey(['r'], 'run the plan (asks for the release name)', 'run'),
+	force: defineWriteKey(['F'], 'replan, taking ownership of conflicting fields', 'force conflicts'),
+	recreate: defineWriteKey(['+'], 'replan, recreating resources with an immutable change', 'delete and recreate'),
+	'skip-watch': definePlanKey(['S'], 'stop watching the release records', 'stop watching'),
+	'client-dead': definePlanKey(['K'], 'confirm that the Helm client is dead', 'client is dead'),
 
 	filter: defineGlobalKey(['/'], 'filter or search', 'filter'),
 	'next-match': defineGlobalKey(['n'], 'next match', 'next match'),
@@ -190,13 +125,10 @@ export type KeyCommand = keyof typeof keyTable;
  * A key binding of a screen or modal. A null `hint` hides it from the hint bar. If `unavailable` is set, pressing the
  * key displays that reason instead of running the command.
  */
-export type Binding = {
-	readonly verb: KeyCommand;
+export type Binding = Omit<KeyDefinition, 'keys' | 'hint'> & {
 	readonly keys: readonly string[];
-	readonly label: string;
+	readonly verb: KeyCommand;
 	readonly hint: string | null;
-	readonly group: KeyGroup;
-	readonly danger: boolean;
 	readonly unavailable: string | null;
 };
 
@@ -215,12 +147,10 @@ export const bind = (
 	const [verb, key] =
 		typeof source === 'string' ? [source, keyTable[source]] : [source.name as KeyCommand, defineActionKey(source)];
 	return {
+		...key,
 		verb,
-		keys: key.keys,
 		label: label ?? key.label,
 		hint: hint === true ? key.hint : hint === false ? null : hint,
-		group: key.group,
-		danger: key.danger,
 		unavailable,
 	};
 };

@@ -3,6 +3,7 @@ import {validateCommandTarget} from '../../helm/command.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {ReleaseName} from '../state/effect.ts';
+import {openPlanFor} from '../state/intent.ts';
 import {createFormModal, type Form} from './form.tsx';
 
 const submitAdoption: Form['submit'] = ([resources = '', manifest = '', log = '', target = '']) => {
@@ -27,9 +28,7 @@ const submitAdoption: Form['submit'] = ([resources = '', manifest = '', log = ''
 		direction: 'adopt',
 		keep: false,
 	});
-	return request.ok
-		? ok({kind: 'open-plan', release, actionRequest: request.value, clientDeadOverride: null})
-		: request;
+	return request.ok ? ok(openPlanFor(release, request.value)) : request;
 };
 
 /** The release is editable, because a first install that fails on ownership leaves no release to select. */

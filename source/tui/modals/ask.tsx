@@ -1,12 +1,18 @@
-import type {ReactElement} from 'react';
 import {renderHorizontalRule} from '../components/bars.ts';
-import {Lines, renderInputLine, renderParagraph} from '../components/lines.tsx';
-import {blankLine, gap, line, piece, type LineSpec, type SafeModel, type ViewProperties} from '../components/span.ts';
+import {createLinesView, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {blankLine, gap, line, piece, type LineSpec, type SafeModel} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
-import type {Question} from '../state/intent.ts';
-import {applyEditEvent, createTextInput, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {flash, type Question} from '../state/intent.ts';
+import {
+	applyEditEvent,
+	createTextInput,
+	emptyTextInput,
+	splitAtCaret,
+	type TextInput,
+	type CaretSplit,
+} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
-import {useGlyphs, type Glyphs} from '../theme.ts';
+import type {Glyphs} from '../theme.ts';
 
 type PromptState = {
 	readonly kind: 'ask';
@@ -18,29 +24,25 @@ type PromptState = {
 	readonly inputError: string | null;
 };
 
-type PromptModel = {
-	readonly kind: 'ask';
+type PromptModel = CaretSplit & {
 	readonly title: string;
 	readonly lines: readonly string[];
 	readonly prompt: string;
-	readonly before: string;
-	readonly after: string;
 	readonly inputError: string | null;
 	/** Progress such as `step 1 of 2`, or null if there is only one step. */
-	readonly step: string | null;
+	readonly aside: string | null;
 };
 
 const selectPrompt = (state: PromptState): PromptModel => {
 	const {title, lines, steps} = state.question;
 	const instruction = steps[state.given.length]?.instruction;
 	return {
-		kind: 'ask',
 		title,
 		lines: [...lines, ...(instruction === undefined ? [] : [instruction])],
 		prompt: steps[state.given.length]?.prompt ?? '',
 		...splitAtCaret(state.line),
 		inputError: state.inputError,
-		step: steps.length > 1 ? `step ${state.given.length + 1} of ${steps.length}` : null,
+		aside: steps.length > 1 ? `step ${state.given.length + 1} of ${steps.length}` : null,
 	};
 };
 
@@ -68,7 +70,7 @@ const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<Prompt
 	}
 
 	if (event.verb === 'back') {
-		return closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'});
+		return closeModal(state, flash('Canceled. Nothing was changed.'));
 	}
 
 	return event.verb === 'open' ? submitAnswer(state) : keepModalOpen(state);
@@ -109,16 +111,10 @@ const renderPrompt = (model: SafeModel<PromptModel>, columns: number, height: nu
 		...model.lines.flatMap(text => renderParagraph(text, columns)),
 	];
 	const inputLines = [
-		renderInputLine(
-			{prompt: model.prompt, before: model.before, after: model.after, aside: model.step},
-			columns,
-			glyphs,
-		),
+		renderInputLine(model, columns, glyphs),
 		model.inputError === null ? blankLine : line(gap(1), piece(model.inputError, 'attention')),
 	];
 	return [...explanationLines.slice(0, Math.max(height - inputLines.length, 1)), ...inputLines];
 };
 
-export const PromptView = ({model, columns, height}: ViewProperties<PromptModel>): ReactElement => (
-	<Lines lines={renderPrompt(model, columns, height, useGlyphs())} columns={columns} height={height} />
-);
+export const PromptView = createLinesView<PromptModel>(renderPrompt);

@@ -1,13 +1,11 @@
-import type {ReactElement} from 'react';
 import type {Result} from '../../shared/result.ts';
 import {renderHorizontalRule} from '../components/bars.ts';
-import {Lines, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
-import {gap, line, piece, type ViewProperties} from '../components/span.ts';
+import {createLinesView, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {gap, line, piece} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
 import type {Intent} from '../state/intent.ts';
-import {applyEditEvent, createTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {applyEditEvent, createTextInput, splitAtCaret, type TextInput, type CaretSplit} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent} from '../state/screen.ts';
-import {useGlyphs} from '../theme.ts';
 
 /** A text input, or a choice if `choices` is set. */
 export type FormField = {
@@ -34,12 +32,7 @@ type FormState<Kind, Input> = {
 
 type FormModel = {
 	readonly title: string;
-	readonly fields: ReadonlyArray<{
-		readonly label: string;
-		readonly before: string;
-		readonly after: string;
-		readonly isEditing: boolean;
-	}>;
+	readonly fields: ReadonlyArray<CaretSplit & {readonly label: string; readonly isEditing: boolean}>;
 	readonly cursor: number;
 	readonly help: string;
 	readonly error: string | null;
@@ -61,7 +54,7 @@ const editField = ({choices}: FormField, value: TextInput, event: Exclude<ModalE
 export const createFormModal = <Kind extends string, Input>(
 	kind: Kind,
 	describe: (input: Input) => Form,
-): Modal<FormState<Kind, Input>, FormModel & {readonly kind: Kind}, Input> => ({
+): Modal<FormState<Kind, Input>, FormModel, Input> => ({
 	open: input => ({
 		kind,
 		input,
@@ -96,7 +89,6 @@ export const createFormModal = <Kind extends string, Input>(
 		const {title, fields} = describe(input);
 		const width = Math.max(...fields.map(({label}) => label.length)) + 1;
 		return {
-			kind,
 			title,
 			cursor,
 			error,
@@ -124,20 +116,16 @@ export const createFormModal = <Kind extends string, Input>(
 	footerRows: ({values}) => values.length + 4,
 });
 
-export const FormView = ({model, columns, height}: ViewProperties<FormModel>): ReactElement => {
-	const glyphs = useGlyphs();
-	const lines = [
-		renderHorizontalRule(columns, glyphs),
-		line(gap(1), piece(model.title, 'strong')),
-		...model.fields.map(({label, before, after, isEditing}, index) =>
-			line(
-				...renderCursor(index === model.cursor, glyphs),
-				...(isEditing
-					? renderInputLine({prompt: label, before, after, aside: null}, columns - 3, glyphs).pieces.slice(1)
-					: [piece(label, index === model.cursor ? 'accent' : 'quiet'), gap(1), piece(before), piece(after)]),
-			),
+export const FormView = createLinesView<FormModel>((model, columns, _, glyphs) => [
+	renderHorizontalRule(columns, glyphs),
+	line(gap(1), piece(model.title, 'strong')),
+	...model.fields.map(({label, before, after, isEditing}, index) =>
+		line(
+			...renderCursor(index === model.cursor, glyphs),
+			...(isEditing
+				? renderInputLine({prompt: label, before, after}, columns - 3, glyphs).pieces.slice(1)
+				: [piece(label, index === model.cursor ? 'accent' : 'quiet'), gap(1), piece(before), piece(after)]),
 		),
-		...renderParagraph(model.error ?? model.help, columns, {tone: model.error === null ? 'quiet' : 'attention'}),
-	];
-	return <Lines lines={lines.slice(0, height)} columns={columns} height={height} />;
-};
+	),
+	...renderParagraph(model.error ?? model.help, columns, {tone: model.error === null ? 'quiet' : 'attention'}),
+]);

@@ -1,9 +1,8 @@
-import type {ReactElement} from 'react';
 import {formatSafeCount} from '../../shared/format.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
 import {fitToWidth} from '../../shared/text-layout.ts';
-import {Lines} from '../components/lines.tsx';
-import {blankLine, gap, justifyLine, line, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
+import {createLinesView} from '../components/lines.tsx';
+import {blankLine, gap, justifyLine, line, piece, type LineSpec} from '../components/span.ts';
 import {
 	bind,
 	formatKeyName,
@@ -13,8 +12,8 @@ import {
 	type KeyCommand,
 	type KeyGroup,
 } from '../keys/table.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
-import {moveScrollTop} from '../state/scroll.ts';
+import type {Modal} from '../state/screen.ts';
+import {updateScrollingModal} from '../state/scroll.ts';
 
 /** `bindings` are the key bindings that were active when help was opened. */
 type HelpState = {
@@ -32,12 +31,7 @@ type HelpEntry = {
 	readonly heading: boolean;
 };
 
-type HelpModel = {
-	readonly kind: 'help';
-	readonly title: string;
-	readonly entries: readonly HelpEntry[];
-	readonly more: string | null;
-};
+type HelpModel = {readonly title: string; readonly entries: readonly HelpEntry[]; readonly more: string | null};
 
 const keyGroupTitles: Readonly<Record<KeyGroup, string>> = {
 	move: 'Navigation',
@@ -96,37 +90,23 @@ const selectHelp = (state: HelpState, height: number): HelpModel => {
 	const top = Math.min(state.top, Math.max(all.length - (height - 2), 0));
 	const hiddenBelow = all.length - top - (height - 2);
 	return {
-		kind: 'help',
 		title: state.title,
 		entries: all.slice(top, top + height),
 		more: hiddenBelow > 0 ? `${formatSafeCount(hiddenBelow, 'more line')} below` : null,
 	};
 };
 
-const updateHelp = (state: HelpState, event: ModalEvent, height: number): ModalUpdate<HelpState> => {
-	if (event.kind !== 'verb') {
-		return keepModalOpen(state);
-	}
-
-	// The title and the blank line below it do not scroll.
-	return event.verb === 'back'
-		? closeModal(state)
-		: keepModalOpen({
-				...state,
-				top: moveScrollTop(state.top, event.verb, listHelpEntries(state).length, height - 2) ?? state.top,
-			});
-};
-
 export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'bindings'>> = {
 	open: ({title, bindings}) => ({kind: 'help', title, bindings, top: 0}),
-	update: updateHelp,
+	// The title and the blank line below it do not scroll.
+	update: (state, event, height) => updateScrollingModal(state, event, listHelpEntries(state).length, height - 2),
 	select: selectHelp,
 	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'q', '?']}],
 };
 
 const helpKeyColumnWidth = 19;
 
-export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): ReactElement => {
+export const HelpView = createLinesView<HelpModel>((model, columns) => {
 	const title = justifyLine(
 		[gap(1), piece(safeLiteral('Keys: '), 'strong'), piece(model.title, 'strong')],
 		model.more === null ? [] : [piece(model.more, 'quiet'), gap(1)],
@@ -141,5 +121,5 @@ export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): R
 					piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'),
 				),
 	);
-	return <Lines lines={[title, blankLine, ...entries]} columns={columns} height={height} />;
-};
+	return [title, blankLine, ...entries];
+});

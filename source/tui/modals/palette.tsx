@@ -1,15 +1,13 @@
-import type {ReactElement} from 'react';
 import {safeLiteral, safeText} from '../../shared/safe-text.ts';
 import {fitToWidth} from '../../shared/text-layout.ts';
-import {Lines, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
-import {gap, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
+import {createLinesView, renderCursor, renderInputLine, renderParagraph} from '../components/lines.tsx';
+import {gap, piece, type LineSpec} from '../components/span.ts';
 import {bind, formatKeyName, type Binding} from '../keys/table.ts';
 import {allNamespaces, namespacePattern} from '../state/environment.ts';
-import type {Intent} from '../state/intent.ts';
-import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {flash, type Intent} from '../state/intent.ts';
+import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput, type CaretSplit} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
-import {useGlyphs} from '../theme.ts';
 
 /** `bindings` are the commands that were active when the palette was opened. */
 type PaletteState = {
@@ -98,16 +96,15 @@ function toIntent({verb}: Binding, query: string): Intent {
 /** Returns the matching commands, best first. An empty query returns all of them in their original order. */
 export const searchCommands = (bindings: readonly Binding[], query: string): readonly Binding[] =>
 	bindings
-		.map((binding, index) => ({binding, index, score: scoreCommand(query, binding)}))
-		.filter((entry): entry is typeof entry & {score: number} => entry.score !== null)
-		.toSorted((a, b) => (a.score === b.score ? a.index - b.index : a.score - b.score))
+		.flatMap(binding => {
+			const score = scoreCommand(query, binding);
+			return score === null ? [] : [{binding, score}];
+		})
+		.toSorted((a, b) => a.score - b.score)
 		.map(({binding}) => binding);
 
-type PaletteModel = {
-	readonly kind: 'palette';
-	readonly before: string;
-	readonly after: string;
-	readonly count: string;
+type PaletteModel = CaretSplit & {
+	readonly aside: string;
 	readonly entries: ReadonlyArray<{
 		readonly label: string;
 		readonly keys: string;
@@ -120,9 +117,8 @@ const selectPalette = (state: PaletteState, height: number): PaletteModel => {
 	const found = findCommands(state);
 	const {cursor, top} = clampListPosition(state.position, found.length, height - 1);
 	return {
-		kind: 'palette',
 		...splitAtCaret(state.line),
-		count: found.length === 0 ? 'no matching command' : `${found.length} of ${state.bindings.length}`,
+		aside: found.length === 0 ? 'no matching command' : `${found.length} of ${state.bindings.length}`,
 		entries: found
 			.slice(top, top + height - 1)
 			.map(({label, keys, unavailable}, index) => ({
@@ -134,42 +130,30 @@ const selectPalette = (state: PaletteState, height: number): PaletteModel => {
 	};
 };
 
-const setPaletteQuery = (state: PaletteState, line: TextInput | null): ModalUpdate<PaletteState> =>
-	keepModalOpen(
-		line === null
-			? state
-			: {...state, line, position: line.text === state.line.text ? state.position : initialListPosition},
-	);
-
 const updatePalette = (state: PaletteState, event: ModalEvent, height: number): ModalUpdate<PaletteState> => {
 	if (event.kind !== 'verb') {
-		return setPaletteQuery(state, applyEditEvent(state.line, event));
+		const line = applyEditEvent(state.line, event) ?? state.line;
+		return keepModalOpen({
+			...state,
+			line,
+			position: line.text === state.line.text ? state.position : initialListPosition,
+		});
 	}
 
 	const found = findCommands(state);
-	switch (event.verb) {
-		case 'back': {
-			return closeModal(state);
-		}
-
-		case 'open': {
-			const selected = found[state.position.cursor];
-			if (selected === undefined) {
-				return keepModalOpen(state);
-			}
-
-			return selected.unavailable === null
-				? closeModal(state, toIntent(selected, state.line.text))
-				: keepModalOpen(state, {kind: 'flash', tone: 'said', text: `Unavailable: ${selected.unavailable}`});
-		}
-
-		default: {
-			return keepModalOpen({
-				...state,
-				position: moveCursor(state.position, event.verb, found.length, height - 1) ?? state.position,
-			});
-		}
+	if (event.verb !== 'open') {
+		const position = moveCursor(state.position, event.verb, found.length, height - 1);
+		return position === null ? closeModal(state) : keepModalOpen({...state, position});
 	}
+
+	const selected = found[state.position.cursor];
+	if (selected === undefined) {
+		return keepModalOpen(state);
+	}
+
+	return selected.unavailable === null
+		? closeModal(state, toIntent(selected, state.line.text))
+		: keepModalOpen(state, flash(`Unavailable: ${selected.unavailable}`));
 };
 
 export const paletteModal: Modal<PaletteState, PaletteModel, Pick<PaletteState, 'bindings'>> = {
@@ -186,8 +170,7 @@ export const paletteModal: Modal<PaletteState, PaletteModel, Pick<PaletteState, 
 
 const paletteKeyColumnWidth = 16;
 
-export const PaletteView = ({model, columns, height}: ViewProperties<PaletteModel>): ReactElement => {
-	const glyphs = useGlyphs();
+export const PaletteView = createLinesView<PaletteModel>((model, columns, _, glyphs) => {
 	const entries = model.entries.flatMap(({label, keys, unavailable, current}): LineSpec[] => [
 		{
 			selected: current,
@@ -208,10 +191,5 @@ export const PaletteView = ({model, columns, height}: ViewProperties<PaletteMode
 				})
 			: []),
 	]);
-	const input = renderInputLine(
-		{prompt: safeLiteral(':'), before: model.before, after: model.after, aside: model.count},
-		columns,
-		glyphs,
-	);
-	return <Lines lines={[input, ...entries]} columns={columns} height={height} />;
-};
+	return [renderInputLine({...model, prompt: safeLiteral(':')}, columns, glyphs), ...entries];
+});

@@ -1,13 +1,12 @@
-import type {ReactElement} from 'react';
 import {capitalize} from '../../shared/format.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns} from '../../shared/text-layout.ts';
-import {Lines, renderCursor, renderInputLine} from '../components/lines.tsx';
-import {gap, line, piece, type ViewProperties} from '../components/span.ts';
+import {createLinesView, renderCursor, renderInputLine} from '../components/lines.tsx';
+import {gap, line, piece} from '../components/span.ts';
 import {bind} from '../keys/table.ts';
-import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput} from '../state/line-edit.ts';
+import {flash} from '../state/intent.ts';
+import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput, type CaretSplit} from '../state/line-edit.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
-import {useGlyphs} from '../theme.ts';
 
 export type Choice = {readonly value: string; readonly label: string; readonly detail: string};
 
@@ -23,11 +22,8 @@ type PickerInput = {
 
 type PickerState = PickerInput & {readonly kind: 'picker'; readonly input: TextInput; readonly position: ListPosition};
 
-type PickerModel = {
-	readonly kind: 'picker';
+type PickerModel = CaretSplit & {
 	readonly prompt: string;
-	readonly before: string;
-	readonly after: string;
 	readonly aside: string;
 	readonly note: string;
 	readonly rows: ReadonlyArray<{readonly label: string; readonly detail: string; readonly selected: boolean}>;
@@ -64,7 +60,7 @@ function updatePicker(state: PickerState, event: ModalEvent, height: number): Mo
 	if (event.verb === 'open') {
 		const choice = choices[state.position.cursor];
 		return choice === undefined
-			? keepModalOpen(state, {kind: 'flash', tone: 'said', text: `No ${state.id} matches "${state.input.text}".`})
+			? keepModalOpen(state, flash(`No ${state.id} matches "${state.input.text}".`))
 			: closeModal(state, {kind: 'answer', question: state.id, texts: [choice.value]});
 	}
 
@@ -76,7 +72,6 @@ function selectPicker(state: PickerState, height: number): PickerModel {
 	const choices = findChoices(state);
 	const {cursor, top} = clampListPosition(state.position, choices.length, height - headerRows);
 	return {
-		kind: 'picker',
 		prompt: `${capitalize(state.id)}:`,
 		...splitAtCaret(state.input),
 		aside: choices.length === 0 ? 'no match' : `${cursor + 1} of ${choices.length}`,
@@ -114,8 +109,7 @@ export const pickerModal: Modal<PickerState, PickerModel, PickerInput> = {
 	],
 };
 
-export const PickerView = ({model, columns, height}: ViewProperties<PickerModel>): ReactElement => {
-	const glyphs = useGlyphs();
+export const PickerView = createLinesView<PickerModel>((model, columns, _, glyphs) => {
 	const width = Math.min(Math.max(0, ...model.rows.map(({label}) => getDisplayWidth(label))), columns - 15);
 	const rows = model.rows.map(({label, detail, selected}) => ({
 		selected,
@@ -126,11 +120,5 @@ export const PickerView = ({model, columns, height}: ViewProperties<PickerModel>
 			piece(detail, 'quiet'),
 		],
 	}));
-	return (
-		<Lines
-			lines={[renderInputLine(model, columns, glyphs), line(gap(1), piece(model.note, 'quiet')), ...rows]}
-			columns={columns}
-			height={height}
-		/>
-	);
-};
+	return [renderInputLine(model, columns, glyphs), line(gap(1), piece(model.note, 'quiet')), ...rows];
+});

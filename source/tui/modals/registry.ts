@@ -28,11 +28,9 @@ export type ModalModel<Id extends ModalId = ModalId> = ReturnType<(typeof modals
 type ModalInput<Id extends ModalId> = Parameters<(typeof modals)[Id]['open']>[0];
 export type OpenModalIntent = {[Id in ModalId]: {readonly kind: Id} & ModalInput<Id>}[ModalId];
 
-type ModalEntry<Id extends ModalId> = Modal<
-	ModalState<Id> & {readonly kind: Id},
-	ModalModel<Id> & {readonly kind: Id},
-	ModalInput<Id>
-> & {readonly view: ComponentType<ViewProperties<ModalModel<Id>>>};
+type ModalEntry<Id extends ModalId> = Modal<ModalState<Id> & {readonly kind: Id}, ModalModel<Id>, ModalInput<Id>> & {
+	readonly view: ComponentType<ViewProperties<ModalModel<Id>>>;
+};
 
 // This annotation makes the compiler check that each entry's id, state, model and view belong together.
 const modalRegistry: {readonly [Id in ModalId]: ModalEntry<Id>} = modals;

@@ -1,11 +1,12 @@
 import {isProtectedTarget} from '../../config/protected.ts';
 import {formatPercent} from '../../shared/format.ts';
 import {formatShortDuration} from '../../shared/time.ts';
+import type {HeaderModel, HintModel} from '../components/bars.ts';
 import {formatKeyName, type Binding} from '../keys/table.ts';
-import {getModal, type ModalModel} from '../modals/registry.ts';
-import {getScreen, type ScreenModel} from '../screens/registry.ts';
+import {getModal, type ModalModel, type ModalState} from '../modals/registry.ts';
+import {getScreen, type ScreenModel, type ScreenState} from '../screens/registry.ts';
 import {selectLiveStatus} from '../screens/releases/model.ts';
-import {isTerminalLargeEnough} from '../state/environment.ts';
+import {isTerminalLargeEnough, type UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
 import type {LoadState} from '../state/loading.ts';
 import {withTone, type Tone, type TonedText} from '../state/model.ts';
@@ -24,32 +25,10 @@ import {
 	type RootState,
 } from './state.ts';
 
-type RawHeaderModel = {
-	readonly crumbs: readonly string[];
-	readonly isProtected: boolean;
-	readonly title: TonedText | null;
-	readonly verdict: TonedText | null;
-	readonly readOnly: string | null;
-	readonly helm: TonedText;
-	readonly mark: TonedText | null;
-	readonly fresh: TonedText;
-};
-
-const getContextBreadcrumbs = ({environment: {backend, location}}: RootState): readonly string[] => {
-	switch (backend) {
-		case 'demo': {
-			return [location.context ?? 'demo'];
-		}
-
-		case 'folder': {
-			return ['files'];
-		}
-
-		case 'cluster': {
-			return [location.context ?? location.server ?? 'in-cluster'];
-		}
-	}
-};
+const getContextLabel = ({backend, location}: UiSettings): string =>
+	backend === 'folder'
+		? 'files'
+		: (location.context ?? (backend === 'demo' ? 'demo' : (location.server ?? 'in-cluster')));
 
 const formatLoadProgress = ({progress}: LoadState<unknown>): string =>
 	progress === null
@@ -111,7 +90,7 @@ const selectHelmVersion = ({helm: {found, problem}, environment}: RootState): To
 	return problem === null ? withTone('helm …', 'quiet') : withTone('no Helm', 'attention');
 };
 
-const selectHeader = (state: RootState): RawHeaderModel => {
+const selectHeader = (state: RootState): HeaderModel => {
 	const {state: screen} = getTopScreen(state);
 	const {crumbs, title = null, verdict = null, loading} = getScreen(screen.kind).header(screen, state.environment);
 	const {protection, location} = state.environment;
@@ -119,7 +98,7 @@ const selectHeader = (state: RootState): RawHeaderModel => {
 		(screen.kind === 'releases' ? null : getCurrentRelease(state)?.namespace) ??
 		(location.allNamespaces ? '' : location.namespace);
 	return {
-		crumbs: [...getContextBreadcrumbs(state), ...crumbs],
+		crumbs: [getContextLabel(state.environment), ...crumbs],
 		isProtected: protection !== undefined && isProtectedTarget(protection, {context: location.context, namespace}),
 		title,
 		verdict,
@@ -130,23 +109,25 @@ const selectHeader = (state: RootState): RawHeaderModel => {
 	};
 };
 
-/** `key` is the label of the key whose name is `name`. */
-type RawHintModel = {readonly key: string; readonly name: string; readonly label: string};
+/** `kind` selects the view. */
+export type PanelModel =
+	| {readonly kind: ScreenState['kind']; readonly model: ScreenModel}
+	| {readonly kind: ModalState['kind']; readonly model: ModalModel};
 
 /** The data for one frame, before redaction and truncation. */
 export type FrameModel =
 	| {readonly kind: 'small'; readonly text: string}
 	| {
 			readonly kind: 'frame';
-			readonly header: RawHeaderModel;
+			readonly header: HeaderModel;
 			readonly tabs: readonly TabLabel[] | null;
-			readonly body: ScreenModel | ModalModel;
+			readonly body: PanelModel;
 			readonly height: number;
-			readonly foot: ModalModel | null;
+			readonly foot: PanelModel | null;
 			readonly footHeight: number;
 			readonly flash: {readonly tone: Tone; readonly text: string} | null;
-			readonly hints: readonly RawHintModel[];
-			readonly lastHints: readonly RawHintModel[];
+			readonly hints: readonly HintModel[];
+			readonly lastHints: readonly HintModel[];
 	  };
 
 const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fine', wrong: 'bad'};
@@ -171,7 +152,7 @@ const selectStatusMessage = (state: RootState): TonedText | null => {
 	return withTone(`${status.text} · ctrl-o shows it`, status.tone);
 };
 
-const toHintModel = ({keys, hint}: Binding): RawHintModel => ({
+const toHintModel = ({keys, hint}: Binding): HintModel => ({
 	key: formatKeyName(keys[0] ?? ''),
 	name: keys[0] ?? '',
 	label: hint ?? '',
@@ -193,7 +174,7 @@ export const selectFrame = (state: RootState): FrameModel => {
 	const height = getBodyHeight(state);
 	const footHeight = getFooterHeight(state);
 	const {tabs, select} = getScreen(screen.kind);
-	const modalModel = modal === null ? null : getModal(modal.kind).select(modal, height);
+	const modalModel = modal && {kind: modal.kind, model: getModal(modal.kind).select(modal, height)};
 	const hintBindings = getActiveBindings(state).filter(
 		({hint, unavailable}) => hint !== null && unavailable === null,
 	);
@@ -201,7 +182,10 @@ export const selectFrame = (state: RootState): FrameModel => {
 		kind: 'frame',
 		header: selectHeader(state),
 		tabs: tabs?.(screen) ?? null,
-		body: modalModel !== null && footHeight === 0 ? modalModel : select(screen, getScreenContext(state)),
+		body:
+			modalModel !== null && footHeight === 0
+				? modalModel
+				: {kind: screen.kind, model: select(screen, getScreenContext(state))},
 		height,
 		foot: footHeight === 0 ? null : modalModel,
 		footHeight,

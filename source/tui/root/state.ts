@@ -4,7 +4,7 @@ import {getModal, type ModalState} from '../modals/registry.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import {getSelectedRow} from '../screens/releases/rows.ts';
 import {getWatchStatus} from '../screens/releases/state.ts';
-import type {EffectEvent, EffectMode, EffectName, ReleaseName} from '../state/effect.ts';
+import {getEffectMode, type EffectEvent, type EffectName, type ReleaseName} from '../state/effect.ts';
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
 import {bindPickers} from './pickers.ts';
@@ -15,12 +15,7 @@ export type ScreenLayer = {readonly id: string; readonly state: ScreenState};
 /** A temporary status message. Errors stay visible until a key is pressed. */
 type FlashMessage = {readonly tone: FlashTone; readonly text: string; readonly at: number};
 
-type RunningEffect = {
-	readonly owner: string;
-	readonly key: string;
-	readonly use: EffectName;
-	readonly mode: EffectMode;
-};
+type RunningEffect = {readonly owner: string; readonly use: EffectName};
 
 /** The complete UI state. `screens` and `modals` are stacks whose last entry is active. */
 export type RootState = {
@@ -85,7 +80,6 @@ export const getScreenContext = (state: RootState): ScreenContext => ({
 	size: state.size,
 	height: getBodyHeight(state),
 	now: state.now,
-	helm: state.helm,
 });
 
 /** Whether the watches of the release list, which keep all screens current, have lost the cluster. */
@@ -93,7 +87,8 @@ export const isOffline = ({screens: [{state: list}]}: RootState): boolean =>
 	list.kind === 'releases' && getWatchStatus(list).kind === 'offline';
 
 /** Whether an action is currently changing the cluster. */
-export const isWriting = ({running}: RootState): boolean => running.some(({mode}) => mode === 'exclusive');
+export const isWriting = ({running}: RootState): boolean =>
+	running.some(effect => getEffectMode(effect) === 'exclusive');
 
 export const listLayers = ({screens, background}: RootState): readonly ScreenLayer[] => [...screens, ...background];
 
@@ -101,8 +96,9 @@ export const getBusyReason = ({state}: ScreenLayer): string | null => getScreen(
 
 /** The screen of the running action, or else the last one that was left running. */
 export const findActionLayer = (state: RootState): ScreenLayer | undefined =>
-	listLayers(state).find(({id}) => state.running.some(({owner, mode}) => owner === id && mode === 'exclusive')) ??
-	state.background.at(-1);
+	listLayers(state).find(({id}) =>
+		state.running.some(effect => effect.owner === id && getEffectMode(effect) === 'exclusive'),
+	) ?? state.background.at(-1);
 
 /** The release that the top screen is about. */
 export function getCurrentRelease(state: RootState): ReleaseName | null {

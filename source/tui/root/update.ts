@@ -5,7 +5,7 @@ import {explainUnboundKey} from '../keys/unbound.ts';
 import {getModal, isModal} from '../modals/registry.ts';
 import {inputQuestion} from '../screens/input/model.ts';
 import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
-import {writeEffects, type EffectEvent, type RuntimeCommand} from '../state/effect.ts';
+import type {EffectEvent, RuntimeCommand} from '../state/effect.ts';
 import {allNamespaces} from '../state/environment.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
@@ -66,31 +66,16 @@ const clearExpiredFlash = (state: RootState): RootState =>
 		? {...state, flash: null}
 		: state;
 
-const trackRunningEffects = (state: RootState, owner: string, {use, key, report}: EffectEvent): RootState => {
-	const others = state.running.filter(running => running.owner !== owner || running.key !== key);
-	switch (report.kind) {
-		case 'started': {
-			return {
-				...state,
-				running: [...others, {owner, key, use, mode: writeEffects.has(use) ? 'exclusive' : 'latest'}],
-			};
-		}
-
-		case 'ended':
-		case 'stopped': {
-			return {
-				...state,
-				running: others,
-				settledAt: owner === getTopScreen(state).id ? state.now : state.settledAt,
-			};
-		}
-
-		case 'step':
-		case 'refused': {
-			return state;
-		}
+function trackRunningEffects(state: RootState, owner: string, {use, report}: EffectEvent): RootState {
+	if (report.kind === 'step' || report.kind === 'refused') {
+		return state;
 	}
-};
+
+	const others = state.running.filter(running => running.owner !== owner || running.use !== use);
+	return report.kind === 'started'
+		? {...state, running: [...others, {owner, use}]}
+		: {...state, running: others, settledAt: owner === getTopScreen(state).id ? state.now : state.settledAt};
+}
 
 const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootState => {
 	const replace = (layer: ScreenLayer): ScreenLayer => (layer.id === id ? {id, state: screen} : layer);
@@ -146,9 +131,7 @@ const setScreens = (
 	return chainUpdate(
 		toUpdate(
 			{...state, screens: [screens[0]!, ...screens.slice(1)], background, modals: []},
-			closed
-				.filter(layer => !busy.includes(layer))
-				.map(({id}) => ({kind: 'stop', owner: id, key: null, writes: false})),
+			closed.filter(layer => !busy.includes(layer)).map(({id}) => ({kind: 'stop', owner: id})),
 		),
 		updated => sendToTopScreen(updated, {kind}),
 	);
@@ -207,13 +190,11 @@ const handleIntent = (state: RootState, intent: Intent, sender = getTopScreen(st
 		}
 
 		case 'copy': {
-			return toUpdate(showFlash(state, 'done', intent.notice), [
-				{kind: 'copy', text: intent.text, ...(intent.isRevealed === true && {isRevealed: true})},
-			]);
+			return toUpdate(showFlash(state, 'done', intent.notice), [intent]);
 		}
 
 		case 'stop': {
-			return toUpdate(state, [{kind: 'stop', owner: sender, key: intent.key, writes: true}]);
+			return toUpdate(state, [{kind: 'stop', owner: sender, use: intent.use}]);
 		}
 
 		case 'answer': {
@@ -221,7 +202,7 @@ const handleIntent = (state: RootState, intent: Intent, sender = getTopScreen(st
 		}
 
 		case 'filtered': {
-			return sendToTopScreen(state, {kind: 'filtered', text: intent.text});
+			return sendToTopScreen(state, intent);
 		}
 
 		case 'verb': {
@@ -268,7 +249,7 @@ const stopOrQuit = (state: RootState): RootUpdate => {
 	return state.running.length === 0
 		? toUpdate(state, [{kind: 'quit'}])
 		: toUpdate(showFlash({...state, running: []}, 'said', 'Loading canceled. Press ctrl-c again to quit.'), [
-				{kind: 'stop', owner: null, key: null, writes: false},
+				{kind: 'stop', owner: null},
 			]);
 };
 
@@ -311,22 +292,11 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 		case 'namespace': {
 			const {state: list} = state.screens[0];
 			const rows = list.kind === 'releases' ? (list.releases.value?.rows ?? []) : [];
-			return chainUpdate(
-				toUpdate(state, [
-					{
-						kind: 'run',
-						effect: {use: 'list-namespaces', owner: 'root', key: 'namespaces', mode: 'latest', input: null},
-					},
-				]),
-				updated =>
-					handleIntent(
-						updated,
-						openNamespacePicker(
-							state.environment,
-							rows.flatMap(({namespace}) => namespace ?? []),
-						),
-					),
-			);
+			const known = rows.flatMap(({namespace}) => namespace ?? []);
+			return {
+				...handleIntent(state, openNamespacePicker(state.environment, known)),
+				commands: [{kind: 'run', effect: {use: 'list-namespaces', owner: 'root', input: null}}],
+			};
 		}
 
 		case 'context': {
@@ -445,7 +415,7 @@ const start = (state: RootState): RootUpdate =>
 			state,
 			state.environment.backend === 'folder'
 				? []
-				: [{kind: 'run', effect: {use: 'find-helm', owner: 'root', key: 'helm', mode: 'latest', input: null}}],
+				: [{kind: 'run', effect: {use: 'find-helm', owner: 'root', input: null}}],
 		),
 		updated => sendToTopScreen(updated, {kind: 'opened'}),
 	);
@@ -457,7 +427,6 @@ const openInitialRelease = (
 	handleIntent(notice === undefined ? state : showFlash(state, 'said', notice), {
 		kind: 'open-release',
 		release: {namespace, name},
-		row: null,
 		tab: isRecord === true ? 'record' : revision === null ? 'decision' : 'history',
 		revision,
 	});

@@ -3,7 +3,6 @@ import {executeAction} from '../../actions/recheck.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
-import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import {planAction} from '../../actions/registry.ts';
 import {listLocalBackups} from '../../actions/undo/backups.ts';
 import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
@@ -12,7 +11,7 @@ import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
 import {readResourceTree} from '../../drift/collect-tree.ts';
 import {inspectDriftFromHistory} from '../../drift/collect.ts';
 import {formatDrift, type DriftText} from '../../drift/format.ts';
-import {renderSideBySide} from '../../drift/side-by-side.ts';
+import {renderSideBySide, type SideBySideRow} from '../../drift/side-by-side.ts';
 import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
 import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
@@ -26,7 +25,7 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
-import type {DiffText, EffectSignatures, ReleaseName, ResourceYaml} from '../state/effect.ts';
+import type {DiffText, EffectSignatures, ReleaseName} from '../state/effect.ts';
 import {inspectInput} from './input.ts';
 import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
 import {createListEffects} from './list-effects.ts';
@@ -62,8 +61,6 @@ async function* loadRevisionDiff(
 		createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad'),
 	]);
 	return ok({
-		before: diff.before,
-		after: diff.after,
 		summary: formatDiffSummary(diff.summary),
 		lines: joinLineBlocks([...errorLines, ...(lines.length === 0 ? [] : [lines])]),
 	});
@@ -94,11 +91,11 @@ async function* loadResourceYaml(
 	{redactor}: Pick<Session, 'redactor'>,
 	{object}: EffectSignatures['read-object']['input'],
 	signal: AbortSignal,
-): AsyncTask<ResourceYaml> {
+): AsyncTask<readonly SideBySideRow[]> {
 	yield createProgressStep('formatting the resource');
 	return signal.aborted
 		? fail('interrupted', 'Formatting the resource was interrupted.')
-		: ok({address: object.address, rows: [...renderSideBySide(object, redactor)]});
+		: ok([...renderSideBySide(object, redactor)]);
 }
 
 /** Wraps a local file read as an effect that reports one progress step. */
@@ -113,10 +110,6 @@ const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<rea
 		const entries = await readReleaseJournal(session, release);
 		return entries.ok ? ok(buildAuditEntries(entries.value)) : entries;
 	});
-
-/** Lists the local backups of a release, or of all releases if `release` is null. */
-const loadBackupList = (session: Session, release: ReleaseName | null): AsyncTask<readonly LocalBackup[]> =>
-	readWithProgress('reading backups', async () => listLocalBackups(session, release));
 
 /**
  * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
@@ -165,20 +158,6 @@ async function* loadReleaseDetails(
 /** How long to watch a pending release for Helm client activity, unless `--watch-for` is set. */
 const defaultLockWatchSeconds = 20;
 
-/** Diagnoses a release. If it is pending, yields a preliminary diagnosis and then watches for Helm client activity. */
-async function* loadReleaseTriage(
-	session: Session,
-	{namespace, name, clientDead, log = null}: EffectSignatures['triage-release']['input'],
-	signal: AbortSignal,
-): AsyncTask<EffectSignatures['triage-release']['value']> {
-	return yield* triageAndWatchLock(
-		{...session, clientDead},
-		{namespace, name, live: true, log, watchFor: session.watchFor ?? defaultLockWatchSeconds},
-		signal,
-		diagnoseRelease,
-	);
-}
-
 /**
  * Binds the effect handlers to a session. The `clientDead` override is passed per effect because it applies to one
  * pending revision, not to the whole session.
@@ -187,7 +166,13 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	...createListEffects(session),
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
 	'summarize-release': (input, signal) => summarizeListedRelease(session, input, signal),
-	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
+	'triage-release': ({namespace, name, clientDead, log = null}, signal) =>
+		triageAndWatchLock(
+			{...session, clientDead},
+			{namespace, name, live: true, log, watchFor: session.watchFor ?? defaultLockWatchSeconds},
+			signal,
+			diagnoseRelease,
+		),
 	'read-part': (input, signal) => readRecordPart(session, input, signal),
 	'save-part': (input, signal) => saveRecordPart(session, input, signal),
 	'read-resources': (input, signal) => readResourceTree(session, input, signal),
@@ -206,7 +191,7 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'list-namespaces': (_, signal) => listNamespaces(session, signal),
 	'list-repairs': (input, signal) => loadRepairChoices(session, input, signal),
 	'list-changes': (input, signal) => listFleetChanges(session, input, signal),
-	'list-backups': ({release}) => loadBackupList(session, release),
+	'list-backups': ({release}) => readWithProgress('reading backups', async () => listLocalBackups(session, release)),
 	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),
 	'plan-group': ({releases, ...input}, signal) =>
 		planGroup(session, {...input, releases: releases.map(release => ({...release, to: null}))}, signal),

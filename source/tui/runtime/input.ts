@@ -7,10 +7,9 @@ import {findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
 import type {ExplainFinding} from '../../explain/types.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
-import {buildHistory} from '../../release/history/build.ts';
-import {belongsToRelease, getRecordReleaseName} from '../../release/history/identity.ts';
-import {parseRecordName} from '../../release/record/storage-object.ts';
-import {decodeFile} from '../../session/decode-file.ts';
+import {belongsToRelease} from '../../release/history/identity.ts';
+import {parseRecordReference} from '../../release/record/storage-object.ts';
+import {buildRecordHistory, decodeFile} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -32,8 +31,7 @@ async function findReleasesByName(
 
 async function findRecord(
 	session: Session,
-	objectName: string,
-	name: string,
+	{objectName, release: name, revision}: NonNullable<ReturnType<typeof parseRecordReference>>,
 	signal: AbortSignal,
 ): Promise<Result<InspectedInput>> {
 	const found = await findReleasesByName(session, name, signal);
@@ -48,7 +46,7 @@ async function findRecord(
 				`Release record ${objectName} was not found.`,
 				'It may have been pruned. Press ctrl-n to switch the namespace, or ctrl-k to switch the context.',
 			)
-		: ok({kind: 'name', releases, revision: parseRecordName(objectName)!.revision});
+		: ok({kind: 'name', releases, revision});
 }
 
 function describeFinding(finding: ExplainFinding): readonly TonedText[] {
@@ -150,10 +148,9 @@ export async function* inspectInput(
 ): AsyncTask<InspectedInput> {
 	// Terminals send a pasted line break as a carriage return.
 	const text = rawText.replaceAll(/\r\n?/gu, '\n');
-	const objectName = text.trim().replace(/^(?:secrets?|configmaps?|cm)\//u, '');
-	const recordName = /\s/u.test(objectName) ? null : parseRecordName(objectName);
-	if (recordName !== null) {
-		return findRecord(session, objectName, recordName.release, signal);
+	const record = /\s/u.test(text.trim()) ? null : parseRecordReference(text.trim());
+	if (record !== null) {
+		return findRecord(session, record, signal);
 	}
 
 	const input = await readInputBytes(session, text.trim().includes('\n') ? text : text.trim(), signal);
@@ -172,15 +169,7 @@ export async function* inspectInput(
 				session.redactor.learnRelease(decoded.release);
 			}
 
-			const reference = {
-				namespace: object.namespace,
-				name: getRecordReleaseName(object),
-				driver: object.driver,
-				revision: null,
-			};
-			return buildHistory(reference, [
-				{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded},
-			]);
+			return buildRecordHistory(object, decoded);
 		});
 		const warnings = [
 			...syntaxErrors.map(({line, message}) => `Line ${line}: ${message}`),

@@ -10,38 +10,19 @@ import {formatNeeds} from '../../triage/prerequisites.ts';
 import type {Option} from '../../triage/types.ts';
 import type {EffectSignatures, RepairChoice} from '../state/effect.ts';
 
-const fromSuggestion = ({
-	title,
-	risk,
-	evidence,
-	effect,
-	needs,
-	command,
-	fix,
-	choice,
-}: RepairSuggestion): RepairChoice => ({
-	title,
-	risk,
-	evidence,
-	effect,
-	needs,
+const fromSuggestion = ({command, fix, choice, ...repair}: RepairSuggestion): RepairChoice => ({
+	...repair,
 	command: command && quoteCommand(command),
 	request: command && parseOptionRequest({action: 'repair', fix, ...choice}),
 });
 
 const fromOptions = (options: readonly Option[]): readonly RepairChoice[] =>
-	options.map(option => {
-		const {title, risk, effect, needs, command} = option;
-		return {
-			title,
-			risk,
-			evidence: [],
-			effect,
-			needs: formatNeeds(needs),
-			command,
-			request: optionToActionRequest(option),
-		};
-	});
+	options.map(option => ({
+		...option,
+		evidence: [],
+		needs: formatNeeds(option.needs),
+		request: optionToActionRequest(option),
+	}));
 
 export async function* loadRepairChoices(
 	session: Session,

@@ -1,7 +1,14 @@
 import {systemClock, type Clock} from '../../shared/clock.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
-import type {Effect, EffectEvent, EffectName, EffectReport, EffectSignatures} from '../state/effect.ts';
+import {
+	getEffectMode,
+	type Effect,
+	type EffectEvent,
+	type EffectName,
+	type EffectReport,
+	type EffectSignatures,
+} from '../state/effect.ts';
 
 export type EffectHandlers = {
 	readonly [U in EffectName]: (
@@ -14,11 +21,8 @@ type ActiveEffect = {readonly effect: Effect; readonly controller: AbortControll
 
 export type EffectRunner = {
 	readonly run: (effect: Effect) => void;
-	/**
-	 * Aborts the effects that match `owner` and `key`; null matches any. Exclusive effects are aborted only if `writes`
-	 * is true, and watches only if their owner is named.
-	 */
-	readonly stop: (owner: string | null, key: string | null, writes: boolean) => void;
+	/** Exclusive effects are aborted only if they are named, and watches only if their owner is. */
+	readonly stop: (owner: string | null, use?: EffectName) => void;
 	/** Aborts all reads and watches. */
 	readonly close: () => void;
 	/** Resolves when all effects have finished. */
@@ -34,7 +38,7 @@ const toInternalError = (use: EffectName, error: unknown): Result<never> =>
 	);
 
 /**
- * Creates the runner that executes all effects. A `latest` effect aborts any earlier one with the same owner and key
+ * Creates the runner that executes all effects. A `latest` effect aborts any earlier one with the same owner and name
  * and discards its events. An `exclusive` effect is rejected while another one is running.
  */
 export const createEffectRunner = (
@@ -47,7 +51,7 @@ export const createEffectRunner = (
 	let isClosed = false;
 
 	const emit = (effect: Effect, effectReport: EffectReport<never>): void => {
-		report(effect.owner, {use: effect.use, key: effect.key, report: effectReport} as EffectEvent);
+		report(effect.owner, {use: effect.use, report: effectReport} as EffectEvent);
 	};
 
 	const runToCompletion = async (entry: ActiveEffect): Promise<void> => {
@@ -55,8 +59,7 @@ export const createEffectRunner = (
 			effect,
 			controller: {signal},
 		} = entry;
-		const isActive = (): boolean => running.has(entry);
-		if (effect.mode !== 'watch') {
+		if (getEffectMode(effect) !== 'watch') {
 			emit(effect, {kind: 'started'});
 		}
 
@@ -71,7 +74,7 @@ export const createEffectRunner = (
 			const steps = runEffect(effect.input, signal);
 			for (;;) {
 				const step = await steps.next();
-				if (!isActive()) {
+				if (!running.has(entry)) {
 					await steps.return(fail('interrupted', 'Stopped.'));
 					return;
 				}
@@ -81,7 +84,7 @@ export const createEffectRunner = (
 					running.delete(entry);
 					emit(
 						effect,
-						signal.aborted && effect.mode !== 'exclusive'
+						signal.aborted && getEffectMode(effect) !== 'exclusive'
 							? {kind: 'stopped'}
 							: {kind: 'ended', result: step.value},
 					);
@@ -99,7 +102,7 @@ export const createEffectRunner = (
 			}
 		} finally {
 			running.delete(entry);
-			if (effect.mode === 'watch') {
+			if (getEffectMode(effect) === 'watch') {
 				// A watch that threw may still have requests open.
 				entry.controller.abort();
 			}
@@ -112,21 +115,21 @@ export const createEffectRunner = (
 			return;
 		}
 
-		if (effect.mode === 'exclusive') {
-			const activeWrite = [...running].find(entry => entry.effect.mode === 'exclusive');
-			if (activeWrite !== undefined) {
-				const {problem} = fail(
-					'declined',
-					'Not started: already running a plan. Only one action can run at a time.',
-					'Wait for it to finish.',
-				);
-				emit(effect, {kind: 'refused', problem});
-				return;
-			}
+		if (
+			getEffectMode(effect) === 'exclusive' &&
+			running.values().some(entry => getEffectMode(entry.effect) === 'exclusive')
+		) {
+			const {problem} = fail(
+				'declined',
+				'Not started: already running a plan. Only one action can run at a time.',
+				'Wait for it to finish.',
+			);
+			emit(effect, {kind: 'refused', problem});
+			return;
 		}
 
 		for (const entry of running) {
-			if (!(entry.effect.owner === effect.owner && entry.effect.key === effect.key)) {
+			if (!(entry.effect.owner === effect.owner && entry.effect.use === effect.use)) {
 				continue;
 			}
 
@@ -145,12 +148,11 @@ export const createEffectRunner = (
 
 	return {
 		run,
-		stop(owner, key, writes) {
+		stop(owner, use) {
 			for (const {effect, controller} of running) {
 				if (
-					(owner === null ? effect.mode !== 'watch' : effect.owner === owner) &&
-					(key === null || effect.key === key) &&
-					(writes || effect.mode !== 'exclusive')
+					(owner === null ? getEffectMode(effect) !== 'watch' : effect.owner === owner) &&
+					(use === undefined ? getEffectMode(effect) !== 'exclusive' : effect.use === use)
 				) {
 					controller.abort();
 				}
@@ -159,7 +161,7 @@ export const createEffectRunner = (
 		close() {
 			isClosed = true;
 			for (const {effect, controller} of running) {
-				if (effect.mode !== 'exclusive') {
+				if (getEffectMode(effect) !== 'exclusive') {
 					controller.abort();
 				}
 			}

@@ -1,17 +1,3 @@
-import type {RuntimeCommand} from '../state/effect.ts';
-import type {EffectRunner} from './runner.ts';
-
-/** Terminal operations other than rendering. */
-export type TerminalControls = {
-	/** Copies text to the clipboard of the user's terminal. */
-	readonly copy: (text: string, isRevealed?: boolean) => void;
-	/** Repaints the screen, for example after another process wrote to it. */
-	readonly redraw: () => void;
-	/** Returns control to the shell until the process is resumed. */
-	readonly suspend: () => void;
-	readonly quit: () => void;
-};
-
 const escapeCharacter = '\u{1B}';
 const bellCharacter = '\u{7}';
 
@@ -47,40 +33,3 @@ export const buildClipboardSequence = (
 			).join('')
 		: sequence;
 };
-
-/** Executes the commands returned by the reducer, using the effect runner or the terminal. */
-export const createCommandHandler =
-	(runner: EffectRunner, terminal: TerminalControls) =>
-	(command: RuntimeCommand): void => {
-		switch (command.kind) {
-			case 'run': {
-				runner.run(command.effect);
-				break;
-			}
-
-			case 'stop': {
-				runner.stop(command.owner, command.key, command.writes);
-				break;
-			}
-
-			case 'copy': {
-				terminal.copy(command.text, command.isRevealed);
-				break;
-			}
-
-			case 'redraw': {
-				terminal.redraw();
-				break;
-			}
-
-			case 'suspend': {
-				terminal.suspend();
-				break;
-			}
-
-			case 'quit': {
-				terminal.quit();
-				break;
-			}
-		}
-	};

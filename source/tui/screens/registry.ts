@@ -1,6 +1,6 @@
 import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/span.ts';
-import {TextScreenView} from '../components/text-pane.tsx';
+import {TextView} from '../components/text-pane.tsx';
 import type {UiSettings} from '../state/environment.ts';
 import type {Screen} from '../state/screen.ts';
 import {backupsScreen} from './backups/model.ts';
@@ -32,12 +32,12 @@ import {yamlScreen} from './yaml/model.ts';
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},
 	changes: {...changesScreen, view: ChangesView},
-	diff: {...diffScreen, view: TextScreenView},
-	events: {...eventsScreen, view: TextScreenView},
+	diff: {...diffScreen, view: TextView},
+	events: {...eventsScreen, view: TextView},
 	group: {...groupScreen, view: PlanView},
-	input: {...inputScreen, view: TextScreenView},
-	logs: {...logsScreen, view: TextScreenView},
-	object: {...resourceScreen, view: TextScreenView},
+	input: {...inputScreen, view: TextView},
+	logs: {...logsScreen, view: TextView},
+	object: {...resourceScreen, view: TextView},
 	page: {...runbookScreen, view: RunbookView},
 	pasted: {...pastedScreen, view: RecordView},
 	plan: {...planScreen, view: PlanView},
@@ -45,7 +45,7 @@ const screens = {
 	releases: {...releasesScreen, view: ReleasesView},
 	repairs: {...repairsScreen, view: RepairsView},
 	rules: {...rulesScreen, view: RulesView},
-	yaml: {...yamlScreen, view: TextScreenView},
+	yaml: {...yamlScreen, view: TextView},
 };
 
 type ScreenId = keyof typeof screens;
@@ -56,7 +56,7 @@ export type OpenScreenIntent = {[Id in ScreenId]: {readonly kind: `open-${Id}`} 
 
 type ScreenEntry<Id extends ScreenId> = Screen<
 	ScreenState<Id> & {readonly kind: Id},
-	ScreenModel<Id> & {readonly kind: Id},
+	ScreenModel<Id>,
 	ScreenInput<Id>
 > & {readonly view: ComponentType<ViewProperties<ScreenModel<Id>>>};
 

@@ -34,15 +34,10 @@ export type ReleaseName = {readonly namespace: string | null; readonly name: str
 export type LoadedRelease = LoadedHistory & {readonly triage: Triage};
 
 /** The stored and live YAML of one resource, redacted. */
-export type ResourceYaml = {readonly address: string; readonly rows: readonly SideBySideRow[]};
+type ResourceYaml = readonly SideBySideRow[];
 
 /** The formatted, redacted diff of two revisions. */
-export type DiffText = {
-	readonly before: number | null;
-	readonly after: number | null;
-	readonly summary: string;
-	readonly lines: readonly StyledLine[];
-};
+export type DiffText = {readonly summary: string; readonly lines: readonly StyledLine[]};
 
 /** `request` is null if the user must do something else first. */
 export type RepairChoice = Pick<RepairSuggestion, 'title' | 'risk' | 'evidence' | 'effect' | 'needs'> & {
@@ -144,21 +139,26 @@ export type EffectSignatures = {
 
 export type EffectName = keyof EffectSignatures;
 
-/** Effects that change the cluster. Only one runs at a time. */
-export const writeEffects: ReadonlySet<EffectName> = new Set(['execute', 'execute-group']);
-
 /**
  * Reads use `latest`, which aborts the previous request. Writes use `exclusive`, which rejects a concurrent request.
  * A `watch` is a read that lasts as long as its screen: it does not count as loading, and ctrl-c does not cancel it.
  */
-export type EffectMode = 'latest' | 'watch' | 'exclusive';
+type EffectMode = 'latest' | 'watch' | 'exclusive';
 
-/** `key` distinguishes concurrent effects of the same screen. */
+const effectModes: Readonly<Partial<Record<EffectName, EffectMode>>> = {
+	execute: 'exclusive',
+	'execute-group': 'exclusive',
+	'watch-releases': 'watch',
+	'watch-health': 'watch',
+	'summarize-release': 'watch',
+};
+
+export const getEffectMode = ({use}: {readonly use: EffectName}): EffectMode => effectModes[use] ?? 'latest';
+
+/** A screen runs at most one effect of each name. */
 export type EffectRequest = {
 	[U in EffectName]: {
 		readonly use: U;
-		readonly key: string;
-		readonly mode: EffectMode;
 		/** How long to wait before starting. An effect that is replaced in the meantime costs nothing. */
 		readonly delayMs?: number;
 		readonly input: EffectSignatures[U]['input'];
@@ -177,18 +177,14 @@ export type EffectReport<T> =
 	| {readonly kind: 'refused'; readonly problem: AppError};
 
 export type EffectEvent = {
-	[U in EffectName]: {
-		readonly use: U;
-		readonly key: string;
-		readonly report: EffectReport<EffectSignatures[U]['value']>;
-	};
+	[U in EffectName]: {readonly use: U; readonly report: EffectReport<EffectSignatures[U]['value']>};
 }[EffectName];
 
 /** A side effect that the root reducer asks the runtime to perform. */
 export type RuntimeCommand =
 	| {readonly kind: 'run'; readonly effect: Effect}
-	/** Aborts the effects of `owner`, or all effects if it is null. `writes` also aborts exclusive effects. */
-	| {readonly kind: 'stop'; readonly owner: string | null; readonly key: string | null; readonly writes: boolean}
+	/** Aborts the effects of `owner`, or only the one named `use`. Without an owner, it aborts all reads. */
+	| {readonly kind: 'stop'; readonly owner: string | null; readonly use?: EffectName}
 	| {readonly kind: 'copy'; readonly text: string; readonly isRevealed?: boolean}
 	| {readonly kind: 'redraw'}
 	| {readonly kind: 'suspend'}

@@ -76,7 +76,6 @@ export type ScreenContext = UiSettings & {
 	readonly height: number;
 	/** The local time in milliseconds since the epoch. */
 	readonly now: number;
-	readonly helm: HelmState;
 };
 /** Not a valid namespace name. */
 export const allNamespaces = '*';

@@ -1,7 +1,8 @@
+import type {ActionRequest} from '../../actions/action.ts';
 import type {KeyCommand} from '../keys/table.ts';
 import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
-import type {ReleaseName} from './effect.ts';
+import type {ReleaseName, EffectName} from './effect.ts';
 
 export const releaseTabs = ['decision', 'history', 'live', 'drift', 'record'] as const;
 
@@ -17,7 +18,7 @@ export type Intent =
 	| {readonly kind: 'back'}
 	| {readonly kind: 'flash'; readonly tone: FlashTone; readonly text: string}
 	| {readonly kind: 'copy'; readonly text: string; readonly notice: string; readonly isRevealed?: boolean}
-	| {readonly kind: 'stop'; readonly key: string}
+	| {readonly kind: 'stop'; readonly use: EffectName}
 	/** Sent by a modal to the screen below it. */
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
@@ -26,6 +27,17 @@ export type Intent =
 	| {readonly kind: 'updated'; readonly releases: readonly ReleaseName[]}
 	/** An action changed a release, so the screens that display it must reload. */
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
+
+export const flash = (text: string, tone: FlashTone = 'said'): Intent => ({kind: 'flash', tone, text});
+
+/** Drops the other fields of a row or a reference, which would be copied to the worker with every effect. */
+export const toReleaseName = ({namespace, name}: ReleaseName): ReleaseName => ({namespace, name});
+
+export const openPlanFor = (
+	release: ReleaseName,
+	actionRequest: ActionRequest,
+	clientDeadOverride: LockOverride | null = null,
+): Intent => ({kind: 'open-plan', release: toReleaseName(release), actionRequest, clientDeadOverride});
 
 export const copyToClipboard = (text: string): Intent => ({
 	kind: 'copy',

@@ -1,4 +1,5 @@
 import type {KeyCommand} from '../keys/table.ts';
+import {keepModalOpen, closeModal, type ModalEvent, type ModalUpdate} from './screen.ts';
 
 /** The indexes of the selected line and the first visible line. */
 export type ListPosition = {readonly cursor: number; readonly top: number};
@@ -45,3 +46,18 @@ export const moveScrollTop = (top: number, verb: KeyCommand, count: number, heig
 	const lines = getScrollDistance(verb, count, height);
 	return lines === null ? null : clamp(top + lines, 0, Math.max(count - height, 0));
 };
+
+/** The update of a modal that only scrolls. */
+export function updateScrollingModal<State extends {readonly top: number}>(
+	state: State,
+	event: ModalEvent,
+	count: number,
+	height: number,
+): ModalUpdate<State> {
+	if (event.kind !== 'verb') {
+		return keepModalOpen(state);
+	}
+
+	const top = moveScrollTop(state.top, event.verb, count, height) ?? state.top;
+	return event.verb === 'back' ? closeModal(state) : keepModalOpen({...state, top});
+}

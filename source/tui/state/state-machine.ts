@@ -39,32 +39,16 @@ const inferOperation = ({revision, status, description, record}: Revision): stri
 /** Infers the statuses that followed the pending one from the current status and description. */
 const inferLaterStatuses = ({status, description, completed, abandoned}: Revision): readonly string[] => {
 	const failed = parseDescription(description).kind.endsWith('-failed');
-	switch (status) {
-		case 'deployed':
-		case 'failed': {
-			return [status];
+	if (status === 'superseded') {
+		if (failed) {
+			return ['failed', 'superseded'];
 		}
 
-		case 'superseded': {
-			if (failed) {
-				return ['failed', 'superseded'];
-			}
-
-			return completed === false || abandoned !== null ? ['superseded'] : ['deployed', 'superseded'];
-		}
-
-		case 'uninstalling': {
-			return ['deployed', 'uninstalling'];
-		}
-
-		case 'uninstalled': {
-			return ['deployed', 'uninstalling', 'uninstalled'];
-		}
-
-		default: {
-			return [];
-		}
+		return completed === false || abandoned !== null ? ['superseded'] : ['deployed', 'superseded'];
 	}
+
+	const uninstall = ['deployed', 'uninstalling', 'uninstalled'];
+	return status === 'failed' ? [status] : uninstall.slice(0, uninstall.indexOf(status ?? '') + 1);
 };
 
 const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {
@@ -144,11 +128,6 @@ const stateDiagramLayout: ReadonlyArray<readonly DiagramElement[]> = [
 		createDiagramState('uninstalled'),
 	],
 ];
-
-export type TransitionLine = {readonly revision: string; readonly transitions: string; readonly note: string};
-
-export const formatTransitions = ({paths}: ReleaseTransitions): readonly TransitionLine[] =>
-	paths.map(({revision, steps, note}) => ({revision, transitions: steps.join(' ▸ '), note}));
 
 /** Puts the current state in brackets and highlights the states and transitions that the release went through. */
 export const drawStateDiagram = ({present, paths}: ReleaseTransitions): ReadonlyArray<readonly TonedText[]> => {

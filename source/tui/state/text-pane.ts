@@ -2,7 +2,7 @@ import {formatCount} from '../../shared/format.ts';
 import type {LineStyle, StyledLine} from '../../shared/styled-line.ts';
 import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {ScreenContext} from './environment.ts';
-import type {Intent} from './intent.ts';
+import {flash} from './intent.ts';
 import type {LoadState} from './loading.ts';
 import type {Tone} from './model.ts';
 import {nextState, withIntents, type ScreenUpdate} from './screen.ts';
@@ -46,14 +46,8 @@ export const toDiffRow = ({text, role, diff}: StyledLine): DiffRow => ({
 	diff,
 });
 
-type PaneContentOptions = {readonly keep?: boolean; readonly diffs?: TextPane['diffs']};
-
-/** Replaces the content and preserves the wrap setting and search query. `keep` also preserves the scroll position. */
-export const setPaneLines = (
-	pane: TextPane,
-	lines: readonly string[],
-	{keep = false, diffs = []}: PaneContentOptions = {},
-): TextPane => {
+/** Replaces the content. The wrap setting, the search query and, as far as possible, the position are kept. */
+export const setPaneLines = (pane: TextPane, lines: readonly string[], diffs: TextPane['diffs'] = []): TextPane => {
 	const matches = findMatchingLines({lines}, pane.query);
 	const last = Math.max(lines.length - 1, 0);
 	return {
@@ -61,27 +55,21 @@ export const setPaneLines = (
 		lines,
 		diffs,
 		matches,
-		match: keep && pane.match !== null && pane.match < matches.length ? pane.match : null,
-		top: keep ? Math.min(pane.top, last) : 0,
-		left: keep ? pane.left : 0,
-		cursor: pane.cursor === null ? null : keep ? Math.min(pane.cursor, last) : 0,
+		match: pane.match !== null && pane.match < matches.length ? pane.match : null,
+		top: Math.min(pane.top, last),
+		cursor: pane.cursor === null ? null : Math.min(pane.cursor, last),
 	};
 };
 
 /** Like `setPaneLines`, for lines that may hold changes. */
-export const setPaneDiff = (
-	pane: TextPane,
-	lines: ReadonlyArray<Pick<StyledLine, 'text' | 'diff'>>,
-	keep: boolean,
-): TextPane =>
+export const setPaneDiff = (pane: TextPane, lines: ReadonlyArray<Pick<StyledLine, 'text' | 'diff'>>): TextPane =>
 	setPaneLines(
 		pane,
 		lines.map(({text}) => text),
-		{keep, diffs: lines.map(({diff}) => diff)},
+		lines.map(({diff}) => diff),
 	);
 
-export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane =>
-	setPaneLines(pane, text.trimEnd().split('\n'), {keep});
+export const setPaneText = (pane: TextPane, text: string): TextPane => setPaneLines(pane, text.trimEnd().split('\n'));
 
 const scrollPaneTo = (pane: TextPane, top: number, viewport: Viewport): TextPane => ({
 	...pane,
@@ -246,32 +234,6 @@ export const selectPane = (pane: TextPane, viewport: Viewport): PaneModel => {
 	};
 };
 
-/** The scrolled pane, or a message if there is no further change to jump to. */
-type ChangeJumpResult =
-	| {readonly pane: TextPane; readonly intents: readonly []}
-	| {readonly pane: null; readonly intents: readonly [Intent]};
-
-/** Jumps to the next or previous change. `what` is the noun for the message displayed when there is none. */
-export const jumpToChange = (
-	pane: TextPane,
-	lines: ReadonlyArray<{readonly change?: boolean}>,
-	{verb, what, room: viewport}: {readonly verb: KeyCommand; readonly what: string; readonly room: Viewport},
-): ChangeJumpResult => {
-	const isDown = verb === 'next';
-	const found = revealNextLine(
-		pane,
-		lines.flatMap(({change}, index) => (change === true ? [index] : [])),
-		isDown ? 1 : -1,
-		viewport,
-	);
-	return found === null
-		? {
-				pane: null,
-				intents: [{kind: 'flash', tone: 'said', text: `No other ${what} ${isDown ? 'below' : 'above'}.`}],
-			}
-		: {pane: found, intents: []};
-};
-
 /** Scrollable text with a title. `aside` is an optional legend, and `tones` has the style of each visible line. */
 export type TextModel = {
 	readonly kind: 'text';
@@ -298,26 +260,29 @@ export const createNotice = (title: string, tone: Tone = 'quiet', hint: string |
 });
 
 /** Stands in for data that is still loading or failed to load. */
-export const createLoadingNotice = ({problem}: LoadState<unknown>, activity: string): NoticeModel =>
+export const createLoadingNotice = ({problem}: Pick<LoadState<unknown>, 'problem'>, activity: string): NoticeModel =>
 	problem === null ? createNotice(`${activity} …`) : createNotice(problem.message, 'bad', problem.hint);
 
-/** Handles the commands shared by text screens: jumping between changes, searching, scrolling and going back. */
+/** Handles the commands shared by text screens: jumping between changes, searching, scrolling and going back. Returns null for any other. */
 export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 	state: S,
 	lines: ReadonlyArray<{readonly change?: boolean}>,
 	verb: KeyCommand,
 	context: ScreenContext,
-): ScreenUpdate<S> => {
+): ScreenUpdate<S> | null => {
 	const viewport = getTextViewport(context);
 	switch (verb) {
 		case 'next':
 		case 'previous': {
-			const {pane, intents} = jumpToChange(state.pane, lines, {verb, what: 'difference', room: viewport});
-			return pane === null ? withIntents(state, ...intents) : nextState({...state, pane});
+			const changes = lines.flatMap(({change}, index) => (change === true ? [index] : []));
+			const pane = revealNextLine(state.pane, changes, verb === 'next' ? 1 : -1, viewport);
+			return pane === null
+				? withIntents(state, flash(`No other difference ${verb === 'next' ? 'below' : 'above'}.`))
+				: nextState({...state, pane});
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: state.pane.query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: state.pane.query});
 		}
 
 		case 'back': {
@@ -326,7 +291,7 @@ export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 
 		default: {
 			const pane = handlePaneCommand(state.pane, verb, viewport);
-			return nextState(pane === null ? state : {...state, pane});
+			return pane && nextState({...state, pane});
 		}
 	}
 };

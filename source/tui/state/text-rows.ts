@@ -44,28 +44,17 @@ const estimateLineHeight = ({wrap, lines, diffs}: TextPane, index: number, colum
 	return wrap ? estimateWrappedRows(lines[index] ?? '', columns) : 1;
 };
 
-/** Counts the lines that fit in the viewport starting at `from`. Returns at least 1. */
-export const countFittingLines = (pane: TextPane, from: number, {height, columns}: Viewport): number => {
-	let rows = 0;
-	let index = from;
-	while (index < pane.lines.length) {
-		rows += estimateLineHeight(pane, index, columns);
-		if (rows > height) {
-			break;
-		}
-
-		index++;
-	}
-
-	return Math.max(index - from, 1);
-};
-
-/** Counts the lines that fit in the viewport above `before`. Returns at least 1. */
-export const countFittingLinesBefore = (pane: TextPane, before: number, {height, columns}: Viewport): number => {
+/** Counts the lines that fit in the viewport, from `first` in the given direction. Returns at least 1. */
+export function countFittingLines(
+	pane: TextPane,
+	first: number,
+	{height, columns}: Viewport,
+	direction: 1 | -1 = 1,
+): number {
 	let rows = 0;
 	let count = 0;
-	while (before > count) {
-		rows += estimateLineHeight(pane, before - count - 1, columns);
+	for (let index = first; pane.lines[index] !== undefined; index += direction) {
+		rows += estimateLineHeight(pane, index, columns);
 		if (rows > height) {
 			break;
 		}
@@ -74,7 +63,10 @@ export const countFittingLinesBefore = (pane: TextPane, before: number, {height,
 	}
 
 	return Math.max(count, 1);
-};
+}
+
+export const countFittingLinesBefore = (pane: TextPane, before: number, viewport: Viewport): number =>
+	countFittingLines(pane, before - 1, viewport, -1);
 
 export const getMaxScrollTop = (pane: TextPane, viewport: Viewport): number =>
 	Math.max(pane.lines.length - countFittingLinesBefore(pane, pane.lines.length, viewport), 0);

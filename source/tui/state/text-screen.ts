@@ -2,24 +2,40 @@
 import type {StyledLine} from '../../shared/styled-line.ts';
 import type {EffectRequest} from './effect.ts';
 import type {ScreenContext} from './environment.ts';
-import {applyEffectReport, type LoadState} from './loading.ts';
+import {notLoaded, applyEffectReport, type LoadState} from './loading.ts';
 import type {TonedText} from './model.ts';
 import {isReloadEvent, nextState, type ScreenEvent, type ScreenUpdate} from './screen.ts';
-import {handleTextScreenCommand, searchPane, selectPane, setPaneDiff, type TextModel} from './text-pane.ts';
+import {
+	emptyPane,
+	handleTextScreenCommand,
+	searchPane,
+	selectPane,
+	setPaneDiff,
+	type TextModel,
+	type NoticeModel,
+} from './text-pane.ts';
 import {getTextViewport, type TextPane} from './text-rows.ts';
 
 type TextScreenLine = TonedText & Partial<Pick<StyledLine, 'change' | 'diff'>>;
 
-export type TextScreenState<Value, Line = TextScreenLine> = {
+export type TextScreenModel = TextModel | NoticeModel;
+
+export type TextScreenState<Value> = {
 	readonly text: LoadState<Value>;
-	readonly lines: readonly Line[];
+	readonly lines: readonly TextScreenLine[];
 	readonly pane: TextPane;
 };
+
+export const createTextScreenState = (pane: Partial<TextPane> = {}): TextScreenState<never> => ({
+	text: notLoaded,
+	lines: [],
+	pane: {...emptyPane, wrap: true, ...pane},
+});
 
 export const withLines = <State extends TextScreenState<unknown>>(state: State, lines: State['lines']): State => ({
 	...state,
 	lines,
-	pane: setPaneDiff(state.pane, lines, true),
+	pane: setPaneDiff(state.pane, lines),
 });
 
 /** `request` is the screen's only effect, and `layout` turns each value that it loads into lines. */
@@ -52,7 +68,10 @@ export const updatePane = <State extends PaneState>(
 		return nextState({...state, pane: searchPane(state.pane, event.text, getTextViewport(context))});
 	}
 
-	return event.kind === 'verb' ? handleTextScreenCommand(state, state.lines, event.verb, context) : nextState(state);
+	return (
+		(event.kind === 'verb' ? handleTextScreenCommand(state, state.lines, event.verb, context) : null) ??
+		nextState(state)
+	);
 };
 
 export const selectTextScreen = (

@@ -56,13 +56,7 @@ describe('Lines', () => {
 describe('pinned layout', () => {
 	const middle = numbered(20, 'evidence').map((spec, index) => ({...spec, selected: index === 12}));
 	const lines = renderPinnedLayout(
-		{
-			top: [line(piece(safeLiteral('verdict')))],
-			middle,
-			bottom: [line(piece(safeLiteral('do not')))],
-			focus: 12,
-			spaced: true,
-		},
+		{top: [line(piece(safeLiteral('verdict')))], middle, bottom: [line(piece(safeLiteral('do not')))]},
 		8,
 	);
 
@@ -83,7 +77,7 @@ describe('pinned layout', () => {
 });
 
 describe('header', () => {
-	const model: HeaderModel = {
+	const model: SafeModel<HeaderModel> = {
 		crumbs: [text('arn:aws:eks:eu-west-1:123456789012:cluster/prod-eu'), text('payments'), text('api')],
 		title: {text: text('14 pending-upgrade'), tone: 'bad'},
 		readOnly: safeLiteral('read-only'),

@@ -50,7 +50,6 @@ const type = (state: RootState, text: string): RootState => {
 const createLoadedState = (changes: Partial<UiSettings> = {}): RootState =>
 	sendEvent(createState(changes), {
 		use: 'list-releases',
-		key: 'list',
 		report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api'), createReleaseRow('web')]))},
 	}).state;
 
@@ -77,7 +76,6 @@ describe('startup', () => {
 		});
 		const {state} = sendEvent(started.state, {
 			use: 'list-releases',
-			key: 'list',
 			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api')]))},
 		});
 		expect(getScreenKinds(state)).toEqual(['releases', 'release']);
@@ -99,12 +97,12 @@ describe('screen stack', () => {
 		expect(opened.commands).toMatchObject([{kind: 'run', effect: {use: 'triage-release', owner: 'screen-1'}}]);
 		const back = press(opened.state, 'back');
 		expect(getScreenKinds(back.state)).toEqual(['releases']);
-		expect(back.commands).toMatchObject([{kind: 'stop', owner: 'screen-1', writes: false}]);
+		expect(back.commands).toMatchObject([{kind: 'stop', owner: 'screen-1'}]);
 	});
 
 	it('ignores events for a closed screen', () => {
 		const back = press(press(createLoadedState(), 'open').state, 'back').state;
-		const late = sendEvent(back, {use: 'triage-release', key: 'open', report: {kind: 'started'}}, 'screen-1');
+		const late = sendEvent(back, {use: 'triage-release', report: {kind: 'started'}}, 'screen-1');
 		expect(getScreenKinds(late.state)).toEqual(['releases']);
 		expect(late.commands).toEqual([]);
 	});
@@ -121,7 +119,6 @@ describe('release list', () => {
 		const down = press(createLoadedState(), 'down').state;
 		const moved = sendEvent(down, {
 			use: 'list-releases',
-			key: 'list',
 			report: {
 				kind: 'ended',
 				result: ok(
@@ -136,7 +133,6 @@ describe('release list', () => {
 	it('keeps its rows when a refresh fails', () => {
 		const failed = sendEvent(createLoadedState(), {
 			use: 'list-releases',
-			key: 'list',
 			report: {kind: 'ended', result: fail('unreachable', 'The API server does not answer.')},
 		}).state;
 		const top = getTopScreen(failed).state;
@@ -149,13 +145,12 @@ describe('decoding listed releases', () => {
 	it('requests the visible records only once', () => {
 		const {state, commands} = sendEvent(createState(), {
 			use: 'list-releases',
-			key: 'list',
 			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api'), createReleaseRow('web')]))},
 		});
 		expect(commands).toMatchObject([
-			{kind: 'run', effect: {use: 'check-releases', mode: 'latest'}},
-			{kind: 'run', effect: {use: 'watch-releases', mode: 'watch'}},
-			{kind: 'run', effect: {use: 'watch-health', mode: 'watch'}},
+			{kind: 'run', effect: {use: 'check-releases'}},
+			{kind: 'run', effect: {use: 'watch-releases'}},
+			{kind: 'run', effect: {use: 'watch-health'}},
 		]);
 		expect(press(state, 'down').commands).toEqual([]);
 	});
@@ -163,7 +158,6 @@ describe('decoding listed releases', () => {
 	it('does not retry a failed request until the list is reloaded', () => {
 		const refused = sendEvent(createLoadedState(), {
 			use: 'check-releases',
-			key: 'check',
 			report: {kind: 'ended', result: fail('timed-out', 'No answer.')},
 		});
 		expect(refused.commands).toEqual([]);
@@ -246,13 +240,9 @@ describe('server-side drift check', () => {
 
 describe('ctrl-c', () => {
 	it('cancels reads first and quits on the second press', () => {
-		const reading = sendEvent(createLoadedState(), {
-			use: 'list-releases',
-			key: 'list',
-			report: {kind: 'started'},
-		}).state;
+		const reading = sendEvent(createLoadedState(), {use: 'list-releases', report: {kind: 'started'}}).state;
 		const first = press(reading, 'stop');
-		expect(first.commands).toMatchObject([{kind: 'stop', owner: null, writes: false}]);
+		expect(first.commands).toMatchObject([{kind: 'stop', owner: null}]);
 		expect(press(first.state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 
@@ -276,7 +266,6 @@ describe('files with a single release record', () => {
 	it('open directly on the Record tab', () => {
 		const {state} = sendEvent(createState({backend: 'folder'}), {
 			use: 'list-releases',
-			key: 'list',
 			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api')]))},
 		});
 		expect(getTopScreen(state).state).toMatchObject({kind: 'release', tab: 'record'});

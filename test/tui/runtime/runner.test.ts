@@ -84,13 +84,11 @@ const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	...changes,
 });
 
-const findHelm = (owner = 'a', key = 'helm'): Effect => ({use: 'find-helm', owner, key, mode: 'latest', input: null});
+const findHelm = (owner = 'a'): Effect => ({use: 'find-helm', owner, input: null});
 
 const execute = (owner = 'a'): Effect => ({
 	use: 'execute',
 	owner,
-	key: 'run',
-	mode: 'exclusive',
 	input: {actionRequest: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
 });
 
@@ -111,7 +109,7 @@ describe('read effects', () => {
 		expect(events.map(({report}) => report.kind)).toEqual(['started', 'step', 'ended']);
 	});
 
-	it('are aborted silently by a newer read with the same owner and key', async () => {
+	it('are aborted silently by a newer read with the same owner and name', async () => {
 		const gates = [gate(), gate()];
 		const signals: AbortSignal[] = [];
 		const events: EffectEvent[] = [];
@@ -140,7 +138,7 @@ describe('read effects', () => {
 		expect(ends).toEqual([ok({...helm, path: 'helm 1'})]);
 	});
 
-	it('do not abort reads with a different owner or key', () => {
+	it('do not abort reads with a different owner or name', () => {
 		const signals: AbortSignal[] = [];
 		const runner = createEffectRunner(
 			createHandlers({
@@ -148,14 +146,18 @@ describe('read effects', () => {
 					signals.push(signal);
 					return createTask<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
 				},
+				'list-namespaces'(_, signal) {
+					signals.push(signal);
+					return createTask<readonly string[]>(async () => gate().opened.then(() => ok([])));
+				},
 			}),
 			noop,
 		);
 		runner.run(findHelm('a'));
 		runner.run(findHelm('b'));
-		runner.run(findHelm('a', 'other'));
+		runner.run({use: 'list-namespaces', owner: 'a', input: null});
 		expect(signals.map(({aborted}) => aborted)).toEqual([false, false, false]);
-		runner.stop('a', null, false);
+		runner.stop('a');
 		expect(signals.map(({aborted}) => aborted)).toEqual([true, false, true]);
 	});
 
@@ -222,8 +224,8 @@ describe('write effects', () => {
 		const events: EffectEvent[] = [];
 		const runner = createWriteRunner(opened, events);
 		runner.run(execute());
-		runner.stop(null, null, false);
-		runner.stop('a', 'run', true);
+		runner.stop(null);
+		runner.stop('a', 'execute');
 		open();
 		await runner.idle();
 		expect(events.at(-1)?.report).toMatchObject({

@@ -17,7 +17,6 @@ const context: ScreenContext = {
 	size: {columns: 80, rows: 24},
 	height: 20,
 	now: 0,
-	helm: {found: null, problem: null},
 };
 
 const drifted: Diagnosis = {
@@ -42,20 +41,15 @@ it.each(['first', 'last'] as const)('triages the %s screen once, and its rows st
 	const rows = Array.from({length: 200}, (_, index) => createReleaseRow(`web-${100 + index}`));
 	let state = send(initialReleases, {
 		use: 'list-releases',
-		key: 'list',
 		report: {kind: 'ended', result: ok(createReleaseList(rows))},
 	});
 	({state} = updateReleases(state, {kind: 'verb', verb}, context));
-	state = send(state, {
-		use: 'watch-health',
-		key: 'health',
-		report: {kind: 'ended', result: fail('forbidden', 'No pods.')},
-	});
+	state = send(state, {use: 'watch-health', report: {kind: 'ended', result: fail('forbidden', 'No pods.')}});
 	const visible = listVisible(state);
 	const triaged: string[] = [];
 	while (state.triaging !== null && triaged.length < rows.length) {
 		triaged.push(state.triaging.name);
-		state = send(state, {use: 'summarize-release', key: 'summary', report: {kind: 'ended', result: ok(drifted)}});
+		state = send(state, {use: 'summarize-release', report: {kind: 'ended', result: ok(drifted)}});
 	}
 
 	expect(triaged).toEqual(visible);

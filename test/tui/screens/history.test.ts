@@ -23,7 +23,6 @@ const screenContext: ScreenContext = {
 	size: {columns: 80, rows: 24},
 	height: 19,
 	now: 5000,
-	helm: {found: null, problem: null},
 };
 
 /** Returns the state of a release loaded one hour after its first revision. */
@@ -49,11 +48,7 @@ const opened = async (...revisions: readonly RevisionSpec[]): Promise<ReleaseSta
 		state,
 		{
 			kind: 'effect',
-			event: {
-				use: 'triage-release',
-				key: 'open',
-				report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})},
-			},
+			event: {use: 'triage-release', report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})}},
 		},
 		screenContext,
 	).state;
@@ -92,7 +87,7 @@ const createAuditEntry = (seconds: number, changes: Partial<AuditEntry> = {}): A
 const withAuditEntries = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState =>
 	updateRelease(
 		state,
-		{kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}},
+		{kind: 'effect', event: {use: 'read-acts', report: {kind: 'ended', result: ok(acts)}}},
 		screenContext,
 	).state;
 
@@ -172,7 +167,6 @@ describe('History tab', () => {
 				kind: 'effect',
 				event: {
 					use: 'read-acts',
-					key: 'acts',
 					report: {kind: 'ended', result: fail('input-unreadable', 'The journal is a directory.')},
 				},
 			},
@@ -288,7 +282,7 @@ describe('state diagram', () => {
 describe('release tabs', () => {
 	it('show a loading message until the records arrive', () => {
 		expect(
-			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'record'), screenContext).body,
+			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'record'), screenContext),
 		).toMatchObject({kind: 'said', title: 'Loading release web …'});
 	});
 
@@ -302,29 +296,24 @@ describe('release tabs', () => {
 	it("never show one revision's content under another's title", async () => {
 		const state = await opened(...rolledBack);
 		const values = updateRelease(state, {kind: 'verb', verb: 'tab-record'}, screenContext);
-		expect(values.effects).toMatchObject([
-			{use: 'read-part', key: 'record', input: {part: 'values', revision: {revision: 9}}},
-		]);
+		expect(values.effects).toMatchObject([{use: 'read-part', input: {part: 'values', revision: {revision: 9}}}]);
 		const read = updateRelease(
 			values.state,
 			{
 				kind: 'effect',
 				event: {
 					use: 'read-part',
-					key: 'record',
 					report: {kind: 'ended', result: ok({text: 'of: nine', tones: null, isRevealed: false})},
 				},
 			},
 			screenContext,
 		).state;
-		expect(selectRelease(read, screenContext).body).toMatchObject({
+		expect(selectRelease(read, screenContext)).toMatchObject({
 			body: {title: 'Values of revision 9 (latest): user-supplied', pane: {lines: ['of: nine']}},
 		});
 		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, screenContext);
 		expect(older.effects).toHaveLength(1);
-		expect(selectRelease(older.state, screenContext).body).toMatchObject({
-			body: {kind: 'said', title: 'Loading …'},
-		});
+		expect(selectRelease(older.state, screenContext)).toMatchObject({body: {kind: 'said', title: 'Loading …'}});
 	});
 });
 
@@ -336,7 +325,7 @@ it('selects the revision named on the command line once the history has loaded',
 	const initial = {...createReleaseState(release, null, 'history'), requestedRevision: 7};
 	const {state} = updateRelease(
 		initial,
-		{kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}},
+		{kind: 'effect', event: {use: 'triage-release', report: {kind: 'ended', result: ok(value!)}}},
 		screenContext,
 	);
 	expect(getSelectedRevision(state)?.revision).toBe(7);

@@ -26,10 +26,9 @@ const context: ScreenContext = {
 	size: {columns: 80, rows: 24},
 	height: 19,
 	now: 0,
-	helm: {found: null, problem: null},
 };
 const send = (state: ReleaseState, report: EffectReport<LoadedRelease>, settings = context) =>
-	updateRelease(state, {kind: 'effect', event: {use: 'triage-release', key: 'open', report}}, settings);
+	updateRelease(state, {kind: 'effect', event: {use: 'triage-release', report}}, settings);
 const initial = createReleaseState(release, null, 'decision');
 
 describe('refreshing an open release', () => {

@@ -6,7 +6,7 @@ import {formatAge} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import type {Intent} from '../../state/intent.ts';
+import {openPlanFor, type Intent} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {withTone, type Tone} from '../../state/model.ts';
@@ -48,33 +48,15 @@ const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
 	const disabledReason = backup === null ? noSelectionReason : getRestoreDisabledReason(backup);
 	return [
 		...navigationBindings,
-		bind('open', {
-			hint: disabledReason === null ? 'preview' : false,
-			label: 'plan to restore what helm-triage changed',
-			unavailable: disabledReason,
-		}),
-		bind('copy', {
-			hint: noSelectionReason === null ? 'copy ID' : false,
-			label: 'copy the backup ID',
-			unavailable: noSelectionReason,
-		}),
+		bind('open', {hint: 'preview', label: 'plan to restore what helm-triage changed', unavailable: disabledReason}),
+		bind('copy', {hint: 'copy ID', label: 'copy the backup ID', unavailable: noSelectionReason}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
 };
 
-const openRestorePlan = (state: BackupsState): Intent | null => {
-	const backup = getSelectedBackup(state);
-	const release = backup?.plan?.release ?? null;
-	return backup === null || release === null || getRestoreDisabledReason(backup) !== null
-		? null
-		: {
-				kind: 'open-plan',
-				release: {namespace: release.namespace, name: release.name},
-				actionRequest: {kind: 'undo', backup: backup.id},
-				clientDeadOverride: null,
-			};
-};
+const openRestorePlan = (backup: LocalBackup | null): Intent | null =>
+	backup?.plan ? openPlanFor(backup.plan.release, {kind: 'undo', backup: backup.id}) : null;
 
 export type BackupListModel = {
 	readonly kind: 'list';
@@ -85,7 +67,7 @@ export type BackupListModel = {
 	readonly detail: readonly string[];
 };
 
-type BackupsModel = {readonly kind: 'backups'; readonly body: BackupListModel | NoticeModel};
+type BackupsModel = BackupListModel | NoticeModel;
 
 const unknownCell = '·';
 
@@ -157,37 +139,31 @@ const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, '
 	const {listed, release, position} = state;
 	const {value} = listed;
 	if (value === null) {
-		return {kind: 'backups', body: createLoadingNotice(listed, 'Loading backups')};
+		return createLoadingNotice(listed, 'Loading backups');
 	}
 
 	const scopeLabel = release?.name ?? 'any release in this cluster';
 
 	if (value.length === 0) {
-		return {
-			kind: 'backups',
-			body: createNotice(
-				`Nothing to undo: helm-triage has not changed ${scopeLabel} from this machine.`,
-				'plain',
-				'Every action backs up the release records first. Those backups appear here.',
-			),
-		};
+		return createNotice(
+			`Nothing to undo: helm-triage has not changed ${scopeLabel} from this machine.`,
+			'plain',
+			'Every action backs up the release records first. Those backups appear here.',
+		);
 	}
 
 	const rows = getBackupListHeight(height);
 	const current = getSelectedBackup(state);
 	return {
-		kind: 'backups',
-		body: {
-			kind: 'list',
-			title: `Backups of ${release === null ? 'all releases in this cluster' : scopeLabel}`,
-			where: formatBackupPosition(state, value.length, rows),
-			table: buildTable(
-				defineColumns(now).filter(({title}) => title !== 'RELEASE' || release === null),
-				value.slice(position.top, position.top + rows),
-				(_, index) => ({selected: position.top + index === position.cursor}),
-			),
-			detail: current === null ? [] : formatBackupDetails(current),
-		},
+		kind: 'list',
+		title: `Backups of ${release === null ? 'all releases in this cluster' : scopeLabel}`,
+		where: formatBackupPosition(state, value.length, rows),
+		table: buildTable(
+			defineColumns(now).filter(({title}) => title !== 'RELEASE' || release === null),
+			value.slice(position.top, position.top + rows),
+			(_, index) => ({selected: position.top + index === position.cursor}),
+		),
+		detail: current === null ? [] : formatBackupDetails(current),
 	};
 };
 
@@ -195,10 +171,10 @@ export const backupsScreen: Screen<BackupsState, BackupsModel, Pick<BackupsState
 	open: ({release}) => ({kind: 'backups', release, listed: notLoaded, position: initialListPosition}),
 	update: (state, event, context) =>
 		updateListScreen(state, event, context, {
-			request: {use: 'list-backups', key: 'backups', mode: 'latest', input: {release: state.release}},
+			request: {use: 'list-backups', input: {release: state.release}},
 			listIds: backups => backups.map(({id}) => id),
 			pageSize: getBackupListHeight(context.height),
-			opens: openRestorePlan(state),
+			opens: openRestorePlan(getSelectedBackup(state)),
 			text: getSelectedBackup(state)?.id ?? null,
 		}),
 	select: selectBackups,

@@ -5,6 +5,7 @@ import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
+import {toReleaseName} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
@@ -42,7 +43,7 @@ export type ChangeListModel = {
 	readonly rows: readonly ChangeRow[];
 };
 
-type ChangesModel = {readonly kind: 'changes'; readonly body: ChangeListModel | NoticeModel};
+type ChangesModel = ChangeListModel | NoticeModel;
 
 const windowHours = [0.25, 1, 6, 24, 7 * 24, 30 * 24];
 
@@ -55,8 +56,6 @@ const getRevisions = ({listed}: ChangesState): readonly RevisionChange[] => list
 
 const requestChanges = (state: ChangesState, {location}: ScreenContext): EffectRequest => ({
 	use: 'list-changes',
-	key: 'changes',
-	mode: 'latest',
 	input: {
 		namespace: location.allNamespaces || state.isAround ? null : location.namespace,
 		since: getWindowSeconds(state),
@@ -83,8 +82,7 @@ function updateChanges(state: ChangesState, event: ScreenEvent, context: ScreenC
 	return updateListScreen(state, event, context, {
 		opens: selected && {
 			kind: 'open-release',
-			release: {namespace: selected.namespace, name: selected.name},
-			row: null,
+			release: toReleaseName(selected),
 			tab: 'history',
 			revision: selected.revision,
 		},
@@ -95,7 +93,7 @@ function updateChanges(state: ChangesState, event: ScreenEvent, context: ScreenC
 	});
 }
 
-function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['body'] {
+function selectBody(state: ChangesState, context: ScreenContext): ChangesModel {
 	const {value, problem, progress} = state.listed;
 	if (value === null || problem !== null) {
 		return createLoadingNotice(state.listed, progress?.what ?? 'reading release records');
@@ -130,14 +128,14 @@ function selectBody(state: ChangesState, context: ScreenContext): ChangesModel['
 export const changesScreen: Screen<ChangesState, ChangesModel, Pick<ChangesState, 'release'>> = {
 	open: ({release}) => ({
 		kind: 'changes',
-		release: release && {namespace: release.namespace, name: release.name},
+		release: release && toReleaseName(release),
 		isAround: false,
 		window: 1,
 		listed: notLoaded,
 		position: initialListPosition,
 	}),
 	update: updateChanges,
-	select: (state, context) => ({kind: 'changes', body: selectBody(state, context)}),
+	select: selectBody,
 	bindings: state => [
 		...navigationBindings,
 		bind('open', {

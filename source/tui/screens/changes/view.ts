@@ -4,7 +4,7 @@ import {fitToWidth, getDisplayWidth, truncateMiddle} from '../../../shared/text-
 import {fitChanges} from '../../components/changes.ts';
 import {renderCursor} from '../../components/lines.tsx';
 import {gap, line, piece, type LineSpec, type SafeModel} from '../../components/span.ts';
-import {createListView} from '../../components/text-pane.tsx';
+import {createContentView} from '../../components/text-pane.tsx';
 import type {Glyphs} from '../../theme.ts';
 import type {ChangeListModel} from './model.ts';
 
@@ -40,4 +40,4 @@ function renderChanges(
 	];
 }
 
-export const ChangesView = createListView(renderChanges);
+export const ChangesView = createContentView<ChangeListModel>(renderChanges);

@@ -2,7 +2,6 @@ import type {History} from '../../../release/history/types.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {notLoaded} from '../../state/loading.ts';
 import {withTone} from '../../state/model.ts';
 import {
 	getReleaseBreadcrumbs,
@@ -11,15 +10,15 @@ import {
 	type ScreenEvent,
 	type ScreenUpdate,
 } from '../../state/screen.ts';
+import {bindPaneKeys, createLoadingNotice, diffLineTones} from '../../state/text-pane.ts';
 import {
-	bindPaneKeys,
-	createLoadingNotice,
-	diffLineTones,
-	emptyPane,
-	type NoticeModel,
-	type TextModel,
-} from '../../state/text-pane.ts';
-import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
+	createTextScreenState,
+	selectTextScreen,
+	updateTextScreen,
+	withLines,
+	type TextScreenState,
+	type TextScreenModel,
+} from '../../state/text-screen.ts';
 
 type DiffState = TextScreenState<DiffText> & {
 	readonly kind: 'diff';
@@ -62,8 +61,6 @@ const getDiffBindings = ({computed, full, text, pane}: DiffState): readonly Bind
 
 const requestDiff = ({history, before, after, computed, full}: DiffState): EffectRequest => ({
 	use: 'read-diff',
-	key: 'diff',
-	mode: 'latest',
 	input: {history, before, after, all: computed, full},
 });
 
@@ -76,32 +73,23 @@ const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext
 	return nextState(toggled, [requestDiff(toggled)]);
 };
 
-type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | NoticeModel};
-
-const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
+const selectDiff = (state: DiffState, context: ScreenContext): TextScreenModel => {
 	const {before, after, text} = state;
 	const notice = createLoadingNotice(text, text.progress?.what ?? 'comparing two revisions');
 	if (text.value === null) {
-		return {kind: 'diff', body: notice};
+		return notice;
 	}
 
 	const body = selectTextScreen(state, context, `Revision ${before} → ${after}`, text.value.summary);
-	return {kind: 'diff', body: text.busy ? {...body, where: notice.title} : body};
+	return text.busy ? {...body, where: notice.title} : body;
 };
 
-export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' | 'history' | 'before' | 'after'>> = {
-	open: ({release, history, before, after}) => ({
-		kind: 'diff',
-		release,
-		history,
-		before,
-		after,
-		computed: false,
-		full: false,
-		text: notLoaded,
-		lines: [],
-		pane: {...emptyPane, wrap: true, cursor: 0},
-	}),
+export const diffScreen: Screen<
+	DiffState,
+	TextScreenModel,
+	Pick<DiffState, 'release' | 'history' | 'before' | 'after'>
+> = {
+	open: input => ({...input, ...createTextScreenState({cursor: 0}), kind: 'diff', computed: false, full: false}),
 	update: updateDiff,
 	select: selectDiff,
 	bindings: getDiffBindings,

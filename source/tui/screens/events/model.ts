@@ -4,18 +4,17 @@ import {formatAge} from '../../../shared/time.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {notLoaded} from '../../state/loading.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, nextState, type Screen} from '../../state/screen.ts';
+import {bindPaneKeys, createLoadingNotice, createNotice} from '../../state/text-pane.ts';
 import {
-	bindPaneKeys,
-	createLoadingNotice,
-	createNotice,
-	emptyPane,
-	type NoticeModel,
-	type TextModel,
-} from '../../state/text-pane.ts';
-import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
+	createTextScreenState,
+	selectTextScreen,
+	updateTextScreen,
+	withLines,
+	type TextScreenState,
+	type TextScreenModel,
+} from '../../state/text-screen.ts';
 
 type EventsState = TextScreenState<ReleaseListing<ReleaseEvent>> & {
 	readonly kind: 'events';
@@ -23,8 +22,6 @@ type EventsState = TextScreenState<ReleaseListing<ReleaseEvent>> & {
 	/** Limits the events to these resources, given as `Kind/name`. The first one owns the others. */
 	readonly about: readonly string[] | null;
 };
-
-type EventsModel = {readonly kind: 'events'; readonly body: TextModel | NoticeModel};
 
 const formatEvents = ({items, notChecked, now}: ReleaseListing<ReleaseEvent>): readonly TonedText[] => [
 	...notChecked.map(text => withTone(`Not checked: ${text}`, 'attention')),
@@ -52,7 +49,7 @@ function getSelectedEvents({text: {value}, about: names}: EventsState): EventsSt
 	);
 }
 
-function selectBody(state: EventsState, context: ScreenContext): EventsModel['body'] {
+function selectBody(state: EventsState, context: ScreenContext): TextScreenModel {
 	const {problem} = state.text;
 	const value = getSelectedEvents(state);
 	const subject = state.about?.[0] ?? state.release.name;
@@ -73,29 +70,19 @@ function selectBody(state: EventsState, context: ScreenContext): EventsModel['bo
 
 export const eventsScreen: Screen<
 	EventsState,
-	EventsModel,
+	TextScreenModel,
 	Pick<EventsState, 'release'> & {readonly about?: readonly string[]}
 > = {
-	open: ({release, about = null}) => ({
-		kind: 'events',
-		release,
-		about,
-		text: notLoaded,
-		lines: [],
-		pane: {...emptyPane, wrap: true},
-	}),
+	open: ({release, about = null}) => ({kind: 'events', release, about, ...createTextScreenState()}),
 	update(state, event, context) {
 		const isWidened = event.kind === 'verb' && event.verb === 'all';
 		const layout = (loaded: EventsState): EventsState =>
 			withLines(loaded, formatEvents(getSelectedEvents(loaded)!));
 		return isWidened
 			? nextState(layout({...state, about: null}))
-			: updateTextScreen(state, event, context, {
-					request: {use: 'list-events', key: 'events', mode: 'latest', input: state.release},
-					layout,
-				});
+			: updateTextScreen(state, event, context, {request: {use: 'list-events', input: state.release}, layout});
 	},
-	select: (state, context) => ({kind: 'events', body: selectBody(state, context)}),
+	select: selectBody,
 	bindings: ({pane, about, text}) => [
 		...navigationBindings,
 		...(about === null || text.value === null

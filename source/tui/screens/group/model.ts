@@ -3,7 +3,7 @@ import type {Screen} from '../../state/screen.ts';
 import {flowScreen, type PlanModel} from '../plan/model.ts';
 import {getRequestLabel, initialFlow, type GroupState} from '../plan/state.ts';
 
-export const groupScreen: Screen<GroupState, PlanModel<'group'>, Pick<GroupState, 'actionRequest' | 'releases'>> = {
+export const groupScreen: Screen<GroupState, PlanModel, Pick<GroupState, 'actionRequest' | 'releases'>> = {
 	...flowScreen,
 	open: input => ({...initialFlow, ...input, kind: 'group', withDependents: false, chosen: new Map()}),
 	helpTitle: ({startedAt}) => (startedAt === null ? 'group plan' : 'group progress'),

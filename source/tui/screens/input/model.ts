@@ -2,8 +2,7 @@ import {capitalize, formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
 import type {InspectedInput, ReleaseName, UserInput} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import type {Question} from '../../state/intent.ts';
-import {notLoaded} from '../../state/loading.ts';
+import {flash, type Question} from '../../state/intent.ts';
 import {
 	getReleaseBreadcrumbs,
 	nextState,
@@ -12,19 +11,17 @@ import {
 	type ScreenEvent,
 	type ScreenUpdate,
 } from '../../state/screen.ts';
+import {bindPaneKeys, createLoadingNotice, createNotice} from '../../state/text-pane.ts';
 import {
-	bindPaneKeys,
-	createLoadingNotice,
-	createNotice,
-	emptyPane,
-	type NoticeModel,
-	type TextModel,
-} from '../../state/text-pane.ts';
-import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
+	createTextScreenState,
+	selectTextScreen,
+	updateTextScreen,
+	withLines,
+	type TextScreenState,
+	type TextScreenModel,
+} from '../../state/text-screen.ts';
 
 type InputState = TextScreenState<InspectedInput> & {readonly kind: 'input'; readonly input: UserInput};
-
-type InputModel = {readonly kind: 'input'; readonly body: TextModel | NoticeModel};
 
 export const inputQuestion: Question = {
 	id: 'input',
@@ -41,7 +38,7 @@ const listReleases = ({text: {value}}: InputState): readonly ReleaseName[] =>
 /** A name has nothing to come back to, so its release replaces this screen. */
 function openRelease(state: InputState, release: ReleaseName): ScreenUpdate<InputState> {
 	const value = state.text.value!;
-	const opening = {kind: 'open-release', release, row: null} as const;
+	const opening = {kind: 'open-release', release} as const;
 	return value.kind === 'log'
 		? withIntents(state, {...opening, tab: 'decision', log: value.log})
 		: withIntents(
@@ -80,7 +77,7 @@ function updateInput(before: InputState, event: ScreenEvent, context: ScreenCont
 	}
 
 	const update = updateTextScreen(before, event, context, {
-		request: {use: 'inspect-input', key: 'input', mode: 'latest', input: before.input},
+		request: {use: 'inspect-input', input: before.input},
 		layout: loaded => withLines(loaded, loaded.text.value?.kind === 'log' ? loaded.text.value.lines : []),
 	});
 	const {state} = update;
@@ -95,11 +92,11 @@ function updateInput(before: InputState, event: ScreenEvent, context: ScreenCont
 				state,
 				{kind: 'back'},
 				{kind: 'open-pasted', histories: value.histories},
-				{kind: 'flash', tone: 'wrong', text: value.warnings.join(' ')},
+				flash(value.warnings.join(' '), 'wrong'),
 			);
 }
 
-function selectBody(state: InputState, context: ScreenContext): InputModel['body'] {
+function selectBody(state: InputState, context: ScreenContext): TextScreenModel {
 	const {value} = state.text;
 	const names = joinWithAnd(
 		listReleases(state).map(release => formatRelease(release)),
@@ -124,16 +121,10 @@ function selectBody(state: InputState, context: ScreenContext): InputModel['body
 	);
 }
 
-export const inputScreen: Screen<InputState, InputModel, UserInput> = {
-	open: ({text, release}) => ({
-		kind: 'input',
-		input: {text, release},
-		text: notLoaded,
-		lines: [],
-		pane: {...emptyPane, wrap: true},
-	}),
+export const inputScreen: Screen<InputState, TextScreenModel, UserInput> = {
+	open: ({text, release}) => ({kind: 'input', input: {text, release}, ...createTextScreenState()}),
 	update: updateInput,
-	select: (state, context) => ({kind: 'input', body: selectBody(state, context)}),
+	select: selectBody,
 	bindings: state => [
 		...navigationBindings,
 		bind('open', {

@@ -14,6 +14,7 @@ import {
 	type ScreenUpdate,
 } from '../../state/screen.ts';
 import {
+	createLoadingNotice,
 	bindPaneKeys,
 	createNotice,
 	emptyPane,
@@ -22,9 +23,9 @@ import {
 	selectPane,
 	setPaneLines,
 	type NoticeModel,
-	type TextModel,
 } from '../../state/text-pane.ts';
 import {getMaxScrollTop, getTextViewport, type TextPane} from '../../state/text-rows.ts';
+import type {TextScreenModel} from '../../state/text-screen.ts';
 
 /** `owners` lists the workloads or hooks to show first, as `Kind/name`. `pod` takes precedence. */
 type LogsInput = {readonly release: ReleaseName; readonly owners?: readonly string[]; readonly pod?: string | null};
@@ -42,8 +43,6 @@ type LogsState = Required<LogsInput> & {
 };
 
 type LogsUpdate = ScreenUpdate<LogsState>;
-type LogsModel = {readonly kind: 'logs'; readonly body: TextModel | NoticeModel};
-
 const formatName = ({pod, container}: ReleaseContainer): string => `${pod}/${container}`;
 
 const getId = (container: ReleaseContainer): string => `${container.namespace}/${formatName(container)}`;
@@ -56,31 +55,24 @@ const describeContainer = ({owner, isHook, isInit, state, restarts}: ReleaseCont
 		isHook ? `hook ${owner}` : owner,
 	].join(' · ');
 
-const requestContainers = ({release}: LogsState): EffectRequest => ({
-	use: 'list-containers',
-	key: 'containers',
-	mode: 'latest',
-	input: release,
-});
+const requestContainers = ({release}: LogsState): EffectRequest => ({use: 'list-containers', input: release});
 
 const followLog = (state: LogsState, {namespace, pod, container, previous}: ReleaseContainer): LogsUpdate =>
 	nextState({...state, isFollowing: state.canFollow}, [
-		{
-			use: 'read-log',
-			key: 'log',
-			mode: 'latest',
-			input: {source: {namespace, pod, container, previous}, follow: state.canFollow},
-		},
+		{use: 'read-log', input: {source: {namespace, pod, container, previous}, follow: state.canFollow}},
 	]);
 
 const showContainer = (state: LogsState, selected: ReleaseContainer | undefined, canFallBack = true): LogsUpdate =>
 	selected === undefined
 		? nextState(state)
-		: followLog({...state, selected, canFallBack, log: notLoaded, pane: setPaneLines(state.pane, [])}, selected);
+		: followLog(
+				{...state, selected, canFallBack, log: notLoaded, pane: setPaneLines({...state.pane, left: 0}, [])},
+				selected,
+			);
 
 const pause = (state: LogsState): LogsUpdate =>
 	state.isFollowing && state.log.value !== null
-		? withIntents({...state, isFollowing: false}, {kind: 'stop', key: 'log'})
+		? withIntents({...state, isFollowing: false}, {kind: 'stop', use: 'read-log'})
 		: nextState(state);
 
 const scrollToEnd = (pane: TextPane, context: ScreenContext): TextPane => ({
@@ -121,7 +113,7 @@ function handleLog(
 		return nextState({
 			...updated,
 			canFallBack: false,
-			pane: scrollToEnd(setPaneLines(state.pane, log.value, {keep: true}), context),
+			pane: scrollToEnd(setPaneLines(state.pane, log.value), context),
 		});
 	}
 
@@ -141,7 +133,7 @@ function handleCommand(state: LogsState, verb: KeyCommand, context: ScreenContex
 	if (selected === null) {
 		return verb === 'reload'
 			? nextState(state, [requestContainers(state)])
-			: handleTextScreenCommand(state, [], verb, context);
+			: (handleTextScreenCommand(state, [], verb, context) ?? nextState(state));
 	}
 
 	switch (verb) {
@@ -174,7 +166,7 @@ function handleCommand(state: LogsState, verb: KeyCommand, context: ScreenContex
 		}
 
 		default: {
-			const update = handleTextScreenCommand(state, [], verb, context);
+			const update = handleTextScreenCommand(state, [], verb, context) ?? nextState(state);
 			const {top, match} = update.state.pane;
 			return top < state.pane.top || match !== state.pane.match ? pause(update.state) : update;
 		}
@@ -227,12 +219,8 @@ export function getLogLineTone(line: string): Tone {
 
 function selectNotice({containers, selected, log, release}: LogsState): NoticeModel {
 	const problem = log.problem ?? containers.problem;
-	if (problem !== null) {
-		return createNotice(problem.message, 'bad', problem.hint);
-	}
-
-	if (containers.value === null || (selected !== null && log.value === null)) {
-		return createNotice('Loading logs …');
+	if (problem !== null || containers.value === null || (selected !== null && log.value === null)) {
+		return createLoadingNotice({problem}, 'Loading logs');
 	}
 
 	if (selected !== null) {
@@ -253,7 +241,7 @@ function selectNotice({containers, selected, log, release}: LogsState): NoticeMo
 			);
 }
 
-function selectBody(state: LogsState, context: ScreenContext): LogsModel['body'] {
+function selectBody(state: LogsState, context: ScreenContext): TextScreenModel {
 	const {selected, log, containers} = state;
 	if (selected === null || state.pane.lines.length === 0) {
 		return selectNotice(state);
@@ -296,7 +284,7 @@ function getBindings({selected, isFollowing, canFollow, pane}: LogsState): reado
 	];
 }
 
-export const logsScreen: Screen<LogsState, LogsModel, LogsInput> = {
+export const logsScreen: Screen<LogsState, TextScreenModel, LogsInput> = {
 	open: ({release, owners = [], pod = null}, {backend}) => ({
 		kind: 'logs',
 		release,
@@ -311,7 +299,7 @@ export const logsScreen: Screen<LogsState, LogsModel, LogsInput> = {
 		pane: {...emptyPane, wrap: true},
 	}),
 	update: updateLogs,
-	select: (state, context) => ({kind: 'logs', body: selectBody(state, context)}),
+	select: selectBody,
 	bindings: getBindings,
 	helpTitle: () => 'logs',
 	header: ({release}) => ({crumbs: getReleaseBreadcrumbs(release), title: withTone('logs', 'accent')}),

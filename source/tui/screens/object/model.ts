@@ -4,12 +4,18 @@ import type {ObjectDrift} from '../../../drift/types.ts';
 import {createTextDiffLine} from '../../../shared/diff/text.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import type {ReleaseName, ResourceYaml} from '../../state/effect.ts';
+import type {ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {notLoaded} from '../../state/loading.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
-import {bindPaneKeys, createLoadingNotice, emptyPane, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
-import {selectTextScreen, updateTextScreen, withLines, type TextScreenState} from '../../state/text-screen.ts';
+import {bindPaneKeys, createLoadingNotice} from '../../state/text-pane.ts';
+import {
+	createTextScreenState,
+	selectTextScreen,
+	updateTextScreen,
+	withLines,
+	type TextScreenState,
+	type TextScreenModel,
+} from '../../state/text-screen.ts';
 
 const toLines = (rows: readonly SideBySideRow[]): ResourceScreenState['lines'] =>
 	rows.map(({stored, live, mark}, index) => ({
@@ -27,7 +33,7 @@ const toLines = (rows: readonly SideBySideRow[]): ResourceScreenState['lines'] =
 	}));
 
 /** The state of the screen that compares the stored and live YAML of one resource. */
-type ResourceScreenState = TextScreenState<ResourceYaml> & {
+type ResourceScreenState = TextScreenState<readonly SideBySideRow[]> & {
 	readonly kind: 'object';
 	readonly release: ReleaseName;
 	/** The revision whose manifest contains the resource. */
@@ -43,18 +49,10 @@ const getResourceBindings = ({pane}: ResourceScreenState): readonly Binding[] =>
 	bind('back', {hint: true}),
 ];
 
-type ResourceScreenModel = {readonly kind: 'object'; readonly body: TextModel | NoticeModel};
-
 const formatResourceTitle = ({object: {state, changes, address}}: ResourceScreenState): string => {
 	const fields = changes.filter(({path}) => path.length > 0).length;
-	return (
-		`${address}: ` +
-		(fields === 0
-			? state === 'equal'
-				? 'no drift'
-				: driftStateLabels[state]
-			: `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`)
-	);
+	const label = state === 'equal' ? 'no drift' : driftStateLabels[state];
+	return `${address}: ${fields === 0 ? label : formatCount(fields, 'field differs', 'fields differ')}`;
 };
 
 const formatYamlLegend = ({revision}: ResourceScreenState): string => {
@@ -62,33 +60,25 @@ const formatYamlLegend = ({revision}: ResourceScreenState): string => {
 	return `Drift: - ${stored}, + live. Ignored: < ${stored}, > live.`;
 };
 
-const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): ResourceScreenModel => {
+const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): TextScreenModel => {
 	if (state.text.value === null) {
-		return {kind: 'object', body: createLoadingNotice(state.text, 'Formatting the resource')};
+		return createLoadingNotice(state.text, 'Formatting the resource');
 	}
 
 	const body = selectTextScreen(state, context, formatResourceTitle(state), formatYamlLegend(state));
-	return {kind: 'object', body: {...body, pane: {...body.pane, isYaml: true}}};
+	return {...body, pane: {...body.pane, isYaml: true}};
 };
 
 export const resourceScreen: Screen<
 	ResourceScreenState,
-	ResourceScreenModel,
+	TextScreenModel,
 	Pick<ResourceScreenState, 'release' | 'revision' | 'object'>
 > = {
-	open: ({release, revision, object}) => ({
-		kind: 'object',
-		release,
-		revision,
-		object,
-		text: notLoaded,
-		lines: [],
-		pane: {...emptyPane, wrap: true, cursor: 0},
-	}),
+	open: input => ({...input, ...createTextScreenState({cursor: 0}), kind: 'object'}),
 	update: (state, event, context) =>
 		updateTextScreen(state, event, context, {
-			request: {use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object}},
-			layout: loaded => withLines(loaded, toLines(loaded.text.value?.rows ?? [])),
+			request: {use: 'read-object', input: {object: state.object}},
+			layout: loaded => withLines(loaded, toLines(loaded.text.value!)),
 		}),
 	select: selectResourceScreen,
 	bindings: getResourceBindings,

@@ -19,8 +19,6 @@ type PastedInput = {readonly histories: readonly History[]};
 
 type PastedState = PastedInput & {readonly kind: 'pasted'; readonly index: number; readonly record: RecordState};
 
-type PastedModel = Omit<RecordModel, 'kind'> & {readonly kind: 'pasted'};
-
 const getSource = ({histories, index}: PastedState): RecordSource => ({
 	history: histories[index]!,
 	revision: histories[index]!.revisions[0]!,
@@ -42,10 +40,10 @@ function updatePasted(before: PastedState, event: ScreenEvent, context: ScreenCo
 }
 
 /** Shows records that came from the user. It has no actions, because they may be from another cluster. */
-export const pastedScreen: Screen<PastedState, PastedModel, PastedInput> = {
+export const pastedScreen: Screen<PastedState, RecordModel, PastedInput> = {
 	open: ({histories}) => ({kind: 'pasted', histories, index: 0, record: initialRecordState}),
 	update: updatePasted,
-	select: (state, context) => ({...selectRecord(state.record, getSource(state), context), kind: 'pasted'}),
+	select: (state, context) => selectRecord(state.record, getSource(state), context),
 	bindings: ({record, histories}) => [
 		...navigationBindings,
 		...(histories.length > 1

@@ -35,9 +35,8 @@ import {
 } from './state.ts';
 import {updateFlow} from './update.ts';
 
-/** A key that is hinted only while it applies. */
 const bindIf = (verb: KeyCommand, applies: boolean, reason: string, label?: string): Binding =>
-	bind(verb, {hint: applies, label, unavailable: applies ? null : reason});
+	bind(verb, {hint: true, label, unavailable: applies ? null : reason});
 
 function getRunBindings(state: FlowState): readonly Binding[] {
 	const {busy, value, problem} = state.run;
@@ -80,7 +79,7 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 	const isLocked = rows.some(({blocker}) => blocker?.code === 'lock-not-stale' && !blocker.acknowledged);
 	const hasFields = getReleasePlan(state)?.objects.some(({fields}) => fields.length > 0) === true;
 	const options = bind('options', {
-		hint: hasOptions,
+		hint: true,
 		unavailable: planning ?? (hasOptions ? null : 'this plan does not run Helm'),
 	});
 	return [
@@ -99,7 +98,7 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 			'select a blocker that can be acknowledged',
 		),
 		...getPlanToggles(state).map(({verb, hint, label, unavailable = null}) =>
-			bind(verb, {hint: unavailable === null && hint, label, unavailable: unavailable ?? planning}),
+			bind(verb, {hint, label, unavailable: unavailable ?? planning}),
 		),
 		...(state.kind === 'plan'
 			? [
@@ -147,7 +146,7 @@ export type PlanPreviewModel = {
 	readonly detail: readonly string[];
 };
 
-export type PlanModel<Kind = 'plan'> = {readonly kind: Kind; readonly body: PlanPreviewModel | RunModel | NoticeModel};
+export type PlanModel = PlanPreviewModel | RunModel | NoticeModel;
 
 const changeLabels: Readonly<Record<string, string>> = {
 	create: 'created',
@@ -292,10 +291,8 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 /** The members that the plan screen and the group screen share. */
 export const flowScreen = {
 	update: updateFlow,
-	select: <State extends FlowState>(state: State, context: ScreenContext): PlanModel<State['kind']> => ({
-		kind: state.kind,
-		body: state.startedAt === null ? selectPreview(state) : selectRun(state, context),
-	}),
+	select: (state: FlowState, context: ScreenContext): PlanModel =>
+		state.startedAt === null ? selectPreview(state) : selectRun(state, context),
 	bindings: (state: FlowState): readonly Binding[] =>
 		state.startedAt === null ? getPreviewBindings(state) : getRunBindings(state),
 	busyReason: getPlanBusyReason,

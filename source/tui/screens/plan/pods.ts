@@ -5,6 +5,7 @@ import {chainComparisons} from '../../../shared/format.ts';
 import type {EffectEvent, ReleaseName} from '../../state/effect.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
+import {listPods} from '../release/live/state.ts';
 import {initialPodsState, type FlowState, type PodsState} from './state.ts';
 
 /** Helm reports progress every second, and each read lists the whole release. */
@@ -38,14 +39,12 @@ function isNewFailure(pod: ResourceNode, {pods: {tree}, startedAt}: FlowState): 
 
 /** Lists new failing pods first, then the newest. */
 export const listRunPods = (state: FlowState): readonly ResourceNode[] =>
-	(state.pods.tree.value?.nodes ?? [])
-		.flatMap(node => (node.kind === 'Pod' ? [node] : node.children))
-		.toSorted((a, b) =>
-			chainComparisons(
-				Number(isNewFailure(b, state)) - Number(isNewFailure(a, state)),
-				(b.created ?? 0) - (a.created ?? 0),
-			),
-		);
+	listPods(state.pods).toSorted((a, b) =>
+		chainComparisons(
+			Number(isNewFailure(b, state)) - Number(isNewFailure(a, state)),
+			(b.created ?? 0) - (a.created ?? 0),
+		),
+	);
 
 export const findFailingPod = (state: FlowState): ResourceNode | undefined =>
 	listRunPods(state).find(pod => isNewFailure(pod, state));
@@ -76,7 +75,7 @@ export function refreshPods(state: FlowState, now: number, isUrgent: boolean): S
 	}
 
 	return nextState({...state, pods: {...pods, release, requestedAt: now, isOutdated: false}}, [
-		{use: 'read-resources', key: 'pods', mode: 'latest', input: release},
+		{use: 'read-resources', input: release},
 	]);
 }
 
@@ -86,9 +85,7 @@ export function selectPod(state: FlowState, selected: string | null): ScreenUpda
 	const log = source?.pod === state.pods.logOf ? state.pods.log : notLoaded;
 	return nextState(
 		withPods(state, {selected, log, logOf: source?.pod ?? null}),
-		source === null
-			? []
-			: [{use: 'read-log', key: 'log', mode: 'latest', input: {source, follow: false, lines: 100}}],
+		source === null ? [] : [{use: 'read-log', input: {source, follow: false, lines: 100}}],
 	);
 }
 

@@ -19,7 +19,7 @@ import {
 import {SplitPane} from '../../components/split-pane.tsx';
 import {renderTable} from '../../components/table.ts';
 import {tonesByGlyph, type Glyph} from '../../state/model.ts';
-import {useGlyphs, type Glyphs} from '../../theme.ts';
+import type {Glyphs} from '../../theme.ts';
 import {renderResourceDetails} from '../release/live/view.tsx';
 import type {RunModel} from './progress.ts';
 
@@ -121,7 +121,7 @@ function renderProgress(model: SafeRunModel, columns: number, height: number, gl
 	const outputRows = model.output.length === 0 ? 0 : 3;
 	const withRecords = appendSection(top, height, rows => renderHistoryComparison(model).slice(0, rows));
 	const withPods = appendSection(withRecords, height - outputRows, rows =>
-		header === undefined ? [] : renderPinnedLayout({top: [header], middle: pods, bottom: [], spaced: false}, rows),
+		header === undefined ? [] : renderPinnedLayout({top: [header], middle: pods}, rows),
 	);
 	return appendSection(withPods, height, rows =>
 		outputRows === 0
@@ -135,10 +135,9 @@ function renderProgress(model: SafeRunModel, columns: number, height: number, gl
 
 /** On a narrow terminal, the log gives way to the result once there is one. */
 export function RunView({model, columns, height}: ViewProperties<RunModel>): ReactElement {
-	const glyphs = useGlyphs();
 	return (
 		<SplitPane
-			main={(width, rows) => renderProgress(model, clampToReadableWidth(width), rows, glyphs)}
+			main={(width, rows, glyphs) => renderProgress(model, clampToReadableWidth(width), rows, glyphs)}
 			detail={model.pods === null ? null : (width, rows) => renderResourceDetails(model, width, rows)}
 			share={0.58}
 			detailRows={model.glyph === 'progress' && model.histories.length === 0 ? 4 : 0}

@@ -1,4 +1,4 @@
-import type {ActionOutcome, ActionRequest} from '../../../actions/action.ts';
+import type {ActionOutcome} from '../../../actions/action.ts';
 import type {GroupOutcome, GroupPlan} from '../../../actions/group/types.ts';
 import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
@@ -7,9 +7,11 @@ import {formatAcknowledgement, isGroupPlan, listForcedFields} from '../../../act
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import {applyOptions} from '../../modals/options.ts';
-import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
+import type {EffectEvent, EffectReport, EffectRequest} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {
+	openPlanFor,
+	flash,
 	buildLockOverridePrompt,
 	copyToClipboard,
 	formatExpiredOverride,
@@ -47,26 +49,27 @@ function requestPlan(state: FlowState): EffectRequest {
 		const {releases, withDependents, chosen} = state;
 		const acknowledge = acknowledged.map(({release, code}) => ({release: release!, code}));
 		const input = {request: actionRequest, releases, withDependents, chosen, acknowledge};
-		return {use: 'plan-group', key: 'plan', mode: 'latest', input};
+		return {use: 'plan-group', input};
 	}
 
 	const acknowledge = acknowledged.map(({code}) => code);
 	const input = {release: state.release, actionRequest, acknowledge, clientDead: getClientDead(state)};
-	return {use: 'planAction', key: 'plan', mode: 'latest', input};
+	return {use: 'planAction', input};
 }
 
 const getClientDead = (state: FlowState): string | null =>
 	state.kind === 'plan' ? (state.clientDeadOverride?.reason ?? null) : null;
 
 const replan = (state: FlowState, message?: string, tone: 'said' | 'wrong' = 'said'): FlowUpdate =>
-	nextState(state, [requestPlan(state)], message === undefined ? [] : [{kind: 'flash', tone, text: message}]);
+	nextState(state, [requestPlan(state)], message === undefined ? [] : [flash(message, tone)]);
 
 /** Starts over with a new plan. Acknowledgements applied to the previous plan, so they are dropped. */
 const restart = (state: FlowState, message?: string): FlowUpdate => replan({...state, ...notStarted}, message);
 
 const ask = (state: FlowState, question: Question): FlowUpdate => withIntents(state, {kind: 'ask', question});
 
-const stop = (state: FlowState): FlowUpdate => withIntents({...state, stopping: true}, {kind: 'stop', key: 'run'});
+const stop = (state: FlowState): FlowUpdate =>
+	withIntents({...state, stopping: true}, {kind: 'stop', use: state.kind === 'group' ? 'execute-group' : 'execute'});
 
 function askToConfirm(state: FlowState): FlowUpdate | undefined {
 	if (getRunDisabledReason(state) !== null) {
@@ -135,9 +138,6 @@ function toggleExpanded(state: FlowState): FlowUpdate {
 	return nextState({...toggled, cursor: Math.max(cursor, 0)});
 }
 
-const openPlan = (state: FlowState, {namespace, name}: ReleaseName, actionRequest: ActionRequest): FlowUpdate =>
-	withIntents(state, {kind: 'open-plan', release: {namespace, name}, actionRequest, clientDeadOverride: null});
-
 /** A handler returns undefined if its key does not apply. */
 type KeyHandlers<State> = Readonly<Partial<Record<KeyCommand, (state: State) => FlowUpdate | undefined>>>;
 
@@ -171,7 +171,7 @@ const releaseHandlers: KeyHandlers<PlanState> = {
 	},
 	undo(state) {
 		const backup = getUndoBackupId(state);
-		return backup === null ? undefined : openPlan(state, state.release, {kind: 'undo', backup});
+		return backup === null ? undefined : withIntents(state, openPlanFor(state.release, {kind: 'undo', backup}));
 	},
 	copy(state) {
 		const command = getPlanRows(state).find(row => row.command !== undefined)?.command;
@@ -189,10 +189,8 @@ const groupHandlers: KeyHandlers<GroupState> = {
 	open(state) {
 		const member = getPlanRows(state)[state.cursor]?.member;
 		const group = getGroupSupport(state.actionRequest.kind);
-		return (
-			member &&
-			openPlan(state, member.reference, group.forMember(state.actionRequest, {to: member.to, groupMembers: []}))
-		);
+		const request = member && group.forMember(state.actionRequest, {to: member.to, groupMembers: []});
+		return request && withIntents(state, openPlanFor(member.reference, request));
 	},
 };
 
@@ -219,7 +217,7 @@ function handleRunKey(state: FlowState, verb: KeyCommand, height: number): FlowU
 			: {
 					logs: {kind: 'open-logs', release, ...(pod !== undefined && {pod: pod.name})},
 					events: {kind: 'open-events', release},
-					open: {kind: 'open-release', release, row: null, tab: 'decision', revision: null},
+					open: {kind: 'open-release', release},
 				};
 	return intents[verb] && withIntents(state, intents[verb]);
 }
@@ -253,13 +251,8 @@ function handleAnswer(
 	if (question === 'confirm' && plan !== null && state.startedAt === null) {
 		return nextState({...state, startedAt: now}, [
 			isGroupPlan(plan)
-				? {use: 'execute-group', key: 'run', mode: 'exclusive', input: {plan}}
-				: {
-						use: 'execute',
-						key: 'run',
-						mode: 'exclusive',
-						input: {actionRequest, plan, clientDead: getClientDead(state)},
-					},
+				? {use: 'execute-group', input: {plan}}
+				: {use: 'execute', input: {actionRequest, plan, clientDead: getClientDead(state)}},
 		]);
 	}
 
@@ -305,7 +298,7 @@ function receivePlan(state: FlowState, plan: FlowState['plan']): FlowUpdate {
 /** A rejected run returns to the plan. A finished one marks its releases as changed. */
 function receiveRun(state: FlowState, report: EffectReport<ActionOutcome | GroupOutcome>, now: number): FlowUpdate {
 	if (report.kind === 'refused') {
-		return withIntents({...state, startedAt: null}, {kind: 'flash', tone: 'wrong', text: report.problem.message});
+		return withIntents({...state, startedAt: null}, flash(report.problem.message, 'wrong'));
 	}
 
 	const releases = state.kind === 'plan' ? [state.release] : getPlanSummary(state)!.plans.map(({release}) => release);

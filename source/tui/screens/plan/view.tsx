@@ -128,11 +128,11 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 		Math.max(height - middle.length - 4, 2),
 	);
 	const bottom = height > 14 && detail.length > 0 ? [blankLine, ...detail] : [];
-	return renderPinnedLayout({top, middle, bottom, spaced: false}, height);
+	return renderPinnedLayout({top, middle, bottom}, height);
 }
 
 /** Renders the plan or the run of an action, for one release or for a group. */
-export const PlanView = ({model: {body}, columns, height}: ViewProperties<Pick<PlanModel, 'body'>>): ReactElement => {
+export const PlanView = ({model: body, columns, height}: ViewProperties<PlanModel>): ReactElement => {
 	const layout = {columns: clampToReadableWidth(columns), fullColumns: columns, height, glyphs: useGlyphs()};
 	if (body.kind === 'said') {
 		return <NoticeView model={body} columns={columns} height={height} />;

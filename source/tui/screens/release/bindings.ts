@@ -59,13 +59,8 @@ const bindLockOverride = (state: ReleaseState): Binding => {
 };
 
 /** Skipping the watch keeps the preliminary diagnosis. */
-const bindSkipWatch = (state: ReleaseState): Binding => {
-	const isWatchActive = isWatchingLock(state);
-	return bind('skip-watch', {
-		hint: isWatchActive ? 'stop watching' : false,
-		unavailable: isWatchActive ? null : 'no watch is in progress',
-	});
-};
+const bindSkipWatch = (state: ReleaseState): Binding =>
+	bind('skip-watch', {hint: true, unavailable: isWatchingLock(state) ? null : 'no watch is in progress'});
 
 /** Binds Enter for the selected line of the Triage tab. */
 const bindTriageEnter = (line: TriageLine | null): Binding => {
@@ -75,11 +70,10 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 		}
 
 		case 'evidence': {
-			const {seen: isSeen} = line.evidence;
 			return bind('open', {
-				hint: isSeen ? 'record' : false,
+				hint: 'record',
 				label: 'open the release record with this evidence',
-				unavailable: isSeen ? null : 'this item has no evidence to open',
+				unavailable: line.evidence.seen ? null : 'this item has no evidence to open',
 			});
 		}
 
@@ -98,7 +92,7 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 					? 'this option is manual; press y to copy its command, if any'
 					: `this option requires ${nameKeys(formatNeeds(line.option.needs)!)}`;
 			return bind('open', {
-				hint: hasPlan ? 'preview' : false,
+				hint: 'preview',
 				label: 'preview the plan for this option',
 				unavailable: hasPlan ? null : unavailable,
 			});
@@ -122,7 +116,7 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		bindLockOverride(state),
 		bindSkipWatch(state),
 		bind('copy', {
-			hint: command !== null,
+			hint: true,
 			unavailable:
 				command === null ? nameKeys(formatNeeds(option?.needs) ?? 'there is no command to copy') : null,
 		}),
@@ -130,13 +124,23 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),
 		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
 
-		bind('runbook', {hint: noFindingReason === null, unavailable: noFindingReason}),
+		bind('runbook', {hint: true, unavailable: noFindingReason}),
 		bindRollback(state, option?.id !== 'rollback'),
 		bind('evidence', {hint: true, unavailable: noFindingReason}),
 	];
 };
 
 const bindUndo = (hint: boolean): Binding => bind('undo', {hint, label: 'list and restore backups of this release'});
+
+function describeMarkKey(marked: number | null, selected: number | null): {hint: string; label: string} {
+	if (marked === null) {
+		return {hint: 'mark', label: 'mark this revision for comparison'};
+	}
+
+	return marked === selected
+		? {hint: 'unmark', label: 'unmark this revision'}
+		: {hint: `diff rev ${marked}`, label: `compare with revision ${marked}`};
+}
 
 const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 	const selectedRevision = getSelectedRevision(state)?.revision ?? null;
@@ -150,18 +154,7 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 			unavailable: getSelectedRevision(state) === null ? 'no revision is selected' : null,
 		}),
 		bind('mark', {
-			hint:
-				state.marked === null
-					? true
-					: state.marked === selectedRevision
-						? 'unmark'
-						: `diff rev ${state.marked}`,
-			label:
-				state.marked === null
-					? 'mark this revision for comparison'
-					: state.marked === selectedRevision
-						? 'unmark this revision'
-						: `compare with revision ${state.marked}`,
+			...describeMarkKey(state.marked, selectedRevision),
 			unavailable: singleItemReason ?? noRevisionReason,
 		}),
 		bind('diff', {

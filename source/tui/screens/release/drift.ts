@@ -9,11 +9,10 @@ import {getServerAgeSeconds, type ScreenContext} from '../../state/environment.t
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
 import {
+	handleTextScreenCommand,
+	createLoadingNotice,
 	bindPaneKeys,
-	createNotice,
 	diffLineTones,
-	handlePaneCommand,
-	jumpToChange,
 	revealLine,
 	selectPane,
 	setPaneDiff,
@@ -22,7 +21,7 @@ import {
 } from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
 import type {DriftState, DriftTabLine} from './drift-state.ts';
-import {getSelectedRevision, type ReleaseState} from './state.ts';
+import {getOlderSelection, type ReleaseState} from './state.ts';
 
 type DriftUpdate = ScreenUpdate<ReleaseState>;
 
@@ -79,7 +78,7 @@ function rebuild(state: ReleaseState, changes: Partial<DriftState>, context: Scr
 		lines.findIndex(({address}) => address !== undefined),
 	];
 	const pane = revealLine(
-		setPaneDiff(comparison.pane, lines, true),
+		setPaneDiff(comparison.pane, lines),
 		candidates.find(index => index !== -1) ?? 0,
 		getTextViewport(context),
 	);
@@ -97,7 +96,7 @@ export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdat
 	}
 
 	const {comparison} = state;
-	const revision = state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null);
+	const revision = getOlderSelection(state);
 	const cacheKey = `${revision ?? 'deployed'} ${comparison.server ? 'server' : 'local'}`;
 	if (comparison.of === cacheKey && (comparison.history === history || comparison.text.busy) && !force) {
 		return nextState(state);
@@ -105,7 +104,7 @@ export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdat
 
 	const text = comparison.of === cacheKey ? comparison.text : notLoaded;
 	return nextState({...state, comparison: {...comparison, of: cacheKey, history, text}}, [
-		{use: 'read-drift', key: 'drift', mode: 'latest', input: {history, revision, server: comparison.server}},
+		{use: 'read-drift', input: {history, revision, server: comparison.server}},
 	]);
 };
 
@@ -144,14 +143,7 @@ export function handleDriftCommand(state: ReleaseState, verb: KeyCommand, contex
 	const {comparison} = state;
 	const {toggled, all, lines, text} = comparison;
 	const object = getSelectedSection(state)?.object;
-	const room = getTextViewport(context);
 	switch (verb) {
-		case 'next':
-		case 'previous': {
-			const {pane, intents} = jumpToChange(comparison.pane, lines, {verb, what: 'difference', room});
-			return withIntents(pane === null ? state : {...state, comparison: {...comparison, pane}}, ...intents);
-		}
-
 		case 'fold': {
 			const others = toggled.filter(address => address !== object?.address);
 			const next = object === undefined || others.length < toggled.length ? others : [...others, object.address];
@@ -184,8 +176,8 @@ export function handleDriftCommand(state: ReleaseState, verb: KeyCommand, contex
 		}
 
 		default: {
-			const pane = handlePaneCommand(comparison.pane, verb, room);
-			return pane === null ? null : nextState({...state, comparison: {...comparison, pane}});
+			const update = handleTextScreenCommand(comparison, lines, verb, context);
+			return update && {...update, state: {...state, comparison: update.state}};
 		}
 	}
 }
@@ -212,9 +204,7 @@ export function selectDrift(state: ReleaseState, context: ScreenContext): TextMo
 	const {text, lines, pane} = state.comparison;
 	const {value, problem, progress} = text;
 	if (value === null) {
-		return problem === null
-			? createNotice(`Checking live resources: ${progress?.what ?? 'starting'} …`)
-			: createNotice(problem.message, 'bad', problem.hint);
+		return createLoadingNotice(text, `Checking live resources: ${progress?.what ?? 'starting'}`);
 	}
 
 	const model = selectPane(pane, getTextViewport(context));

@@ -20,10 +20,7 @@ import {createReleaseState, getRecordSource, type ReleaseState} from './state.ts
 import {selectTriage, type TriageModel} from './triage/select.ts';
 import {updateRelease} from './update.ts';
 
-export type ReleaseModel = {
-	readonly kind: 'release';
-	readonly body: TriageModel | HistoryModel | LiveModel | TextModel | RecordModel | NoticeModel;
-};
+export type ReleaseModel = TriageModel | HistoryModel | LiveModel | TextModel | RecordModel | NoticeModel;
 
 const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 	decision: 'Triage',
@@ -36,57 +33,30 @@ const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
 	releaseTabs.map((tab, index) => ({digit: String(index + 1), label: tabLabels[tab], current: tab === state.tab}));
 
-const selectLoadingNotice = ({opened, release}: ReleaseState): NoticeModel =>
-	createLoadingNotice(opened, `Loading release ${release.name}`);
-
-export const selectRelease = (state: ReleaseState, context: ScreenContext): ReleaseModel => {
-	if (state.opened.value === null) {
-		return {kind: 'release', body: selectLoadingNotice(state)};
-	}
-
-	switch (state.tab) {
-		case 'decision': {
-			return {kind: 'release', body: selectTriage(state, context) ?? selectLoadingNotice(state)};
-		}
-
-		case 'history': {
-			return {kind: 'release', body: selectHistory(state, context) ?? selectLoadingNotice(state)};
-		}
-
-		case 'live': {
-			return {kind: 'release', body: selectLive(state, context)};
-		}
-
-		case 'drift': {
-			return {kind: 'release', body: selectDrift(state, context)};
-		}
-
-		case 'record': {
-			const source = getRecordSource(state);
-			return {
-				kind: 'release',
-				body:
-					source === null
-						? createNotice('This release has no release records.', 'attention')
-						: selectRecord(state.record, source, context),
-			};
-		}
-	}
+const selectorsByTab: Readonly<
+	Record<ReleaseTab, (state: ReleaseState, context: ScreenContext) => ReleaseModel | null>
+> = {
+	decision: selectTriage,
+	history: selectHistory,
+	live: selectLive,
+	drift: selectDrift,
+	record(state, context) {
+		const source = getRecordSource(state);
+		return source === null
+			? createNotice('This release has no release records.', 'attention')
+			: selectRecord(state.record, source, context);
+	},
 };
+
+export const selectRelease = (state: ReleaseState, context: ScreenContext): ReleaseModel =>
+	(state.opened.value && selectorsByTab[state.tab](state, context)) ??
+	createLoadingNotice(state.opened, `Loading release ${state.release.name}`);
 
 /** Falls back to the data from the release list until the history has loaded. */
-const getLatestRevisionStatus = ({
-	opened,
-	row,
-}: ReleaseState): {readonly revision: number | null; readonly status: string | null} => {
-	const [newest] = opened.value?.history.revisions ?? [];
-	return newest === undefined
-		? {revision: row?.revision ?? null, status: row?.status ?? null}
-		: {revision: newest.revision, status: newest.decodeError === null ? newest.status : 'unreadable'};
-};
-
-const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
-	const {revision, status} = getLatestRevisionStatus(state);
+const selectReleaseTitle = ({opened, row}: ReleaseState): TonedText | null => {
+	const newest = opened.value?.history.revisions[0];
+	const {revision = null, status: stored = null} = newest ?? row ?? {};
+	const status = newest?.decodeError ? 'unreadable' : stored;
 	return revision === null && status === null
 		? null
 		: withTone(
@@ -136,9 +106,10 @@ const isRecentIncident = ({triage, history, serverTime}: LoadedRelease): boolean
 export const releaseScreen: Screen<
 	ReleaseState,
 	ReleaseModel,
-	Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null; readonly log?: LogFacts}
+	Pick<ReleaseState, 'release'> &
+		Partial<Pick<ReleaseState, 'row' | 'tab'>> & {readonly revision?: number | null; readonly log?: LogFacts}
 > = {
-	open: ({release, row, tab, revision = null, log = null}) => ({
+	open: ({release, row = null, tab = 'decision', revision = null, log = null}) => ({
 		...createReleaseState(release, row, tab),
 		requestedRevision: revision,
 		log,

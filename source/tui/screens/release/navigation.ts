@@ -1,38 +1,24 @@
 import type {ActionRequest} from '../../../actions/action.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
 import type {EffectRequest} from '../../state/effect.ts';
-import type {ScreenContext} from '../../state/environment.ts';
-import type {Intent, ReleaseTab} from '../../state/intent.ts';
+import {openPlanFor, type Intent, type ReleaseTab} from '../../state/intent.ts';
 import {notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenUpdate} from '../../state/screen.ts';
-import {clampListPosition} from '../../state/scroll.ts';
+import {clamp} from '../../state/scroll.ts';
 import {ensureDriftCheck} from './drift.ts';
 import {ensureLive} from './live/load.ts';
 import type {RecordState} from './record/state.ts';
 import {ensureRecordText} from './record/update.ts';
-import {
-	getHistoryPageSize,
-	getLoadedRevisions,
-	getRecordSource,
-	getSelectedRevision,
-	type ReleaseState,
-} from './state.ts';
+import {getLoadedRevisions, getRecordSource, getSelectedRevision, type ReleaseState} from './state.ts';
 
 type NavigationUpdate = ScreenUpdate<ReleaseState>;
 
 export const requestTriage = (state: ReleaseState): EffectRequest => ({
 	use: 'triage-release',
-	key: 'open',
-	mode: 'latest',
 	input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, log: state.log},
 });
 
-const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({
-	use: 'read-acts',
-	key: 'acts',
-	mode: 'latest',
-	input: release,
-});
+const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({use: 'read-acts', input: release});
 
 /** Reloads the release, and the journal if it was already loaded. */
 export const requestReleaseRefresh = (state: ReleaseState): readonly EffectRequest[] => [
@@ -55,10 +41,7 @@ const ensureRevisionChanges = ({state, effects}: NavigationUpdate): NavigationUp
 		.join(' ');
 	return history === undefined || changesOf === state.changesOf
 		? nextState(state, effects)
-		: nextState({...state, changesOf}, [
-				...effects,
-				{use: 'describe-revisions', key: 'changes', mode: 'latest', input: history},
-			]);
+		: nextState({...state, changesOf}, [...effects, {use: 'describe-revisions', input: history}]);
 };
 
 /** Compares the selected revision with the marked one, or else with the one before it. */
@@ -79,7 +62,7 @@ const ensureHistoryDiff = ({state, effects}: NavigationUpdate): NavigationUpdate
 	const [before, after] = compared;
 	return nextState({...state, diff: {key, text: notLoaded}}, [
 		...effects,
-		{use: 'read-diff', key: 'diff', mode: 'latest', input: {history, before, after, all: false}},
+		{use: 'read-diff', input: {history, before, after, all: false}},
 	]);
 };
 
@@ -111,14 +94,8 @@ export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 };
 
 /** Selects a revision by its index in the history. The selection applies to all tabs. */
-export const goToRevision = (state: ReleaseState, cursor: number, context: ScreenContext): NavigationUpdate => {
-	const history = clampListPosition(
-		{...state.history, cursor},
-		getLoadedRevisions(state).length,
-		getHistoryPageSize(context),
-	);
-	return loadActiveTab({...state, history});
-};
+export const goToRevision = (state: ReleaseState, cursor: number): NavigationUpdate =>
+	loadActiveTab({...state, history: {cursor: clamp(cursor, 0, getLoadedRevisions(state).length - 1)}});
 
 /** Leaving the Record tab hides its secrets again. */
 export const openTab = (state: ReleaseState, tab: ReleaseTab, part = state.record.part): NavigationUpdate =>
@@ -132,15 +109,11 @@ export const openTab = (state: ReleaseState, tab: ReleaseTab, part = state.recor
 export const openRecord = (state: ReleaseState, revision: number | null): NavigationUpdate => {
 	const cursor =
 		revision === null ? -1 : getLoadedRevisions(state).findIndex(candidate => candidate.revision === revision);
-	return openTab(cursor === -1 ? state : {...state, history: {...state.history, cursor}}, 'record', 'metadata');
+	return openTab(cursor === -1 ? state : {...state, history: {cursor}}, 'record', 'metadata');
 };
 
-export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent => ({
-	kind: 'open-plan',
-	release: state.release,
-	actionRequest,
-	clientDeadOverride: state.clientDeadOverride,
-});
+export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent =>
+	openPlanFor(state.release, actionRequest, state.clientDeadOverride);
 
 /** Returns the highest revision number below the selected one, or null if there is none. */
 export const getPreviousRevisionNumber = (state: ReleaseState): number | null => {

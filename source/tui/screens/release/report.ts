@@ -1,6 +1,6 @@
 import {formatUtcTime} from '../../../shared/time.ts';
 import type {EffectReport, ReleaseName} from '../../state/effect.ts';
-import type {Intent} from '../../state/intent.ts';
+import {flash, type Intent} from '../../state/intent.ts';
 
 export const askForReportPath = ({name}: ReleaseName, now: number): Intent => ({
 	kind: 'ask',
@@ -17,15 +17,13 @@ export const askForReportPath = ({name}: ReleaseName, now: number): Intent => ({
 /** `key` starts another attempt. */
 export function describeSavedFile(report: EffectReport<string>, key: string): readonly Intent[] {
 	if (report.kind !== 'ended') {
-		return report.kind === 'started'
-			? [{kind: 'flash', tone: 'said', text: 'Writing the file. Leaving this release cancels it.'}]
-			: [];
+		return report.kind === 'started' ? [flash('Writing the file. Leaving this release cancels it.')] : [];
 	}
 
 	const {result} = report;
 	return [
 		result.ok
-			? {kind: 'flash', tone: 'done', text: `Wrote ${result.value}`}
-			: {kind: 'flash', tone: 'wrong', text: `${result.problem.message} Press ${key} to try again.`},
+			? flash(`Wrote ${result.value}`, 'done')
+			: flash(`${result.problem.message} Press ${key} to try again.`, 'wrong'),
 	];
 }

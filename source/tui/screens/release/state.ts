@@ -3,7 +3,6 @@ import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {Finding, LogFacts} from '../../../triage/types.ts';
 import type {ChangesByRevision} from '../../state/diagnosis.ts';
 import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
-import type {ScreenContext} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
@@ -32,7 +31,7 @@ export type ReleaseState = {
 	readonly finding: number;
 	readonly line: number | null;
 	/** The selected revision, which all other tabs display. It defaults to the latest. */
-	readonly history: ListPosition;
+	readonly history: Pick<ListPosition, 'cursor'>;
 	/** The revision number marked for comparison, if any. */
 	readonly marked: number | null;
 	/** Audit entries from the local journal, oldest first. They load when the History tab is first opened. */
@@ -82,12 +81,14 @@ export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] =>
 export const getSelectedRevision = (state: ReleaseState): Revision | null =>
 	getLoadedRevisions(state)[state.history.cursor] ?? null;
 
+/** Returns the number of the selected revision, or null if that is the latest. */
+export const getOlderSelection = (state: ReleaseState): number | null =>
+	state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null);
+
 export const getRecordSource = (state: ReleaseState): RecordSource | null => {
 	const revision = getSelectedRevision(state);
 	return revision && {history: state.opened.value!.history, revision, isPasted: false};
 };
 
-/** Excludes the rows of the table header and the summary. */
-export const getHistoryPageSize = ({height}: ScreenContext): number => Math.max(height - 6, 1);
 export const getSelectedFinding = (state: ReleaseState): Finding | null =>
 	state.opened.value?.triage.findings[state.finding] ?? null;

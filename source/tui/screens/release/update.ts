@@ -5,16 +5,17 @@ import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {
+	flash,
 	buildLockOverridePrompt,
 	formatExpiredOverride,
 	releaseTabs,
 	type Intent,
 	type LockOverride,
+	type ReleaseTab,
 } from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {recordParts} from '../../state/record.ts';
 import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
-import {clampListPosition} from '../../state/scroll.ts';
 import {searchPane} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
 import {getSelectedSection, handleDriftCommand, handleDriftEffect} from './drift.ts';
@@ -32,15 +33,7 @@ import {
 } from './navigation.ts';
 import {updateRecord} from './record/update.ts';
 import {askForReportPath, describeSavedFile} from './report.ts';
-import {
-	getHistoryPageSize,
-	getLoadedRevisions,
-	getRecordSource,
-	getSelectedFinding,
-	getSelectedRevision,
-	isWatchingLock,
-	type ReleaseState,
-} from './state.ts';
+import {getRecordSource, getSelectedFinding, getSelectedRevision, isWatchingLock, type ReleaseState} from './state.ts';
 import {findSuggestedAction, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
@@ -56,11 +49,7 @@ const handleActionAnswer = (
 
 	const request = parsePositionals(action, answer.match(/\S+/gu) ?? []);
 	if (!request.ok) {
-		return withIntents(state, {
-			kind: 'flash',
-			tone: 'wrong',
-			text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim(),
-		});
+		return withIntents(state, flash(`${request.problem.message} ${request.problem.hint ?? ''}`.trim(), 'wrong'));
 	}
 
 	return request.value === null ? nextState(state) : withIntents(state, openPlan(state, request.value));
@@ -87,10 +76,7 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 	if (opens.kind === 'row') {
 		const selected = (opens.target === 'pod' ? getFocusedPod(state)?.id : undefined) ?? state.live.selected;
 		const text = `Select a ${opens.target} and press ${keyTable[verb].keys[0]} again.`;
-		return {
-			...openTab(withLive(state, {selected, filter: ''}), 'live'),
-			intents: [{kind: 'flash', tone: 'said', text}],
-		};
+		return {...openTab(withLive(state, {selected, filter: ''}), 'live'), intents: [flash(text)]};
 	}
 
 	if (opens.kind === 'form') {
@@ -114,7 +100,7 @@ type ReleaseUpdate = ScreenUpdate<ReleaseState>;
 
 const updateRecordTab = (state: ReleaseState, event: ScreenEvent, context: ScreenContext): ReleaseUpdate | null => {
 	if (event.kind === 'verb' && (event.verb === 'next' || event.verb === 'previous')) {
-		return goToRevision(state, state.history.cursor + (event.verb === 'previous' ? 1 : -1), context);
+		return goToRevision(state, state.history.cursor + (event.verb === 'previous' ? 1 : -1));
 	}
 
 	const source = getRecordSource(state);
@@ -141,29 +127,13 @@ const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
 		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
-/** Returns null if the active tab does not handle the command. */
-const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate | null => {
-	switch (state.tab) {
-		case 'decision': {
-			return handleTriageCommand(state, verb, context);
-		}
-
-		case 'history': {
-			return handleHistoryCommand(state, verb, context);
-		}
-
-		case 'live': {
-			return handleLiveCommand(state, verb, context);
-		}
-
-		case 'drift': {
-			return handleDriftCommand(state, verb, context);
-		}
-
-		case 'record': {
-			return updateRecordTab(state, {kind: 'verb', verb}, context);
-		}
-	}
+/** A handler returns null if its tab does not handle the command. */
+const commandHandlersByTab: Readonly<Record<ReleaseTab, typeof handleHistoryCommand>> = {
+	decision: handleTriageCommand,
+	history: handleHistoryCommand,
+	live: handleLiveCommand,
+	drift: handleDriftCommand,
+	record: (state, verb, context) => updateRecordTab(state, {kind: 'verb', verb}, context),
 };
 
 /** The workloads or hooks that the user is looking at, whose logs open first. */
@@ -196,7 +166,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 		);
 	}
 
-	const handled = handleTabCommand(state, verb, context) ?? handleActionCommand(state, verb);
+	const handled = commandHandlersByTab[state.tab](state, verb, context) ?? handleActionCommand(state, verb);
 	if (handled !== null) {
 		return handled;
 	}
@@ -220,11 +190,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 		}
 
 		case 'skip-watch': {
-			return isWatchingLock(state) ? withIntents(state, {kind: 'stop', key: 'open'}) : nextState(state);
-		}
-
-		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: state.comparison.pane.query, prompt: '/'});
+			return isWatchingLock(state) ? withIntents(state, {kind: 'stop', use: 'triage-release'}) : nextState(state);
 		}
 
 		case 'reload': {
@@ -243,9 +209,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 
 /** The rollback that an override allowed takes a lock of its own, which needs no notice. */
 const describeExpiredOverride = (override: LockOverride, {history}: LoadedRelease): readonly Intent[] =>
-	history.revisions[0]?.status === 'pending-rollback'
-		? []
-		: [{kind: 'flash', tone: 'said', text: formatExpiredOverride(override)}];
+	history.revisions[0]?.status === 'pending-rollback' ? [] : [flash(formatExpiredOverride(override))];
 
 const handleTriageEffect = (
 	state: ReleaseState,
@@ -291,13 +255,9 @@ const handleTriageEffect = (
 		selectedRevision === null
 			? 0
 			: (opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0);
-	const update = goToRevision(
-		{...keepTriageSelection(state, loaded), requestedRevision: null},
-		Math.max(index, 0),
-		context,
-	);
+	const update = goToRevision({...keepTriageSelection(state, loaded), requestedRevision: null}, index);
 	const text = `Revision ${selectedRevision} has no release record. This is the latest revision.`;
-	return index === -1 ? {...update, intents: [{kind: 'flash', tone: 'wrong', text}]} : update;
+	return index === -1 ? {...update, intents: [flash(text, 'wrong')]} : update;
 };
 
 const refreshIfOutdated = (update: ReleaseUpdate): ReleaseUpdate => {
@@ -316,7 +276,7 @@ const openQueuedRollback = (update: ReleaseUpdate, context: ScreenContext): Rele
 
 	const settled = {...state, isRollbackQueued: false};
 	const opening = state.opened.value === null ? [] : handleReleaseCommand(settled, 'rollback', context).intents;
-	return nextState(settled, effects, [{kind: 'flash', tone: 'said', text: ''}, ...intents, ...opening]);
+	return nextState(settled, effects, [flash(''), ...intents, ...opening]);
 };
 
 const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: ScreenContext): ReleaseUpdate => {
@@ -361,6 +321,31 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 	}
 };
 
+function handleAnswer(
+	state: ReleaseState,
+	event: Extract<ScreenEvent, {kind: 'answer'}>,
+	context: ScreenContext,
+): ReleaseUpdate {
+	const [answer = ''] = event.texts;
+	if (event.question === 'report') {
+		return nextState(state, [{use: 'write-report', input: {release: state.release, path: answer}}]);
+	}
+
+	if (event.question === 'client-dead') {
+		const lock = state.opened.value?.triage.lock ?? null;
+		const withOverride = {
+			...state,
+			clientDeadOverride: lock && {revision: lock.revision, reason: answer},
+			line: null,
+		};
+		return nextState(withOverride, [requestTriage(withOverride)]);
+	}
+
+	return (
+		handleActionAnswer(state, event.question, answer) ?? updateRecordTab(state, event, context) ?? nextState(state)
+	);
+}
+
 export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.kind) {
 		case 'opened': {
@@ -377,7 +362,7 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 			return event.verb === 'rollback' && state.opened.value === null
 				? withIntents(
 						{...state, isRollbackQueued: true},
-						{kind: 'flash', tone: 'said', text: 'The plan will open when the release has loaded.'},
+						flash('The plan will open when the release has loaded.'),
 					)
 				: handleReleaseCommand({...state, isRollbackQueued: false}, event.verb, context);
 		}
@@ -387,34 +372,7 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'answer': {
-			if (event.question === 'report') {
-				return nextState(state, [
-					{
-						use: 'write-report',
-						key: 'report',
-						mode: 'latest',
-						input: {release: state.release, path: event.texts[0] ?? ''},
-					},
-				]);
-			}
-
-			const planned =
-				handleActionAnswer(state, event.question, event.texts[0] ?? '') ??
-				updateRecordTab(state, event, context);
-			if (planned !== null) {
-				return planned;
-			}
-
-			const revision = state.opened.value?.triage.lock?.revision ?? null;
-			const [reason = ''] = event.texts;
-			const withOverride = {
-				...state,
-				clientDeadOverride: revision === null ? null : {revision, reason},
-				line: null,
-			};
-			return event.question === 'client-dead'
-				? nextState(withOverride, [requestTriage(withOverride)])
-				: nextState(state);
+			return handleAnswer(state, event, context);
 		}
 
 		case 'filtered': {
@@ -422,14 +380,7 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'resized': {
-			return nextState({
-				...state,
-				history: clampListPosition(
-					state.history,
-					getLoadedRevisions(state).length,
-					getHistoryPageSize(context),
-				),
-			});
+			return nextState(state);
 		}
 	}
 };

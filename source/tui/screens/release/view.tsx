@@ -1,13 +1,13 @@
 import type {ReactElement} from 'react';
 import type {ViewProperties} from '../../components/span.ts';
-import {NoticeView, TextView} from '../../components/text-pane.tsx';
+import {TextView} from '../../components/text-pane.tsx';
 import {HistoryView} from './history/view.tsx';
 import {LiveView} from './live/view.tsx';
 import type {ReleaseModel} from './model.ts';
 import {RecordView} from './record/view.tsx';
 import {TriageView} from './triage/view.tsx';
 
-export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
+export const ReleaseView = ({model: body, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
 		case 'decision': {
 			return <TriageView model={body} columns={columns} height={height} />;
@@ -25,12 +25,9 @@ export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<Rel
 			return <RecordView model={body} columns={columns} height={height} />;
 		}
 
-		case 'text': {
-			return <TextView model={body} columns={columns} height={height} />;
-		}
-
+		case 'text':
 		case 'said': {
-			return <NoticeView model={body} columns={columns} height={height} />;
+			return <TextView model={body} columns={columns} height={height} />;
 		}
 	}
 };

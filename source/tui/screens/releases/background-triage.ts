@@ -5,7 +5,7 @@ import {ok} from '../../../shared/result.ts';
 import {summarizeRelease, type Diagnosis} from '../../state/diagnosis.ts';
 import type {EffectReport, LoadedRelease} from '../../state/effect.ts';
 import {isWideLayout, type ScreenContext} from '../../state/environment.ts';
-import {nextState, type ScreenUpdate} from '../../state/screen.ts';
+import {nextState} from '../../state/screen.ts';
 import {getSelectedRow, sortAndSetRows} from './rows.ts';
 import {
 	debounceMs,
@@ -16,6 +16,7 @@ import {
 	hasProblem,
 	type DiagnosisEntry,
 	type ReleasesState,
+	type ListUpdate,
 } from './state.ts';
 
 /** Triages the visible releases one at a time, the selected one first. */
@@ -28,8 +29,6 @@ const maxAgeMs = 300_000;
 
 const provisionalAgeMs = 30_000;
 
-type ListUpdate = ScreenUpdate<ReleasesState>;
-
 const startTriage = (
 	state: ReleasesState,
 	row: RowWithHealth,
@@ -38,15 +37,7 @@ const startTriage = (
 ): ListUpdate =>
 	nextState(
 		{...state, triaging: {key: getReleaseRowKey(row), name: row.name, version: getRowVersion(row), priority}},
-		[
-			{
-				use: 'summarize-release',
-				key: 'summary',
-				mode: 'watch',
-				delayMs,
-				input: {namespace: row.namespace, name: row.name},
-			},
-		],
+		[{use: 'summarize-release', delayMs, input: {namespace: row.namespace, name: row.name}}],
 	);
 
 /** No watch reports that a new pod has lasted, so its release is triaged again. */
@@ -112,7 +103,7 @@ function storeDiagnosis(
 		...state,
 		diagnoses: new Map(state.diagnoses).set(key, entry),
 		diagnosedNames: new Set(state.diagnosedNames).add(name),
-		order: {...state.order},
+		order: {},
 	};
 	const hadProblem = hasProblem(state.diagnoses.get(key));
 	return hadProblem || hasProblem(entry) ? sortAndSetRows(stored, state.sorted, context) : stored;

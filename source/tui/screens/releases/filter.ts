@@ -1,5 +1,5 @@
 import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
-import {parseRecordName} from '../../../release/record/storage-object.ts';
+import {parseRecordReference} from '../../../release/record/storage-object.ts';
 
 type Matcher = (row: RowWithHealth, value: string) => boolean;
 
@@ -38,15 +38,11 @@ const matchText: Matcher = (row, value) =>
 	contains(describeFluxStatus(row), value) ||
 	row.errors.some(({message}) => contains(message, value));
 
-/** Recognizes the name of a release Secret, as kubectl prints it. */
-export const parseFilterRecord = (filter: string): ReturnType<typeof parseRecordName> =>
-	parseRecordName(filter.trim().replace(/^(?:secret|configmap)\//u, ''));
-
 /** A term with an unknown field, such as `nginx:1.27`, is plain text. An incomplete term matches everything. */
 const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {
 	const isNegated = term.startsWith('!');
 	const text = isNegated ? term.slice(1) : term;
-	const record = parseFilterRecord(text);
+	const record = parseRecordReference(text);
 	if (record !== null) {
 		return ({name}) => (name === record.release) !== isNegated;
 	}

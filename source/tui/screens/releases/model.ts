@@ -11,6 +11,7 @@ import {tonesByGlyph, withGlyphTone, withTone, type Tone, type TonedText} from '
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {buildTable, type Column, type TableModel} from '../../state/table.ts';
+import {createNotice, createLoadingNotice, type NoticeModel} from '../../state/text-pane.ts';
 import {selectPreview, type PreviewModel} from './preview.ts';
 import {countReleases, evaluateRow, getResult, isListOffline, type ReleaseListCounts} from './counts.ts';
 import type {ReleaseRowStatus} from './row-status.ts';
@@ -80,14 +81,13 @@ export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
 };
 
 export type ReleasesModel = {
-	readonly kind: 'releases';
 	readonly summary: readonly TonedText[];
 	/** The marked count, filter, sort order and scroll position, where they apply. */
 	readonly aside: string | null;
 	readonly notices: readonly string[];
 	readonly table: TableModel;
 	/** The notice to display when there are no rows. */
-	readonly empty: {readonly title: string; readonly hint: string | null; readonly tone: Tone} | null;
+	readonly empty: NoticeModel | null;
 	readonly preview: PreviewModel | null;
 };
 
@@ -164,20 +164,13 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 		return null;
 	}
 
-	if (problem !== null && value === null) {
-		return {title: problem.message, hint: problem.hint, tone: 'bad'};
-	}
-
 	if (value === null || busy) {
-		return {title: 'Loading releases …', hint: null, tone: 'quiet'};
+		return createLoadingNotice({problem: value === null ? problem : null}, 'Loading releases');
 	}
 
 	if (state.filter !== '') {
-		return {
-			title: `No release matches ${state.filter}.`,
-			hint: 'Press Escape to clear the filter. Its fields are status:, health:, ns: and name:.',
-			tone: 'plain',
-		};
+		const hint = 'Press Escape to clear the filter. Its fields are status:, health:, ns: and name:.';
+		return createNotice(`No release matches ${state.filter}.`, 'plain', hint);
 	}
 
 	const scopeLabel =
@@ -186,14 +179,9 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 			: location.allNamespaces
 				? 'in any namespace that you can access'
 				: `in namespace ${location.namespace}`;
-	return {
-		title: `No Helm releases found ${scopeLabel}.`,
-		hint:
-			value.listing.others === 0
-				? null
-				: `Found ${formatInteger(value.listing.others)} other ${pluralize(value.listing.others, 'resource')}.`,
-		tone: 'plain',
-	};
+	const {others} = value.listing;
+	const hint = others === 0 ? null : `Found ${formatInteger(others)} other ${pluralize(others, 'resource')}.`;
+	return createNotice(`No Helm releases found ${scopeLabel}.`, 'plain', hint);
 };
 
 /** Builds models for the visible rows only. */
@@ -223,7 +211,6 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 		...(state.rows.length > rows ? [`${formatInteger(cursor + 1)} of ${formatInteger(state.rows.length)}`] : []),
 	].join(' '.repeat(3));
 	return {
-		kind: 'releases',
 		summary: selectListSummary(state, counts),
 		aside: aside === '' ? null : aside,
 		notices: getListWarnings(state),

@@ -73,7 +73,7 @@ export const setSortedRows = (
 		...state,
 		sorted,
 		rows,
-		order: isUnchanged ? state.order : {sort: state.sort, filter: state.filter},
+		order: isUnchanged ? state.order : {},
 		position: clampListPosition(position, rows.length, getReleaseListHeight(state, height)),
 	};
 };
@@ -110,34 +110,21 @@ export const sortAndSetRows = (
 	followsTop?: boolean,
 ): ReleasesState => {
 	const clock = getListingLockClock(state, context);
-	return setSortedRows(
-		state,
-		raiseFindings(
-			state,
-			sortReleaseRows(rows, state.sort, clock),
-			clock,
-			getReleaseListHeight(state, context.height),
-		),
-		context.height,
-		followsTop,
-	);
+	const height = getReleaseListHeight(state, context.height);
+	const sorted = raiseFindings(state, sortReleaseRows(rows, state.sort, clock), clock, height);
+	return setSortedRows(state, sorted, context.height, followsTop);
 };
 
 /** Applies a new filter and selects its best match. */
 export const setFilter = (state: ReleasesState, filter: string, height: number): ReleasesState => {
 	const filtered = setSortedRows({...state, filter}, state.sorted, height, true);
 	const cursor = findBestMatch(filtered.rows, filter);
-	return cursor === null
-		? filtered
-		: {
-				...filtered,
-				hasSelection: true,
-				position: clampListPosition(
-					{cursor, top: 0},
-					filtered.rows.length,
-					getReleaseListHeight(state, height),
-				),
-			};
+	if (cursor === null) {
+		return filtered;
+	}
+
+	const position = clampListPosition({cursor, top: 0}, filtered.rows.length, getReleaseListHeight(state, height));
+	return {...filtered, hasSelection: true, position};
 };
 
 /** Rebuilds a row with a decoded record, if the release still has that version of the record. */
@@ -185,7 +172,7 @@ export const mergeDecodedRows = (
 				before.health.status !== after.health.status || affectsSortOrder(before, after, state.sort, clock),
 		)
 		? sortAndSetRows(state, replaceRows(state.sorted), context)
-		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows), order: {...state.order}};
+		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows), order: {}};
 };
 
 const hasSameRecords = ({objects: a}: ReleaseSummary, {objects: b}: ReleaseSummary): boolean =>

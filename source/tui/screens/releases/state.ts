@@ -11,6 +11,7 @@ import type {AppError, Result} from '../../../shared/result.ts';
 import type {Diagnosis} from '../../state/diagnosis.ts';
 import type {ReleaseName} from '../../state/effect.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
+import type {ScreenUpdate} from '../../state/screen.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 
 /** The first sort order is the default. */
@@ -39,7 +40,7 @@ export type ReleasesState = {
 	 * The cache key for the summary counts. The object is replaced when rows are added, removed, reordered or change
 	 * status.
 	 */
-	readonly order: {readonly sort: ReleaseSortOrder; readonly filter: string};
+	readonly order: object;
 	/** The rows that match the filter. */
 	readonly rows: readonly RowWithHealth[];
 	readonly filter: string;
@@ -54,7 +55,7 @@ export type ReleasesState = {
 	readonly diagnosedNames: ReadonlySet<string>;
 	/** When the user last pressed a key in the list. */
 	readonly usedAt: number;
-	/** The release being triaged. `isAwaited` means that the preview is waiting for it. */
+	/** The release being triaged. `awaited` means that the preview is waiting for it. */
 	readonly triaging: {
 		readonly key: string;
 		readonly name: string;
@@ -67,6 +68,8 @@ export type ReleasesState = {
 	readonly landed: boolean;
 };
 
+export type ListUpdate = ScreenUpdate<ReleasesState>;
+
 export const initialReleases: ReleasesState = {
 	kind: 'releases',
 	releases: notLoaded,
@@ -75,7 +78,7 @@ export const initialReleases: ReleasesState = {
 	asked: new Set(),
 	refused: new Set(),
 	sorted: [],
-	order: {sort: 'worst first', filter: ''},
+	order: {},
 	rows: [],
 	filter: '',
 	sort: 'worst first',
@@ -158,19 +161,11 @@ export const sortReleaseRows = (
 	sort: ReleaseSortOrder,
 	clock: LockClock,
 ): readonly RowWithHealth[] => {
-	switch (sort) {
-		case 'worst first': {
-			return sortByUrgency(rows, clock);
-		}
-
-		case 'newest first': {
-			return rows.toSorted(compareRowsByAge);
-		}
-
-		case 'by name': {
-			return rows.toSorted(compareRowsByName);
-		}
+	if (sort === 'worst first') {
+		return sortByUrgency(rows, clock);
 	}
+
+	return rows.toSorted(sort === 'newest first' ? compareRowsByAge : compareRowsByName);
 };
 
 /** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
@@ -180,19 +175,9 @@ export const affectsSortOrder = (
 	sort: ReleaseSortOrder,
 	clock: LockClock,
 ): boolean => {
-	switch (sort) {
-		case 'worst first': {
-			return (
-				before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock)
-			);
-		}
-
-		case 'newest first': {
-			return before.updated !== after.updated || before.created !== after.created;
-		}
-
-		case 'by name': {
-			return false;
-		}
+	if (sort === 'worst first') {
+		return before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock);
 	}
+
+	return sort === 'newest first' && (before.updated !== after.updated || before.created !== after.created);
 };

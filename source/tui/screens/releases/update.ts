@@ -4,17 +4,17 @@ import {hasRecords, maxReleasesToCheck} from '../../../health/releases/rows.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
+import {parseRecordReference} from '../../../release/record/storage-object.ts';
 import type {ListedReleases} from '../../../session/list-releases.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import type {Intent} from '../../state/intent.ts';
+import {toReleaseName, openPlanFor, flash, type Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
-import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {nextState, withIntents, type ScreenEvent} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
 import {adoptDiagnosis, applyDiagnosis, requestDiagnosis} from './background-triage.ts';
-import {parseFilterRecord} from './filter.ts';
 import {
 	getListingClock,
 	getRowsToCheck,
@@ -25,29 +25,28 @@ import {
 	setSortedRows,
 	sortAndSetRows,
 } from './rows.ts';
-import {debounceMs, getLatestRecordKey, getReleaseListHeight, releaseSortOrders, type ReleasesState} from './state.ts';
+import {
+	debounceMs,
+	getLatestRecordKey,
+	getReleaseListHeight,
+	releaseSortOrders,
+	type ReleasesState,
+	type ListUpdate,
+} from './state.ts';
 
 /** Requests the release records of visible rows that are not decoded yet. */
-const requestVisibleRecords = (
-	state: ReleasesState,
-	height: number,
-): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
+const requestVisibleRecords = (state: ReleasesState, height: number): ListUpdate => {
 	const visible = getRowsToCheck(state, height).filter(row => hasRecords(row));
 	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
 	const delay = state.hasSelection && state.sorted.length > maxReleasesToCheck ? {delayMs: debounceMs} : {};
 	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
-		? {state, effects: []}
-		: {
-				state: {...state, asked: new Set(undecoded.map(row => getLatestRecordKey(row)))},
-				effects: [{use: 'check-releases', key: 'check', mode: 'latest', ...delay, input: {rows: undecoded}}],
-			};
+		? nextState(state)
+		: nextState({...state, asked: new Set(undecoded.map(row => getLatestRecordKey(row)))}, [
+				{use: 'check-releases', ...delay, input: {rows: undecoded}},
+			]);
 };
 
-const loadVisibleData = (
-	state: ReleasesState,
-	context: ScreenContext,
-	intents: readonly Intent[] = [],
-): ScreenUpdate<ReleasesState> => {
+const loadVisibleData = (state: ReleasesState, context: ScreenContext, intents: readonly Intent[] = []): ListUpdate => {
 	const checked = requestVisibleRecords(state, context.height);
 	const previewed = requestDiagnosis(checked.state, context);
 	return nextState(previewed.state, [...checked.effects, ...previewed.effects], intents);
@@ -57,22 +56,18 @@ const getNamespace = ({location}: ScreenContext): string | null => (location.all
 
 const requestReleaseList = (context: ScreenContext): EffectRequest => ({
 	use: 'list-releases',
-	key: 'list',
-	mode: 'latest',
 	input: {namespace: getNamespace(context)},
 });
 
 const requestHealth = ({listing}: ListedReleases, context: ScreenContext): EffectRequest => ({
 	use: 'watch-health',
-	key: 'health',
-	mode: 'watch',
 	input: {namespace: listing.narrowedTo ?? getNamespace(context), serverTime: listing.serverTime},
 });
 
-const addEffects = (
-	update: ScreenUpdate<ReleasesState>,
-	effects: readonly EffectRequest[],
-): ScreenUpdate<ReleasesState> => ({...update, effects: [...update.effects, ...effects]});
+const addEffects = (update: ListUpdate, effects: readonly EffectRequest[]): ListUpdate => ({
+	...update,
+	effects: [...update.effects, ...effects],
+});
 
 const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
 	releases.length === 0 ? [] : [{kind: 'updated', releases}];
@@ -80,16 +75,34 @@ const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
 const openReleaseRow = (row: ReleaseSummary, tab: 'decision' | 'record', revision: number | null = null): Intent => ({
 	revision,
 	kind: 'open-release',
-	release: {namespace: row.namespace, name: row.name},
+	release: toReleaseName(row),
 	row: hasRecords(row) ? row : null,
 	tab,
 });
 
-/** A release that was found by the name of a Secret opens at that record. */
-const openFilteredRow = (row: ReleaseSummary, filter: string): Intent => {
-	const record = parseFilterRecord(filter);
+function openRow(
+	state: ReleasesState,
+	row: ReleaseSummary,
+	verb: 'open' | 'logs' | 'events' | 'rollback',
+	context: ScreenContext,
+): Intent {
+	if (verb === 'rollback') {
+		const {revision, status, created} = row;
+		const override =
+			revision !== null && isPending(status)
+				? getStartupOverride(context, row, {revision, since: created}, getListingClock(state, context.now))
+				: null;
+		return openPlanFor(row, {kind: 'rollback', to: null, force: false}, override);
+	}
+
+	if (verb !== 'open') {
+		return {kind: `open-${verb}`, release: toReleaseName(row)};
+	}
+
+	// A release that was found by the name of a Secret opens at that record.
+	const record = parseRecordReference(state.filter.trim());
 	return record === null ? openReleaseRow(row, 'decision') : openReleaseRow(row, 'record', record.revision);
-};
+}
 
 /** If a local file or folder contains exactly one release, opens it immediately. */
 const openSingleRelease = (state: ReleasesState, {backend}: ScreenContext): readonly Intent[] => {
@@ -100,7 +113,7 @@ const openSingleRelease = (state: ReleasesState, {backend}: ScreenContext): read
 };
 
 /** Toggles the mark on the selected release and moves the cursor down. */
-const toggleReleaseMark = (state: ReleasesState, context: ScreenContext): ScreenUpdate<ReleasesState> => {
+const toggleReleaseMark = (state: ReleasesState, context: ScreenContext): ListUpdate => {
 	const row = getSelectedRow(state);
 	if (row === null) {
 		return nextState(state);
@@ -109,32 +122,18 @@ const toggleReleaseMark = (state: ReleasesState, context: ScreenContext): Screen
 	const key = getReleaseRowKey(row);
 	const marked = new Map(state.marked);
 	if (!marked.delete(key)) {
-		marked.set(key, {namespace: row.namespace, name: row.name});
+		marked.set(key, toReleaseName(row));
 	}
 
 	const position =
 		moveCursor(state.position, 'down', state.rows.length, getReleaseListHeight(state, context.height)) ??
 		state.position;
-	return loadVisibleData(
-		{...state, marked, position},
-		context,
-		marked.size === 1 && state.marked.size === 0
-			? [
-					{
-						kind: 'flash',
-						tone: 'said',
-						text: 'Marked. Press R to roll back or D to uninstall all marked releases.',
-					},
-				]
-			: [],
-	);
+	const isFirst = marked.size === 1 && state.marked.size === 0;
+	const notice = flash('Marked. Press R to roll back or D to uninstall all marked releases.');
+	return loadVisibleData({...state, marked, position}, context, isFirst ? [notice] : []);
 };
 
-const handleReleaseListCommand = (
-	state: ReleasesState,
-	verb: KeyCommand,
-	context: ScreenContext,
-): ScreenUpdate<ReleasesState> => {
+const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, context: ScreenContext): ListUpdate => {
 	const position = moveCursor(state.position, verb, state.rows.length, getReleaseListHeight(state, context.height));
 	if (position !== null) {
 		return loadVisibleData({...state, position}, context);
@@ -148,45 +147,20 @@ const handleReleaseListCommand = (
 			state,
 			request.ok
 				? {kind: 'open-group', actionRequest: request.value, releases: state.marked.values().toArray()}
-				: {kind: 'flash', tone: 'wrong', text: request.problem.message},
+				: flash(request.problem.message, 'wrong'),
 		);
 	}
 
 	switch (verb) {
-		case 'open': {
-			return row === null ? nextState(state) : withIntents(state, openFilteredRow(row, state.filter));
+		case 'open':
+		case 'logs':
+		case 'events':
+		case 'rollback': {
+			return row === null ? nextState(state) : withIntents(state, openRow(state, row, verb, context));
 		}
 
 		case 'mark': {
 			return toggleReleaseMark(state, context);
-		}
-
-		case 'logs':
-		case 'events': {
-			return nextState(
-				state,
-				[],
-				row === null ? [] : [{kind: `open-${verb}`, release: {namespace: row.namespace, name: row.name}}],
-			);
-		}
-
-		case 'rollback': {
-			return row === null
-				? nextState(state)
-				: withIntents(state, {
-						kind: 'open-plan',
-						release: {namespace: row.namespace, name: row.name},
-						actionRequest: {kind: 'rollback', to: null, force: false},
-						clientDeadOverride:
-							row.revision !== null && isPending(row.status)
-								? getStartupOverride(
-										context,
-										row,
-										{revision: row.revision, since: row.created},
-										getListingClock(state, context.now),
-									)
-								: null,
-					});
 		}
 
 		case 'changes': {
@@ -194,7 +168,7 @@ const handleReleaseListCommand = (
 		}
 
 		case 'adopt': {
-			return withIntents(state, {kind: 'adopt', release: row && {namespace: row.namespace, name: row.name}});
+			return withIntents(state, {kind: 'adopt', release: row && toReleaseName(row)});
 		}
 
 		case 'undo': {
@@ -204,12 +178,12 @@ const handleReleaseListCommand = (
 		case 'sort': {
 			const sort = releaseSortOrders[(releaseSortOrders.indexOf(state.sort) + 1) % releaseSortOrders.length]!;
 			return loadVisibleData(sortAndSetRows({...state, sort}, state.sorted, context, true), context, [
-				{kind: 'flash', tone: 'said', text: `Sorted: ${sort}.`},
+				flash(`Sorted: ${sort}.`),
 			]);
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: state.filter, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: state.filter});
 		}
 
 		case 'back': {
@@ -219,7 +193,7 @@ const handleReleaseListCommand = (
 		}
 
 		case 'reload': {
-			return nextState({...state, refused: new Set(), diagnoses: new Map(), order: {...state.order}}, [
+			return nextState({...state, refused: new Set(), diagnoses: new Map(), order: {}}, [
 				requestReleaseList(context),
 			]);
 		}
@@ -235,7 +209,7 @@ const handleListing = (
 	state: ReleasesState,
 	report: EffectReport<ListedReleases>,
 	context: ScreenContext,
-): ScreenUpdate<ReleasesState> => {
+): ListUpdate => {
 	if (state.landed && report.kind === 'step' && report.step.kind === 'partial') {
 		// The rows on screen are more complete.
 		return nextState(state);
@@ -251,12 +225,7 @@ const handleListing = (
 	}
 
 	const {result} = report;
-	const watch: EffectRequest = {
-		use: 'watch-releases',
-		key: 'watch',
-		mode: 'watch',
-		input: {namespace: getNamespace(context), listed: result},
-	};
+	const watch: EffectRequest = {use: 'watch-releases', input: {namespace: getNamespace(context), listed: result}};
 	return addEffects(
 		loadVisibleData(
 			{...listed, landed: state.landed || result.ok},
@@ -274,7 +243,7 @@ const handleRecordWatch = (
 	state: ReleasesState,
 	{report}: Extract<EffectEvent, {use: 'watch-releases'}>,
 	context: ScreenContext,
-): ScreenUpdate<ReleasesState> => {
+): ListUpdate => {
 	if (report.kind === 'ended' && !report.result.ok) {
 		const {problem} = report.result;
 		return nextState({
@@ -319,11 +288,7 @@ const handleRecordWatch = (
 	);
 };
 
-const handleReleaseListEffect = (
-	state: ReleasesState,
-	event: EffectEvent,
-	context: ScreenContext,
-): ScreenUpdate<ReleasesState> => {
+const handleReleaseListEffect = (state: ReleasesState, event: EffectEvent, context: ScreenContext): ListUpdate => {
 	switch (event.use) {
 		case 'list-releases': {
 			return handleListing(state, event.report, context);
@@ -383,11 +348,7 @@ const handleReleaseListEffect = (
 	}
 };
 
-export const updateReleases = (
-	state: ReleasesState,
-	event: ScreenEvent,
-	context: ScreenContext,
-): ScreenUpdate<ReleasesState> => {
+export const updateReleases = (state: ReleasesState, event: ScreenEvent, context: ScreenContext): ListUpdate => {
 	switch (event.kind) {
 		case 'opened':
 		case 'changed': {
@@ -416,15 +377,9 @@ export const updateReleases = (
 		}
 
 		case 'resized': {
+			const height = getReleaseListHeight(state, context.height);
 			return loadVisibleData(
-				{
-					...state,
-					position: clampListPosition(
-						state.position,
-						state.rows.length,
-						getReleaseListHeight(state, context.height),
-					),
-				},
+				{...state, position: clampListPosition(state.position, state.rows.length, height)},
 				context,
 			);
 		}

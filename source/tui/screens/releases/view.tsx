@@ -14,7 +14,8 @@ import {
 } from '../../components/span.ts';
 import {SplitPane} from '../../components/split-pane.tsx';
 import {renderTable} from '../../components/table.ts';
-import {getStatusGlyph, useGlyphs, type Glyphs} from '../../theme.ts';
+import {renderNotice} from '../../components/text-pane.tsx';
+import {getStatusGlyph, type Glyphs} from '../../theme.ts';
 import type {ReleasesModel} from './model.ts';
 
 type Model = SafeModel<ReleasesModel>;
@@ -41,12 +42,7 @@ const renderList = (model: Model, columns: number, glyphs: Glyphs): LineSpec[] =
 	);
 	return empty === null
 		? [renderListSummary(model, columns, glyphs), ...warnings, ...renderTable(table, columns, glyphs)]
-		: [
-				...warnings,
-				blankLine,
-				...renderParagraph(empty.title, columns, {tone: empty.tone}),
-				...(empty.hint === null ? [] : renderParagraph(empty.hint, columns)),
-			];
+		: [...warnings, ...renderNotice(empty, columns)];
 };
 
 const renderPreview = (preview: NonNullable<Model['preview']>, columns: number, glyphs: Glyphs): LineSpec[] => {
@@ -66,12 +62,11 @@ const renderPreview = (preview: NonNullable<Model['preview']>, columns: number, 
 
 /** Renders the release list. A wide terminal also shows a diagnosis of the selected release. */
 export const ReleasesView = ({model, columns, height}: ViewProperties<ReleasesModel>): ReactElement => {
-	const glyphs = useGlyphs();
 	const {preview} = model;
 	return (
 		<SplitPane
-			main={width => renderList(model, width, glyphs)}
-			detail={preview && (width => renderPreview(preview, width, glyphs))}
+			main={(width, _, glyphs) => renderList(model, width, glyphs)}
+			detail={preview && ((width, _, glyphs) => renderPreview(preview, width, glyphs))}
 			share={0.64}
 			columns={columns}
 			height={height}

@@ -2,7 +2,7 @@ import {shortenAddress} from '../../../diff/condense.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName, RepairChoice} from '../../state/effect.ts';
-import type {Intent, LockOverride} from '../../state/intent.ts';
+import {openPlanFor, type LockOverride} from '../../state/intent.ts';
 import {updateListScreen} from '../../state/list-actions.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {riskTones, type Tone} from '../../state/model.ts';
@@ -34,15 +34,10 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 			: repair.request === null
 				? `this option requires ${nameKeys(repair.needs ?? 'more input')}`
 				: null;
-	const hasCommand = repair !== null && repair.command !== null;
 	return [
 		...navigationBindings,
-		bind('open', {
-			hint: disabledReason === null ? 'preview' : false,
-			label: 'preview the plan for this option',
-			unavailable: disabledReason,
-		}),
-		bind('copy', {hint: hasCommand, unavailable: hasCommand ? null : 'there is no command to copy'}),
+		bind('open', {hint: 'preview', label: 'preview the plan for this option', unavailable: disabledReason}),
+		bind('copy', {hint: true, unavailable: repair?.command ? null : 'there is no command to copy'}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
@@ -50,17 +45,8 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 
 const requestRepairs = ({release, clientDeadOverride, address}: RepairsState): EffectRequest => ({
 	use: 'list-repairs',
-	key: 'repairs',
-	mode: 'latest',
 	input: {...release, address, clientDead: clientDeadOverride?.reason ?? null},
 });
-
-const openRepairPlan = (state: RepairsState): Intent | null => {
-	const actionRequest = getSelectedRepair(state)?.request ?? null;
-	return actionRequest === null
-		? null
-		: {kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride};
-};
 
 export type RepairRowModel = {
 	readonly title: string;
@@ -78,7 +64,7 @@ export type RepairListModel = {
 	readonly offers: readonly RepairRowModel[];
 };
 
-type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
+type RepairsModel = RepairListModel | NoticeModel;
 
 const toRepairRow = (repair: RepairChoice, current: boolean): RepairRowModel => {
 	const {title, risk, evidence, effect, needs, command} = repair;
@@ -96,7 +82,7 @@ const toRepairRow = (repair: RepairChoice, current: boolean): RepairRowModel => 
 	};
 };
 
-function selectBody({listed, release: {name}, address, position: {cursor}}: RepairsState): RepairsModel['body'] {
+function selectBody({listed, release: {name}, address, position: {cursor}}: RepairsState): RepairsModel {
 	const {value, busy, problem} = listed;
 	if (value === null || (value.length === 0 && (busy || problem !== null))) {
 		return createLoadingNotice(listed, listed.progress?.what ?? 'reading release records');
@@ -128,11 +114,11 @@ export const repairsScreen: Screen<RepairsState, RepairsModel, RepairsInput> = {
 			request: requestRepairs(state),
 			listIds: repairs => repairs.map(({title}) => title),
 			pageSize: context.height,
-			opens: openRepairPlan(state),
+			opens: repair?.request ? openPlanFor(state.release, repair.request, state.clientDeadOverride) : null,
 			text: repair?.command ?? null,
 		});
 	},
-	select: state => ({kind: 'repairs', body: selectBody(state)}),
+	select: selectBody,
 	bindings: getRepairsBindings,
 	helpTitle: () => 'repairs',
 	header: ({release, address, listed}) => ({

@@ -1,6 +1,7 @@
 import {safeLiteral} from '../../../shared/safe-text.ts';
 import {renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
 import {
+	renderTitle,
 	blankLine,
 	clampToReadableWidth,
 	gap,
@@ -9,7 +10,7 @@ import {
 	type LineSpec,
 	type SafeModel,
 } from '../../components/span.ts';
-import {createListView} from '../../components/text-pane.tsx';
+import {createContentView} from '../../components/text-pane.tsx';
 import type {Glyphs} from '../../theme.ts';
 import type {RepairListModel, RepairRowModel} from './model.ts';
 
@@ -39,18 +40,8 @@ const renderRepairList = (
 ): LineSpec[] => {
 	const columns = clampToReadableWidth(width);
 	const middle = offers.flatMap(repair => renderRepair(repair, columns, glyphs));
-	return renderPinnedLayout(
-		{
-			top: [
-				justifyLine([gap(1), piece(title, 'strong')], [piece(safeLiteral('Risk'), 'quiet'), gap(1)], columns),
-				...(height > 14 ? [blankLine] : []),
-			],
-			middle,
-			bottom: [],
-			spaced: false,
-		},
-		height,
-	);
+	const top = [renderTitle(title, safeLiteral('Risk'), columns), ...(height > 14 ? [blankLine] : [])];
+	return renderPinnedLayout({top, middle}, height);
 };
 
-export const RepairsView = createListView(renderRepairList);
+export const RepairsView = createContentView<RepairListModel>(renderRepairList);

@@ -17,7 +17,6 @@ type RulesState = {
 };
 
 export type RulesModel = {
-	readonly kind: 'rules';
 	readonly title: string;
 	readonly table: TableModel;
 	/** The advice of the selected rule. */
@@ -60,7 +59,7 @@ function updateRules(state: RulesState, event: ScreenEvent, context: ScreenConte
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: query});
 		}
 
 		case 'back': {
@@ -80,7 +79,6 @@ function selectRules({query, rules, position}: RulesState, context: ScreenContex
 	const {cursor, top} = clampListPosition(position, rules.length, getPageSize(context));
 	const page = rules[cursor]?.page;
 	return {
-		kind: 'rules',
 		title:
 			query === ''
 				? `Rule ${cursor + 1} of ${rules.length}`

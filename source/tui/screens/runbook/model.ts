@@ -88,16 +88,14 @@ const withReadableWidth = (context: ScreenContext): ScreenContext => ({
 	size: {...context.size, columns: clampToReadableWidth(context.size.columns)},
 });
 
-export type RunbookModel = {readonly kind: 'page'; readonly body: TextModel};
-
-export const runbookScreen: Screen<RunbookState, RunbookModel, RunbookInput> = {
+export const runbookScreen: Screen<RunbookState, TextModel, RunbookInput> = {
 	open: (input, {notes}) => createRunbookState(input, notes.get(input.row) ?? null),
 	update: (state, event, context) => updatePane(state, event, withReadableWidth(context)),
 	select(state, context) {
 		const body = selectTextScreen(state, withReadableWidth(context), state.title);
 		const elapsedMs = context.now - (state.diagnosedAt ?? context.now);
 		const lines = body.pane.lines.map(text => (elapsedMs > 0 ? advanceAges(text, elapsedMs) : text));
-		return {kind: 'page', body: {...body, pane: {...body.pane, lines}}};
+		return {...body, pane: {...body.pane, lines}};
 	},
 	bindings: ({pane}) => [
 		...navigationBindings,

@@ -1,8 +1,8 @@
-import type {ReactElement} from 'react';
-import {clampToReadableWidth, type ViewProperties} from '../../components/span.ts';
-import {TextView} from '../../components/text-pane.tsx';
-import type {RunbookModel} from './model.ts';
+import {createLinesView} from '../../components/lines.tsx';
+import {clampToReadableWidth} from '../../components/span.ts';
+import {renderText} from '../../components/text-pane.tsx';
+import type {TextModel} from '../../state/text-pane.ts';
 
-export const RunbookView = ({model, columns, height}: ViewProperties<RunbookModel>): ReactElement => (
-	<TextView model={model.body} columns={clampToReadableWidth(columns)} height={height} />
+export const RunbookView = createLinesView<TextModel>((model, columns, height, glyphs) =>
+	renderText(model, clampToReadableWidth(columns), height, glyphs),
 );

@@ -1,7 +1,8 @@
 import type {KeyCommand} from '../../../keys/table.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
+import {flash} from '../../../state/intent.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
-import {moveCursor} from '../../../state/scroll.ts';
+import {getScrollDistance} from '../../../state/scroll.ts';
 import {inferReleaseTransitions} from '../../../state/state-machine.ts';
 import {
 	getComparedRevisions,
@@ -12,7 +13,7 @@ import {
 	openPlan,
 	openTab,
 } from '../navigation.ts';
-import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
+import {getOlderSelection, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 
 type HistoryUpdate = ScreenUpdate<ReleaseState>;
 
@@ -25,13 +26,10 @@ const toggleRevisionMark = (state: ReleaseState): HistoryUpdate => {
 
 	const diff = state.marked === null ? null : openDiff(state, state.marked, selected);
 	return diff === null
-		? {
-				state: {...state, marked: selected},
-				effects: [],
-				intents: [
-					{kind: 'flash', tone: 'said', text: `Marked revision ${selected}. The diff now compares with it.`},
-				],
-			}
+		? withIntents(
+				{...state, marked: selected},
+				flash(`Marked revision ${selected}. The diff now compares with it.`),
+			)
 		: {...loadActiveTab({...state, marked: null}), intents: [diff]};
 };
 
@@ -47,9 +45,10 @@ export const handleHistoryCommand = (
 	verb: KeyCommand,
 	context: ScreenContext,
 ): HistoryUpdate | null => {
-	const moved = moveCursor(state.history, verb, getLoadedRevisions(state).length, getHistoryPageSize(context));
-	if (moved !== null) {
-		return goToRevision({...state, history: moved}, moved.cursor, context);
+	// The table header and the summary take six rows.
+	const distance = getScrollDistance(verb, getLoadedRevisions(state).length, context.height - 6);
+	if (distance !== null) {
+		return goToRevision(state, state.history.cursor + distance);
 	}
 
 	switch (verb) {
@@ -79,14 +78,7 @@ export const handleHistoryCommand = (
 
 		case 'rollback': {
 			// Roll back to the selected revision, or to the recommended one if the latest is selected.
-			return withIntents(
-				state,
-				openPlan(state, {
-					kind: 'rollback',
-					to: state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null),
-					force: false,
-				}),
-			);
+			return withIntents(state, openPlan(state, {kind: 'rollback', to: getOlderSelection(state), force: false}));
 		}
 
 		default: {

@@ -3,6 +3,8 @@ import {safeText} from '../../../../shared/safe-text.ts';
 import {renderDiffRows} from '../../../components/diff.ts';
 import {clipLines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
 import {
+	line,
+	gap,
 	blankLine,
 	renderHeading,
 	type LineSpec,
@@ -10,9 +12,8 @@ import {
 	type ViewProperties,
 } from '../../../components/span.ts';
 import {SplitPane} from '../../../components/split-pane.tsx';
-import {renderDrawing} from '../../../components/state-machine.ts';
 import {renderTable} from '../../../components/table.ts';
-import {useGlyphs, type Glyphs} from '../../../theme.ts';
+import type {Glyphs} from '../../../theme.ts';
 import type {HistoryModel} from './model.ts';
 
 type Model = SafeModel<HistoryModel>;
@@ -34,8 +35,11 @@ function renderRevisions(
 		}),
 	);
 	const top = [...clipLines(notices, Math.ceil(height / 3)), header];
-	const bottom = height - top.length - machine.length > minTableRows ? [blankLine, ...renderDrawing(machine)] : [];
-	return renderPinnedLayout({top, middle, bottom, omitted, spaced: false}, height);
+	const bottom =
+		height - top.length - machine.length > minTableRows
+			? [blankLine, ...machine.map(row => line(gap(1), ...row))]
+			: [];
+	return renderPinnedLayout({top, middle, bottom, omitted}, height);
 }
 
 function renderDetails({detail, diff}: Model, columns: number, height: number): LineSpec[] {
@@ -47,10 +51,9 @@ function renderDetails({detail, diff}: Model, columns: number, height: number): 
 
 /** Renders the revisions, newest first, and the changes of the selected one. */
 export function HistoryView({model, columns, height}: ViewProperties<HistoryModel>): ReactElement {
-	const glyphs = useGlyphs();
 	return (
 		<SplitPane
-			main={(width, rows) => renderRevisions(model, width, rows, glyphs)}
+			main={(width, rows, glyphs) => renderRevisions(model, width, rows, glyphs)}
 			detail={(width, rows) => renderDetails(model, width, rows)}
 			share={0.52}
 			detailRows={6}

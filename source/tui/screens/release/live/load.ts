@@ -2,7 +2,7 @@ import type {ResourceNode} from '../../../../drift/resource-tree.ts';
 import type {EffectEvent} from '../../../state/effect.ts';
 import {applyEffectReport, notLoaded} from '../../../state/loading.ts';
 import {nextState, type ScreenUpdate} from '../../../state/screen.ts';
-import {getSelectedFinding, getSelectedRevision, type ReleaseState} from '../state.ts';
+import {getOlderSelection, getSelectedFinding, type ReleaseState} from '../state.ts';
 import {getSelectedLiveRow, listPods, type LiveState} from './state.ts';
 
 type LiveUpdate = ScreenUpdate<ReleaseState>;
@@ -36,21 +36,21 @@ function ensureLog(state: ReleaseState): LiveUpdate {
 
 	const lines = log?.pod === source.pod ? log.lines : notLoaded;
 	return nextState(withLive(state, {log: {key, pod: source.pod, lines}}), [
-		{use: 'read-log', key: 'log', mode: 'latest', input: {source, follow: false, lines: 100}},
+		{use: 'read-log', input: {source, follow: false, lines: 100}},
 	]);
 }
 
 /** Reads the tree and the focused log if they are outdated. A read that is running is allowed to finish. */
 export function ensureLive(state: ReleaseState): LiveUpdate {
-	const {live, opened, release, tab, history} = state;
-	const revision = tab === 'live' && history.cursor > 0 ? (getSelectedRevision(state)?.revision ?? null) : null;
+	const {live, opened, release, tab} = state;
+	const revision = tab === 'live' ? getOlderSelection(state) : null;
 	const isSame = revision === live.revision;
 	if (opened.value === null || (isSame && (!live.isOutdated || live.tree.busy))) {
 		return ensureLog(state);
 	}
 
 	return nextState(withLive(state, {isOutdated: false, revision, tree: isSame ? live.tree : notLoaded}), [
-		{use: 'read-resources', key: 'resources', mode: 'latest', input: {...release, revision}},
+		{use: 'read-resources', input: {...release, revision}},
 	]);
 }
 

@@ -81,7 +81,8 @@ export function selectLive(state: ReleaseState, context: ScreenContext): LiveMod
 	const selected = rows[cursor];
 	const isRemoved = ({node}: LiveRow): boolean =>
 		node.live === null &&
-		node.label === 'missing' &&
+		node.drift?.state === 'missing' &&
+		node.drift.isUnsaved !== true &&
 		state.opened.value?.history.revisions[0]?.status === 'uninstalled';
 	return {
 		kind: 'live',

@@ -93,5 +93,5 @@ export function getSelectedLiveRow(live: LiveState): LiveRow | null {
 }
 
 /** Lists all pods, those of the least healthy workload first. */
-export const listPods = ({tree}: LiveState): readonly ResourceNode[] =>
+export const listPods = ({tree}: Pick<LiveState, 'tree'>): readonly ResourceNode[] =>
 	(tree.value?.nodes ?? []).flatMap(node => (node.kind === 'Pod' ? [node] : node.children));

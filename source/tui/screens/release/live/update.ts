@@ -1,6 +1,6 @@
 import {bind, type Binding, type KeyCommand} from '../../../keys/table.ts';
 import type {ScreenContext} from '../../../state/environment.ts';
-import {copyToClipboard, type Intent} from '../../../state/intent.ts';
+import {flash, copyToClipboard, type Intent} from '../../../state/intent.ts';
 import {withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
 import {openPlan} from '../navigation.ts';
@@ -74,11 +74,11 @@ export function handleLiveCommand(state: ReleaseState, verb: KeyCommand, {height
 			const ahead = verb === 'next' ? rows.slice(cursor + 1) : rows.slice(0, cursor).toReversed();
 			const found = ahead.find(({node}) => node.status !== 'ready');
 			const text = `No other unhealthy resource ${verb === 'next' ? 'below' : 'above'}.`;
-			return found === undefined ? withIntents(state, {kind: 'flash', tone: 'said', text}) : select(found);
+			return found === undefined ? withIntents(state, flash(text)) : select(found);
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: live.filter, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: live.filter});
 		}
 
 		default: {

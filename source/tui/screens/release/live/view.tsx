@@ -14,7 +14,7 @@ import {
 } from '../../../components/span.ts';
 import {SplitPane} from '../../../components/split-pane.tsx';
 import {renderTable} from '../../../components/table.ts';
-import {useGlyphs, type Glyphs} from '../../../theme.ts';
+import type {Glyphs} from '../../../theme.ts';
 import type {DetailModel, LiveModel} from './select.ts';
 
 type Model = SafeModel<LiveModel>;
@@ -27,10 +27,7 @@ export function renderResources(
 ): LineSpec[] {
 	const [header, ...rows] = renderTable(table, columns, glyphs);
 	const warnings = notices.flatMap(text => renderParagraph(text, columns, {tone: 'attention'}));
-	return renderPinnedLayout(
-		{top: [...clipLines(warnings, 3), header], middle: rows, omitted, bottom: [], spaced: false},
-		height,
-	);
+	return renderPinnedLayout({top: [...clipLines(warnings, 3), header], middle: rows, omitted}, height);
 }
 
 /** Shows the end of the log. */
@@ -78,10 +75,9 @@ function renderDetails(model: Model, columns: number, height: number): LineSpec[
 }
 
 export function LiveView({model, columns, height}: ViewProperties<LiveModel>): ReactElement {
-	const glyphs = useGlyphs();
 	return (
 		<SplitPane
-			main={(width, rows) => renderResources(model, width, rows, glyphs)}
+			main={(width, rows, glyphs) => renderResources(model, width, rows, glyphs)}
 			detail={(width, rows) => renderDetails(model, width, rows)}
 			share={0.58}
 			detailRows={7}

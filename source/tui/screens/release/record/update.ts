@@ -54,7 +54,7 @@ export function ensureRecordText(state: RecordState, source: RecordSource): Reco
 	return isCurrent
 		? nextState(state)
 		: nextState({...state, request, text: isSameSubject ? state.text : notLoaded}, [
-				{use: 'read-part', key: 'record', mode: 'latest', input: request},
+				{use: 'read-part', input: request},
 			]);
 }
 
@@ -132,7 +132,7 @@ function handleCommand(
 		}
 
 		case 'filter': {
-			return withIntents(state, {kind: 'filter', text: getRecordPane(state).query, prompt: '/'});
+			return withIntents(state, {kind: 'filter', text: getRecordPane(state).query});
 		}
 
 		default: {
@@ -149,7 +149,7 @@ function handleEffect(state: RecordState, event: EffectEvent, now: number): Reco
 			return nextState(
 				text.value === null || text.value === state.text.value
 					? {...state, text}
-					: withPane({...state, text}, setPaneText(getRecordPane(state), text.value.text, true)),
+					: withPane({...state, text}, setPaneText(getRecordPane(state), text.value.text)),
 			);
 		}
 
@@ -190,9 +190,7 @@ function handleEvent(
 		case 'answer': {
 			const {request} = state;
 			if (event.question === 'save' && request !== null) {
-				return nextState(state, [
-					{use: 'save-part', key: 'save', mode: 'latest', input: {...request, path: event.texts[0] ?? ''}},
-				]);
+				return nextState(state, [{use: 'save-part', input: {...request, path: event.texts[0] ?? ''}}]);
 			}
 
 			return event.question === 'reveal' ? ensureRecordText({...state, isRevealed: true}, source) : null;
@@ -237,7 +235,7 @@ export function updateRecord(
 	const input = {history: source.history, revision, text: value.text, line: cursor ?? 0};
 	return nextState(
 		{...state, annotations: {...notLoaded, value: marks === undefined ? null : {marks, details: null}}},
-		[...effects, {use: 'annotate-values', key: 'annotations', mode: 'latest', input}],
+		[...effects, {use: 'annotate-values', input}],
 		intents,
 	);
 }

@@ -12,7 +12,7 @@ import {
 	type SafeModel,
 	type ViewProperties,
 } from '../../../components/span.ts';
-import {TextScreenView} from '../../../components/text-pane.tsx';
+import {TextView} from '../../../components/text-pane.tsx';
 import type {RecordModel} from './select.ts';
 import {valueDetailRows} from './state.ts';
 
@@ -30,12 +30,12 @@ export function RecordView({
 	model: {layers, parts, body, details},
 	columns,
 	height,
-}: ViewProperties<Omit<RecordModel, 'kind'>>): ReactElement {
+}: ViewProperties<RecordModel>): ReactElement {
 	const detailRows = details === null ? 0 : valueDetailRows;
 	return (
 		<Box flexDirection="column">
 			<Lines lines={[line(gap(1), ...layers), renderParts(parts, columns)]} columns={columns} height={2} />
-			<TextScreenView model={{body}} columns={columns} height={Math.max(height - 2 - detailRows, 0)} />
+			<TextView model={body} columns={columns} height={Math.max(height - 2 - detailRows, 0)} />
 			<Lines
 				lines={clipLines(
 					[blankLine, ...(details ?? []).flatMap(text => renderParagraph(text, columns))],

@@ -219,9 +219,7 @@ export const handleTriageCommand = (
 
 		case 'upstream': {
 			const release = getSelectedFinding(state)?.upstream;
-			return release === undefined
-				? nextState(state)
-				: withIntents(state, {kind: 'open-release', release, row: null, tab: 'decision', revision: null});
+			return release === undefined ? nextState(state) : withIntents(state, {kind: 'open-release', release});
 		}
 
 		case 'runbook': {
