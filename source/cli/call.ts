@@ -114,17 +114,15 @@ export const invokeCommand = async (
 
 	const removeCrashHandler = trailing.length > 0 ? null : host.onCrash(error => reportBug(error, host, output));
 
+	const parsed = {positionals, trailing, flags, format, options};
+	const context = createCommandContext(
+		command,
+		parsed,
+		{host, backends: factories, output: writer},
+		controller.signal,
+	);
 	try {
-		const code = await command
-			.run(
-				createCommandContext(
-					command,
-					{positionals, trailing, flags, format, options},
-					{host, backends: factories, output: writer},
-					controller.signal,
-				),
-			)
-			.catch((error: unknown) => reportError(error, host, output));
+		const code = await command.run(context).catch((error: unknown) => reportError(error, host, output));
 		// A closed pipe, as with `| head`, is not an error.
 		return stopReason === 'closed' && trailing.length === 0 ? 0 : code;
 	} finally {

@@ -1,4 +1,4 @@
-import {parseRecordName} from '../release/record/storage-object.ts';
+import {parseRecordReference} from '../release/record/storage-object.ts';
 import type {FlagValues} from '../shared/flags.ts';
 import {fail, type AppError} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
@@ -96,7 +96,7 @@ export const openRelease = async (
 	}
 
 	const options = unwrap(parseSessionOptions(flags, host.environment));
-	const record = parseRecordName(positionals[0]!.replace(/^(?:secrets?|configmaps?|cm)\//u, ''));
+	const record = parseRecordReference(positionals[0]!);
 	const release = resolveReleaseArgument(
 		{positionals: record === null ? positionals : [`${record.release}@${record.revision}`], flags, options, output},
 		status,

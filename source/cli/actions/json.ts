@@ -16,7 +16,6 @@ import {
 	type PolicySettingName,
 } from '../../config/policy.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
-import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
@@ -25,7 +24,7 @@ import {safeLiteral} from '../../shared/safe-text.ts';
 import {serializeFieldManager} from '../output/field-manager.ts';
 import {serializeHistory} from '../output/history.ts';
 import {serializeReleaseReference} from '../output/json.ts';
-import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
+import {toSafeJson, type Output, type SafeJson, type RenderContext} from '../output/output.ts';
 
 /** `acknowledge` is null if the blocker cannot be overridden. */
 const serializeBlocker = (
@@ -87,7 +86,7 @@ const serializePlannedResource = (object: PlannedObject, {output, redactor}: Ren
 			wanted: serializeField('stored', field.path, field.after),
 			outcome: safeLiteral(field.outcome),
 			reason: output.text(field.reason),
-			...serializeFieldManager(field.owner, {output}),
+			...serializeFieldManager(field.owner, output),
 			taken: field.taken,
 		})),
 		refusal: refusal === null ? null : {code: safeLiteral(refusal.code), message: output.text(refusal.message)},
@@ -117,8 +116,6 @@ const serializePolicy = (policy: Policy, operation: PolicyOperation, output: Out
 		]),
 	);
 };
-
-export type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
 /**
  * The documented JSON format of a plan. Live and desired values are redacted by field path. A step's `command` is a

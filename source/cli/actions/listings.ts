@@ -12,10 +12,11 @@ import {unwrap} from '../command-error.ts';
 import type {CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
+import {joinBlocks} from '../output/layout.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import type {ReleaseArgument} from '../parse/arguments.ts';
-import {joinBlocks, wrapPlanText} from './plan-text.ts';
+import {wrapPlanText} from './plan-text.ts';
 
 const formatRepairOption = (
 	{fix, title, risk, evidence, effect, command, needs}: RepairSuggestion,
@@ -71,50 +72,35 @@ export const showRepairs = async (
 	return repairs.length === 0 ? 0 : 3;
 };
 
-const backupColumns = [
-	{title: safeLiteral('BACKUP'), align: 'left', minWidth: null},
-	{title: safeLiteral('RELEASE'), align: 'left', minWidth: null},
-	{title: safeLiteral('RECORDS'), align: 'right', minWidth: null},
-	{title: safeLiteral('BEFORE'), align: 'left', minWidth: null},
-	{title: safeLiteral('RESTORABLE'), align: 'left', minWidth: 20},
-] as const;
-
 const describeRestorability = ({plan}: BackupSummary): string =>
 	plan === null ? 'manually: the saved plan is unreadable' : (describeRestorable(plan) ?? 'nothing');
 
-const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> =>
-	backups.length === 0
-		? safeLiteral('No backups found: helm-triage has made no changes from this machine.')
-		: formatTerminalTable(
-				backupColumns,
-				backups.map(backup => [
-					createTableCell(output.command(backup.id), 'strong'),
-					createTableCell(
-						backup.plan && output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
-					),
-					createTableCell(backup.records),
-					createTableCell(backup.plan && output.name(backup.plan.action)),
-					createTableCell(output.text(describeRestorability(backup))),
-				]),
-				output,
-			);
+const formatBackupTable = (backups: readonly BackupSummary[], output: Output): SafeText =>
+	formatTerminalTable(
+		[
+			{title: 'BACKUP', cell: ({id}) => createTableCell(output.command(id), 'strong')},
+			{title: 'RELEASE', cell: ({plan}) => plan && output.name(`${plan.release.namespace}/${plan.release.name}`)},
+			{title: 'RECORDS', align: 'right', cell: ({records}) => records},
+			{title: 'BEFORE', cell: ({plan}) => plan && output.name(plan.action)},
+			{title: 'RESTORABLE', minWidth: 20, cell: backup => output.text(describeRestorability(backup))},
+		],
+		backups,
+		output,
+	);
 
 const serializeBackups = (backups: readonly BackupSummary[], output: Output): SafeJson => ({
 	backups: backups.map(({id, plan, records}) => ({
 		id: output.command(id),
-		action: plan === null ? null : output.name(plan.action),
-		release:
-			plan === null
-				? null
-				: {
-						namespace: output.name(plan.release.namespace),
-						name: output.name(plan.release.name),
-						driver: output.name(plan.release.driver),
-					},
+		action: plan && output.name(plan.action),
+		release: plan && {
+			namespace: output.name(plan.release.namespace),
+			name: output.name(plan.release.name),
+			driver: output.name(plan.release.driver),
+		},
 		context: typeof plan?.cluster.context === 'string' ? output.command(plan.cluster.context) : null,
 		records,
-		writes: plan === null ? null : plan.writes.map(({object}) => output.text(object)),
-		configs: plan === null ? null : (plan.configs ?? []).map(address => output.text(address)),
+		writes: plan && plan.writes.map(({object}) => output.text(object)),
+		configs: plan && (plan.configs ?? []).map(address => output.text(address)),
 	})),
 });
 
@@ -123,8 +109,10 @@ export const showBackups = async ({output, open, format}: CommandContext): Promi
 	const backups = unwrap(await listBackupSummaries(session));
 	if (format === 'json') {
 		output.json(serializeBackups(backups, output));
+	} else if (backups.length === 0) {
+		output.print(safeLiteral('No backups found: helm-triage has made no changes from this machine.'));
 	} else {
-		output.print(await formatBackupTable(backups, output));
+		output.print(formatBackupTable(backups, output));
 	}
 
 	return 0;

@@ -14,27 +14,18 @@ import {
 	type PlanSummary,
 } from '../../actions/view/summary.ts';
 import {overviewLabelWidth} from '../../diff/condense.ts';
-import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import {repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {indentLines} from '../../shared/text-layout.ts';
 import {colorize, renderStyledLines, type Tone} from '../output/color.ts';
-import type {Output} from '../output/output.ts';
+import {wrapLine, joinBlocks} from '../output/layout.ts';
+import type {Output, RenderContext} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell} from '../output/table.ts';
-import type {RenderContext} from './json.ts';
-
-/** The width is capped because longer lines are hard to read. */
-const getPlanWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
 const indentBy = (lines: readonly SafeText[], indent: number): SafeText[] =>
 	indentLines(lines, repeatSafeText(safeLiteral(' '), indent));
 
 export const wrapPlanText = (text: string, output: Output, indent = 0): SafeText[] =>
-	indentBy(wrapText(output.text(text), getPlanWidth(output) - indent), indent);
-
-export const joinBlocks = (...blocks: ReadonlyArray<readonly SafeText[]>): SafeText =>
-	joinSafeText(
-		blocks.filter(lines => lines.length > 0).map(lines => joinSafeText(lines, safeLiteral('\n'))),
-		safeLiteral('\n\n'),
-	);
+	indentBy(wrapLine(text, output, indent), indent);
 
 const withTitle = (title: SafeText, lines: readonly SafeText[]): readonly SafeText[] =>
 	lines.length === 0 ? [] : [title, ...lines];
@@ -65,7 +56,7 @@ function formatBlocker(blocker: ListedBlocker, output: Output): readonly SafeTex
 }
 
 const formatOverviewRow = ({cells: [label = ''] = [], text}: PlanRow, output: Output): readonly SafeText[] =>
-	wrapText(output.text(text), getPlanWidth(output) - overviewLabelWidth).map(
+	wrapLine(text, output, overviewLabelWidth).map(
 		(part, index) => safeText`${output.text((index === 0 ? label : '').padEnd(overviewLabelWidth))}${part}`,
 	);
 
@@ -97,41 +88,34 @@ function formatSteps([step, ...rest]: readonly PlanRow[], output: Output, isFull
 	];
 }
 
-const groupColumns = [
-	{title: safeLiteral('#'), align: 'right', minWidth: null},
-	{title: safeLiteral('RELEASE'), align: 'left', minWidth: null},
-	{title: safeLiteral('PLAN'), align: 'left', minWidth: null},
-	{title: safeLiteral('VERDICT'), align: 'left', minWidth: null},
-	{title: safeLiteral('AFTER'), align: 'left', minWidth: 12},
-] as const;
-
-const toMemberCells = ({cells = [], member, style}: PlanRow, output: Output): readonly Cell[] =>
-	[...cells, member!.after.join(', ') || '·'].map(text =>
-		createTableCell(output.line(text), style === 'bad' ? style : 'plain'),
+function formatMembers(rows: readonly PlanRow[], output: Output): SafeText {
+	const toCell = (text: string, {style}: PlanRow): Cell =>
+		createTableCell(output.line(text), style === 'bad' ? style : 'plain');
+	return formatTerminalTable(
+		[
+			{title: '#', align: 'right', cell: row => toCell(row.cells![0]!, row)},
+			{title: 'RELEASE', cell: row => toCell(row.cells![1]!, row)},
+			{title: 'PLAN', cell: row => toCell(row.cells![2]!, row)},
+			{title: 'VERDICT', cell: row => toCell(row.cells![3]!, row)},
+			{title: 'AFTER', minWidth: 12, cell: row => toCell(row.member!.after.join(', ') || '·', row)},
+		],
+		rows,
+		output,
 	);
+}
 
 /** A group prints each release's plan first, so that its own summary is visible at the prompt. */
-export async function formatPlanText(
+export function formatPlanText(
 	plan: Plan | GroupPlan,
 	action: string,
 	context: RenderContext,
 	isFull: boolean,
-): Promise<SafeText> {
+): SafeText {
 	const {output, redactor} = context;
 	const summary = summarizePlan(plan, action);
 	const rows = listPlanRows(isGroupPlan(plan) ? plan : formatPlan(plan, redactor), isFull);
-	const {
-		releases = [],
-		overview = [],
-		values = [],
-		hooks = [],
-		resources = [],
-		prunes,
-		settings,
-		steps = [],
-		notes,
-	} = Object.groupBy(rows, ({section}) => section);
-	const list = (items: ReadonlyArray<Pick<PlanRow, 'text'>> = []): readonly SafeText[] =>
+	const section = (name: PlanRow['section']): readonly PlanRow[] => rows.filter(row => row.section === name);
+	const list = (items: ReadonlyArray<Pick<PlanRow, 'text'>>): readonly SafeText[] =>
 		items.flatMap(({text}) => wrapPlanText(text, output, 2));
 	const blockers = withTitle(
 		safeLiteral(plan.verdict === 'go' ? 'Acknowledged' : 'Blockers'),
@@ -139,28 +123,22 @@ export async function formatPlanText(
 	);
 	const unavailable = plan.unavailable === null ? [] : wrapPlanText(plan.unavailable.message, output);
 	if (isGroupPlan(plan)) {
-		const members = getRemainingMembers(plan).map(async (member, index, {length}) =>
+		const members = getRemainingMembers(plan).map((member, index, {length}) =>
 			member.plan === null
 				? []
 				: [
 						safeText`-- ${index + 1} of ${length}: ${output.text(member.release)} --`,
-						await formatPlanText(member.plan, action, context, isFull),
+						formatPlanText(member.plan, action, context, isFull),
 					],
 		);
 		const skipped = plan.members.flatMap(({release, skip}) => (skip === null ? [] : {text: `${release}: ${skip}`}));
 		return joinBlocks(
-			...(await Promise.all(members)),
+			...members,
 			formatHeading(summary, output),
-			[
-				await formatTerminalTable(
-					groupColumns,
-					releases.map(row => toMemberCells(row, output)),
-					output,
-				),
-			],
+			[formatMembers(section('releases'), output)],
 			withTitle(safeLiteral('Skipped'), list(skipped)),
 			blockers,
-			withTitle(safeLiteral('Note'), list(notes)),
+			withTitle(safeLiteral('Note'), list(section('notes'))),
 			unavailable,
 		);
 	}
@@ -169,16 +147,16 @@ export async function formatPlanText(
 	return joinBlocks(
 		formatHeading(summary, output),
 		blockers,
-		overview.flatMap(row => formatOverviewRow(row, output)),
-		withTitle(safeLiteral('Values'), formatChanges(values, output)),
+		section('overview').flatMap(row => formatOverviewRow(row, output)),
+		withTitle(safeLiteral('Values'), formatChanges(section('values'), output)),
 		plan.policy === null && plan.objects.length === 0
 			? []
-			: [output.line(`Resources: ${counts}`), ...formatChanges(resources, output)],
-		withTitle(safeLiteral('Hook changes'), formatChanges(hooks, output)),
-		withTitle(safeLiteral('Release records to delete'), list(prunes)),
-		withTitle(safeLiteral('Helm settings'), list(settings)),
-		withTitle(safeLiteral('Steps'), formatSteps(steps, output, isFull)),
-		withTitle(safeLiteral('Note'), list(notes)),
+			: [output.line(`Resources: ${counts}`), ...formatChanges(section('resources'), output)],
+		withTitle(safeLiteral('Hook changes'), formatChanges(section('hooks'), output)),
+		withTitle(safeLiteral('Release records to delete'), list(section('prunes'))),
+		withTitle(safeLiteral('Helm settings'), list(section('settings'))),
+		withTitle(safeLiteral('Steps'), formatSteps(section('steps'), output, isFull)),
+		withTitle(safeLiteral('Note'), list(section('notes'))),
 		isFull ? [] : [safeLiteral('Use --full to show every resource, field and step.')],
 		unavailable,
 	);

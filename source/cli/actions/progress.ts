@@ -11,49 +11,41 @@ import {
 	listResultSentences,
 	measureProgress,
 } from '../../actions/view/progress.ts';
-import type {History, Revision} from '../../release/history/types.ts';
-import {createProgressStep, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import type {History} from '../../release/history/types.ts';
+import {
+	mapSteps,
+	createProgressStep,
+	type AsyncTask,
+	type ProgressStep,
+	type TaskUpdate,
+} from '../../shared/progress.ts';
 import type {Result} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import type {CommandContext} from '../command.ts';
-import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
+import {joinBlocks} from '../output/layout.ts';
 import type {Output} from '../output/output.ts';
-import {createTableCell, formatTerminalTable} from '../output/table.ts';
-import {joinBlocks, wrapPlanText} from './plan-text.ts';
-
-const newline = safeLiteral('\n');
-
-const recentHistoryColumns = [
-	{title: safeLiteral('REVISION'), align: 'right', minWidth: null},
-	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
-	{title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 20},
-] as const;
-
-const buildRecentHistoryRow = ({revision, status, description}: Revision, output: Output) => [
-	createTableCell(revision, 'strong'),
-	createTableCell(sanitizeReleaseStatus(status, output), getStatusTone(status)),
-	createTableCell(output.line(description)),
-];
+import {createStatusCell, createTableCell, formatTerminalTable} from '../output/table.ts';
+import {wrapPlanText} from './plan-text.ts';
 
 const maxListedRevisions = 8;
 
-const formatRecentHistory = async (title: SafeText, {revisions}: History, output: Output): Promise<SafeText> =>
-	joinSafeText(
+function formatRecentHistory({revisions}: History, output: Output): SafeText {
+	if (revisions.length === 0) {
+		return safeLiteral('none');
+	}
+
+	const table = formatTerminalTable(
 		[
-			title,
-			revisions.length === 0
-				? safeLiteral('none')
-				: await formatTerminalTable(
-						recentHistoryColumns,
-						revisions.slice(0, maxListedRevisions).map(revision => buildRecentHistoryRow(revision, output)),
-						output,
-					),
-			...(revisions.length > maxListedRevisions
-				? [safeText`and ${revisions.length - maxListedRevisions} older`]
-				: []),
+			{title: 'REVISION', align: 'right', cell: ({revision}) => createTableCell(revision, 'strong')},
+			{title: 'STATUS', cell: ({status}) => createStatusCell(status, output)},
+			{title: 'DESCRIPTION', minWidth: 20, cell: ({description}) => output.line(description)},
 		],
-		newline,
+		revisions.slice(0, maxListedRevisions),
+		output,
 	);
+	const older = revisions.length - maxListedRevisions;
+	return older > 0 ? safeText`${table}\nand ${older} older` : table;
+}
 
 type Outcome = ActionOutcome | GroupOutcome;
 
@@ -88,7 +80,7 @@ function printGroupChanges({plan, members}: GroupOutcome, previous: GroupOutcome
 	}
 }
 
-async function printChanges(outcome: Outcome, previous: Outcome | null, output: Output): Promise<void> {
+function printChanges(outcome: Outcome, previous: Outcome | null, output: Output): void {
 	if (isGroupOutcome(outcome)) {
 		printGroupChanges(
 			outcome,
@@ -102,8 +94,8 @@ async function printChanges(outcome: Outcome, previous: Outcome | null, output: 
 	printNewHelmLines(outcome, before, output);
 	const changesRecords = outcome.plan.steps.some(({id, patch}) => id === 'run' || patch?.subject === 'record');
 	if (changesRecords && outcome.after !== null && before?.after === null) {
-		output.print(safeText`\n${await formatRecentHistory(safeLiteral('Before'), outcome.before, output)}`);
-		output.print(safeText`\n${await formatRecentHistory(safeLiteral('After'), outcome.after, output)}\n`);
+		output.print(safeText`\nBefore\n${formatRecentHistory(outcome.before, output)}`);
+		output.print(safeText`\nAfter\n${formatRecentHistory(outcome.after, output)}\n`);
 	}
 }
 
@@ -192,22 +184,12 @@ export async function runWithProgress(
 	const interruption = new AbortController();
 	const helmEnded = new AbortController();
 	let last = null as Outcome | null;
-	async function* observe(steps: AsyncTask<Outcome>): AsyncTask<Outcome> {
-		for (;;) {
-			const {done, value: step} = await steps.next();
-			if (done) {
-				return step;
-			}
-
-			if (step.kind === 'partial') {
-				await onOutcome(step.value);
-			}
-
-			yield step.kind === 'partial' ? toProgressStep(step.value) : step;
+	function onStep(step: TaskUpdate<Outcome>): ProgressStep {
+		if (step.kind === 'progress') {
+			return step;
 		}
-	}
 
-	async function onOutcome(outcome: Outcome): Promise<void> {
+		const outcome = step.value;
 		const previous = last;
 		last = outcome;
 		if (outcome.phase !== 'backup' && outcome.phase !== 'run') {
@@ -215,13 +197,15 @@ export async function runWithProgress(
 		}
 
 		if (format !== 'json') {
-			await printChanges(outcome, previous, output);
+			printChanges(outcome, previous, output);
 		}
 
 		if (!isGroupOutcome(outcome) && isWatching(outcome) && outcome.phase !== previous?.phase) {
 			const duration = outcome.phase === 'watch' ? ` Watching for ${outcome.watch?.total}s;` : '';
 			output.remark(output.line(`${describeWatch(outcome)}${duration} Ctrl-C or --watch-for 0 skips this.`));
 		}
+
+		return toProgressStep(outcome);
 	}
 
 	async function stopIfConfirmed(): Promise<void> {
@@ -239,7 +223,7 @@ export async function runWithProgress(
 		interruption.abort();
 	}
 
-	const result = await output.drain(observe(run(interruption.signal)));
+	const result = await output.drain(mapSteps(run(interruption.signal), onStep));
 	helmEnded.abort();
 	signal.removeEventListener('abort', onAbort);
 	if (result.ok && format !== 'json') {

@@ -3,11 +3,12 @@ import {listFleetChanges, type FleetChanges} from '../../report/changes.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
-import {joinSafeText, safeLiteral, splitSafeLines, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, splitSafeLines, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
+import {joinLines, joinBlocks} from '../output/layout.ts';
 import {toSafeJson, type Output} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import {checkArgumentCount, parseReleaseArgument} from '../parse/arguments.ts';
@@ -30,26 +31,30 @@ async function readChanges({positionals, flags, options, open, output, signal}: 
 	return output.finish(listFleetChanges(session, {namespace, since, around}, signal));
 }
 
-async function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Output): Promise<SafeText> {
+function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Output): SafeText {
 	const wrap = (text: string): readonly SafeText[] =>
 		output.columns === null ? [output.line(text)] : wrapText(output.line(text), output.columns - 2);
 	const heading = wrap(
 		`${formatCount(revisions.length, 'change')} from ${formatUtcTime(from)} to ${formatUtcTime(to)}` +
 			(anchor === null ? '.' : `, when ${anchor}.`),
 	);
-	const table = await formatTerminalTable(
-		['TIME', 'RELEASE', 'REV', 'OUTCOME', 'WRITER'].map(title => ({
-			title: output.line(title),
-			align: 'left',
-			minWidth: title === 'WRITER' ? 8 : null,
-		})),
-		revisions.map(item => [
-			createTableCell(formatUtcTime(item.time)),
-			createTableCell(output.line(formatReleaseName(item)), 'strong'),
-			createTableCell(output.line(String(item.revision ?? '?'))),
-			createTableCell(output.line(item.outcome), item.outcome === 'succeeded' ? 'good' : 'attention'),
-			createTableCell(output.line(item.writer ?? 'unknown')),
-		]),
+	if (revisions.length === 0) {
+		return joinLines([...heading, safeLiteral('Use --since for a longer window.')]);
+	}
+
+	const table = formatTerminalTable(
+		[
+			{title: 'TIME', cell: ({time}) => formatUtcTime(time)},
+			{title: 'RELEASE', cell: item => createTableCell(output.line(formatReleaseName(item)), 'strong')},
+			{title: 'REV', cell: ({revision}) => revision ?? safeLiteral('?')},
+			{
+				title: 'OUTCOME',
+				cell: ({outcome}) =>
+					createTableCell(output.line(outcome), outcome === 'succeeded' ? 'good' : 'attention'),
+			},
+			{title: 'WRITER', minWidth: 8, cell: ({writer}) => output.line(writer ?? 'unknown')},
+		],
+		revisions,
 		output,
 	);
 	const [header, ...rows] = splitSafeLines(table);
@@ -57,15 +62,7 @@ async function formatChanges({from, to, anchor, revisions}: FleetChanges, output
 		rows[index]!,
 		...indentLines(wrap(formatPhrases(changes) || 'no changes')),
 	]);
-	return joinSafeText(
-		[
-			...heading,
-			...(body.length === 0
-				? [safeLiteral('Use --since for a longer window.')]
-				: [safeLiteral(''), header!, ...body]),
-		],
-		safeLiteral('\n'),
-	);
+	return joinBlocks(heading, [header!, ...body]);
 }
 
 export const changesCommand: Command = {
@@ -102,7 +99,7 @@ export const changesCommand: Command = {
 				),
 			);
 		} else {
-			output.print(await formatChanges(result, output));
+			output.print(formatChanges(result, output));
 			for (const message of notChecked) {
 				output.remark(output.line(message));
 			}

@@ -1,10 +1,14 @@
 import {extractReleaseToDirectory} from '../../release/extract.ts';
-import {buildHistory} from '../../release/history/build.ts';
-import {getRecordReleaseName} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import {saveRecordsHint} from '../../release/input/parse-input.ts';
-import {parseRecordName} from '../../release/record/storage-object.ts';
-import {decodeFile, decodeRecordByName, type DecodedFile, type LocalSession} from '../../session/decode-file.ts';
+import {parseRecordReference} from '../../release/record/storage-object.ts';
+import {
+	buildRecordHistory,
+	decodeFile,
+	decodeRecordByName,
+	type DecodedFile,
+	type LocalSession,
+} from '../../session/decode-file.ts';
 import {failUnreadableRevision} from '../../session/load-history.ts';
 import {readRevisionPart, releaseParts, type ReleasePart} from '../../session/show-part.ts';
 import type {Session} from '../../session/types.ts';
@@ -15,7 +19,7 @@ import {safeText} from '../../shared/safe-text.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
+import {reportDecodeError, parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
 import {formatDecodedRecords, serializeDecodedRecords} from '../output/records.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -81,8 +85,7 @@ const parseDecodeArguments = (context: CommandContext): DecodeArguments => {
 		return {source, part: null, directory};
 	}
 
-	const part = parseRecordPart(partName, context);
-	return {source, part, directory};
+	return {source, part: parseRecordPart(partName, context), directory};
 };
 
 const releaseArgumentPattern = /^(?:[\da-z-]+\/)?[\da-z-]+(?:@\d+)?$/u;
@@ -92,8 +95,7 @@ const readSource = async (
 	source: string,
 	{open, openLocal, options, output, signal}: CommandContext,
 ): Promise<DecodeSource> => {
-	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//u, '');
-	const recordName = parseRecordName(objectName);
+	const recordName = parseRecordReference(source);
 	if (recordName === null || (options.from === null && !options.demo)) {
 		const session = await openLocal();
 		const file = await output.drain(decodeFile(session, {path: source}, signal));
@@ -114,7 +116,11 @@ const readSource = async (
 
 	const session = unwrap(await open());
 	const stored = await output.finish(
-		decodeRecordByName(session, {namespace: options.namespace, name: recordName.release, objectName}, signal),
+		decodeRecordByName(
+			session,
+			{namespace: options.namespace, name: recordName.release, objectName: recordName.objectName},
+			signal,
+		),
 	);
 	return {...stored, session};
 };
@@ -163,15 +169,7 @@ const selectRecord = ({records, stored}: DecodeSource): History => {
 		throw new CommandError('record-fault', decoded.decodeError!.message, decoded.decodeError!.hint);
 	}
 
-	const release = {
-		namespace: object.namespace,
-		name: getRecordReleaseName(object),
-		driver: object.driver,
-		revision: null,
-	};
-	return buildHistory(release, [
-		{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded},
-	]);
+	return buildRecordHistory(object, decoded);
 };
 
 const printRequestedPart = async (
@@ -241,32 +239,16 @@ const extractRecord = async (
 	}
 };
 
-const outputRecord = async (
-	{part, directory}: DecodeArguments,
-	input: DecodeSource,
-	context: CommandContext,
-): Promise<void> => {
-	const history = selectRecord(input);
-	await (part === null
-		? extractRecord(history, directory!, input, context)
-		: printRequestedPart(history, part, input, context));
-	const {decodeError} = input.records[0]!;
-	if (decodeError !== null) {
-		throw new CommandError('record-fault', decodeError.message, decodeError.hint);
-	}
-};
-
 const runDecode = async (context: CommandContext): Promise<ExitCode> => {
 	const {output, format} = context;
-	const parsed = parseDecodeArguments(context);
-	const {source, part, directory} = parsed;
+	const {source, part, directory} = parseDecodeArguments(context);
 	const input = await readSource(source, context);
 	const {records, others, problems, session} = input;
 	const isSummary = part === null && directory === null;
 	if (isSummary && format === 'json') {
 		output.json(serializeDecodedRecords(records, others, output));
 	} else if (isSummary && records.length > 0) {
-		output.print(await formatDecodedRecords(records, output, session.redactor));
+		output.print(formatDecodedRecords(records, output, session.redactor));
 	}
 
 	printDecodeNotes(input, output);
@@ -276,7 +258,11 @@ const runDecode = async (context: CommandContext): Promise<ExitCode> => {
 	}
 
 	if (!isSummary) {
-		await outputRecord(parsed, input, context);
+		const history = selectRecord(input);
+		await (part === null
+			? extractRecord(history, directory!, input, context)
+			: printRequestedPart(history, part, input, context));
+		reportDecodeError(records[0]!.decodeError, output);
 	}
 
 	return records.some(({decodeError}) => decodeError !== null) ? 8 : (inputExitCode ?? 0);

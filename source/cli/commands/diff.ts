@@ -8,55 +8,52 @@ import {
 import {hasDifferences} from '../../diff/summary.ts';
 import type {DiffHighlight, ObjectDiff, RevisionDiff} from '../../diff/types.ts';
 import type {ChartIdentity} from '../../helm/types.ts';
-import type {Redactor} from '../../redact/types.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag, parseRevision} from '../../shared/flags.ts';
-import {fail, type AppError, type ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import type {StyledLine} from '../../shared/styled-line.ts';
+import type {ExitCode} from '../../shared/result.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
-import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
+import {joinBlocks} from '../output/layout.ts';
+import {toSafeJson, type Output, type SafeJson, type RenderContext} from '../output/output.ts';
 import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
-type RenderContext = {readonly output: Output; readonly redactor: Redactor};
-
-const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({
-	name: context.output.text(name),
-	version: context.output.text(version),
-	appVersion: context.output.text(appVersion),
+const serializeChart = ({name, version, appVersion}: ChartIdentity, output: Output): SafeJson => ({
+	name: output.text(name),
+	version: output.text(version),
+	appVersion: output.text(appVersion),
 });
 
-const serializeDiffChange = ({path, change, before, after}: FieldChange, {output}: RenderContext): SafeJson => ({
+const serializeDiffChange = ({path, change, before, after}: FieldChange, output: Output): SafeJson => ({
 	path: output.text(formatFieldPath(path)),
 	change: safeLiteral(change),
 	before: toSafeJson(before, output.text),
 	after: toSafeJson(after, output.text),
 });
 
-const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, context: RenderContext): SafeJson => ({
-	address: context.output.text(address),
-	path: context.output.text(formatFieldPath(path)),
-	before: toSafeJson(before, context.output.text),
-	after: toSafeJson(after, context.output.text),
+const serializeSummaryChange = ({address, path, before, after}: DiffHighlight, output: Output): SafeJson => ({
+	address: output.text(address),
+	path: output.text(formatFieldPath(path)),
+	before: toSafeJson(before, output.text),
+	after: toSafeJson(after, output.text),
 });
 
-const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): SafeJson => {
-	const redactChange = createObjectDiffRedactor(context.redactor, object);
+const serializeResourceDiff = (object: ObjectDiff, {output, redactor}: RenderContext): SafeJson => {
+	const redactChange = createObjectDiffRedactor(redactor, object);
 	return {
-		address: context.output.text(object.address),
+		address: output.text(object.address),
 		hook: object.hook,
-		source: context.output.text(object.source),
+		source: output.text(object.source),
 		state: safeLiteral(object.state),
-		why: context.output.text(object.why),
-		changes: object.changes.map(change => serializeDiffChange(redactChange(change), context)),
+		why: output.text(object.why),
+		changes: object.changes.map(change => serializeDiffChange(redactChange(change), output)),
 		faults: object.errors.map(({side, code, message, line, column}) => ({
 			side: safeLiteral(side),
 			code: safeLiteral(code),
-			message: context.output.text(message),
+			message: output.text(message),
 			line,
 			column,
 		})),
@@ -64,22 +61,21 @@ const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): Safe
 };
 
 /** The documented format of `diff -o json`. Unknown values are null, and secrets are redacted by field path. */
-const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): SafeJson => {
-	const {output, redactor} = context;
+const serializeRevisionDiff = (diff: RevisionDiff, {output, redactor}: RenderContext): SafeJson => {
 	const redactValueChange = createValuesDiffRedactor(redactor, diff.values);
 	return {
 		release: serializeReleaseReference(diff.release, output),
 		before: diff.before,
 		after: diff.after,
-		chart: {before: serializeChart(diff.chart.before, context), after: serializeChart(diff.chart.after, context)},
-		images: diff.images.map(change => serializeSummaryChange(change, context)),
-		replicas: diff.replicas.map(change => serializeSummaryChange(change, context)),
+		chart: {before: serializeChart(diff.chart.before, output), after: serializeChart(diff.chart.after, output)},
+		images: diff.images.map(change => serializeSummaryChange(change, output)),
+		replicas: diff.replicas.map(change => serializeSummaryChange(change, output)),
 		values: {
 			computed: diff.values.computed,
-			why: context.output.text(diff.values.why),
-			changes: diff.values.changes.map(change => serializeDiffChange(redactValueChange(change), context)),
+			why: output.text(diff.values.why),
+			changes: diff.values.changes.map(change => serializeDiffChange(redactValueChange(change), output)),
 		},
-		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
+		objects: diff.objects.map(object => serializeResourceDiff(object, {output, redactor})),
 		faults: diff.errors.map(({revision, code, message}) => ({
 			revision,
 			code: output.name(code),
@@ -90,17 +86,19 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 };
 
 /** Formats a diff of two revisions with a heading and summary. */
-const formatDiffOutput = (diff: RevisionDiff, styledLines: readonly StyledLine[], output: Output): SafeText => {
-	const lines = renderStyledLines(styledLines, output);
-	return joinSafeText(
+function formatDiffOutput(diff: RevisionDiff, {output, redactor}: RenderContext, isFull: boolean): SafeText {
+	const deadline = performance.now() + diffTimeoutMs;
+	const lines = formatRevisionDiff(diff, {redactor, condensed: !isFull, isLate: () => performance.now() >= deadline});
+	const isShortened = !isFull && lines.some(({text}) => text.includes('…'));
+	return joinBlocks(
 		[
 			safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} → ${diff.after ?? 0}`,
 			output.line(formatDiffSummary(diff.summary)),
-			...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
 		],
-		safeLiteral('\n'),
+		renderStyledLines(lines, output),
+		isShortened ? [safeLiteral('Use --full to show every change in full.')] : [],
 	);
-};
+}
 
 export const diffCommand: Command = {
 	name: 'diff',
@@ -120,10 +118,7 @@ export const diffCommand: Command = {
 		defineBooleanFlag('full', 'Show every change in full'),
 	],
 	outputs: ['text', 'json'],
-	async run(context) {
-		const query = parseDiffArguments(context);
-		return runDiff(query, context);
-	},
+	run: async context => runDiff(parseDiffArguments(context), context),
 };
 
 const parseDiffArguments = (context: CommandContext): CompareQuery => {
@@ -152,9 +147,13 @@ const runDiff = async (
 ): Promise<ExitCode> => {
 	const session = unwrap(await open());
 	const result = await output.finish(compareRevisions(session, query, signal));
-	const interrupted = await printDiff(result, session.redactor, {output, format, signal, flags});
-	if (interrupted !== null) {
-		return output.problem(interrupted);
+	const renderContext = {output, redactor: session.redactor};
+	if (format === 'json') {
+		output.json(serializeRevisionDiff(result, renderContext));
+	} else if (signal.aborted) {
+		throw new CommandError('interrupted', 'Comparing the revisions was interrupted.');
+	} else {
+		output.print(formatDiffOutput(result, renderContext, flags.isSet('full')));
 	}
 
 	const [error] = result.errors;
@@ -163,33 +162,4 @@ const runDiff = async (
 	}
 
 	return hasDifferences(result) ? 3 : 0;
-};
-
-/** Returns an error instead of printing if the comparison was interrupted. */
-const printDiff = async (
-	value: RevisionDiff,
-	redactor: Redactor,
-	{output, format, signal, flags}: Pick<CommandContext, 'output' | 'format' | 'signal' | 'flags'>,
-): Promise<AppError | null> => {
-	if (format === 'json') {
-		output.json(serializeRevisionDiff(value, {output, redactor}));
-		return null;
-	}
-
-	const deadline = performance.now() + diffTimeoutMs;
-	const lines = formatRevisionDiff(value, {
-		redactor,
-		condensed: !flags.isSet('full'),
-		isLate: () => performance.now() >= deadline,
-	});
-	if (signal.aborted) {
-		return fail('interrupted', 'Comparing the revisions was interrupted.').problem;
-	}
-
-	output.print(formatDiffOutput(value, lines, output));
-	if (!flags.isSet('full') && lines.some(({text}) => text.includes('…'))) {
-		output.print(safeLiteral('\nUse --full to show every change in full.'));
-	}
-
-	return null;
 };

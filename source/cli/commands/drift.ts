@@ -1,47 +1,35 @@
 import {inspectDrift} from '../../drift/collect.ts';
 import {formatDrift} from '../../drift/format.ts';
 import {hasDrifted} from '../../drift/object-state.ts';
-import {createDriftRedactors, type FieldRedactor} from '../../drift/redact.ts';
-import type {
-	ApplyOutcome,
-	DriftChange,
-	DriftReport,
-	ExtraField,
-	IgnoredDifference,
-	IgnoreRuleUsage,
-	ObjectDrift,
-} from '../../drift/types.ts';
+import {createDriftRedactors} from '../../drift/redact.ts';
+import type {ApplyOutcome, DriftReport, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
 import type {Health} from '../../health/types.ts';
-import type {Redactor} from '../../redact/types.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
-import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
-import type {JsonValue} from '../../shared/json.ts';
-import type {ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {unwrap} from '../command-error.ts';
-import type {Command, CommandContext} from '../command.ts';
+import type {Command} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {serializeFieldManager} from '../output/field-manager.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
-import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
-import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
-
-type RenderContext = {readonly output: Output; readonly redactor: Redactor};
+import {joinLines} from '../output/layout.ts';
+import {toSafeJson, type Output, type SafeJson, type RenderContext} from '../output/output.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
 /** The documented format of `drift -o json`. Unknown values are null, and secrets are redacted by field path. */
 const serializeDriftReport = (
 	{release, method, objects, summary, rulesFile, rules, unknown}: DriftReport,
-	context: RenderContext,
+	{output, redactor}: RenderContext,
 ): SafeJson => ({
-	release: serializeReleaseReference(release, context.output),
+	release: serializeReleaseReference(release, output),
 	method: safeLiteral(method),
-	objects: objects.map(object => serializeResourceDrift(object, context)),
+	objects: objects.map(object => serializeResourceDrift(object, {output, redactor})),
 	summary,
-	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, context)),
-	unknown: unknown.map(({what, verb}) => ({what: context.output.text(what), verb: context.output.text(verb)})),
+	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, output)),
+	unknown: unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),
 });
 
 /**
@@ -51,116 +39,85 @@ const serializeDriftReport = (
 const serializeIgnoreRuleUsage = (
 	{number, line, paths, reason, objects, folded, idle}: IgnoreRuleUsage,
 	file: string | null,
-	context: RenderContext,
+	output: Output,
 ): SafeJson => ({
 	rule: number,
-	file: context.output.text(file),
+	file: output.text(file),
 	line,
-	paths: paths.map(path => context.output.text(path)),
-	reason: context.output.text(reason),
+	paths: paths.map(path => output.text(path)),
+	reason: output.text(reason),
 	objects,
 	folded,
 	idle: idle === null ? null : safeLiteral(idle),
 });
 
-const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): SafeJson => {
-	const {output, redactor} = context;
-	const sides = createDriftRedactors(redactor, object);
-	const createSerializer =
-		(field: FieldRedactor): FieldSerializer =>
-		(path, raw) =>
-			toSafeJson(field(path, raw), output.text);
-	const serializers: FieldSerializers = {stored: createSerializer(sides.stored), live: createSerializer(sides.live)};
-	return {
-		address: output.text(object.address),
-		state: safeLiteral(object.state),
-		why: context.output.text(object.why),
-		method: safeLiteral(object.method),
-		changes: object.changes.map(change => serializeDriftChange(change, serializers, context)),
-		folded: object.folded.map(folded => serializeIgnoredDifference(folded, serializers, context)),
-		extras: object.extras.map(extra => serializeExtraField(extra, serializers, context)),
-		warnings: object.warnings.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
-		health: object.health === null ? null : serializeHealth(object.health, context),
-	};
-};
+/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
+const driftChangeNames = {changed: 'changed', removed: 'missing', added: 'extra'} as const;
 
-type FieldSerializer = (path: FieldPath, value: JsonValue) => SafeJson;
-
-type FieldSerializers = {readonly stored: FieldSerializer; readonly live: FieldSerializer};
-
-const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({
+const serializePrediction = ({outcome, reason}: ApplyOutcome, output: Output): SafeJson => ({
 	outcome: safeLiteral(outcome),
 	reason: output.text(reason),
 });
 
-/** `missing` fields exist only in the manifest, and `extra` fields only in the live resource. */
-const driftChangeNames = {changed: 'changed', removed: 'missing', added: 'extra'} as const;
+function serializeResourceDrift(object: ObjectDrift, {output, redactor}: RenderContext): SafeJson {
+	const sides = createDriftRedactors(redactor, object);
+	const serializeSides = ({path, change, before, after}: FieldChange): Readonly<Record<string, SafeJson>> => ({
+		change: safeLiteral(driftChangeNames[change]),
+		stored: toSafeJson(sides.stored(path, before), output.text),
+		live: toSafeJson(sides.live(path, after), output.text),
+	});
+	return {
+		address: output.text(object.address),
+		state: safeLiteral(object.state),
+		why: output.text(object.why),
+		method: safeLiteral(object.method),
+		changes: object.changes.map(({blame, next, ...field}) => ({
+			path: output.text(formatFieldPath(field.path)),
+			...serializeSides(field),
+			...serializeFieldManager(blame, output),
+			next: {
+				upgrade: serializePrediction(next.upgrade, output),
+				rollback: serializePrediction(next.rollback, output),
+			},
+		})),
+		folded: object.folded.map(({code, reason, ...field}) => ({
+			path: output.text(formatFieldPath(field.path)),
+			reason: output.text(reason),
+			code: output.name(code),
+			...serializeSides(field),
+		})),
+		extras: object.extras.map(({path, after, blame}) => ({
+			path: output.text(formatFieldPath(path)),
+			live: toSafeJson(sides.live(path, after), output.text),
+			...serializeFieldManager(blame, output),
+		})),
+		warnings: object.warnings.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
+		health: object.health && serializeHealth(object.health, output),
+	};
+}
 
-const serializeSides = (
-	{path, change, before, after}: FieldChange,
-	serializers: FieldSerializers,
-): Readonly<Record<string, SafeJson>> => ({
-	change: safeLiteral(driftChangeNames[change]),
-	stored: serializers.stored(path, before),
-	live: serializers.live(path, after),
-});
-
-const serializeDriftChange = (
-	{blame, next, ...field}: DriftChange,
-	serializers: FieldSerializers,
-	context: RenderContext,
-): SafeJson => ({
-	path: context.output.text(formatFieldPath(field.path)),
-	...serializeSides(field, serializers),
-	...serializeFieldManager(blame, context),
-	next: {upgrade: serializePrediction(next.upgrade, context), rollback: serializePrediction(next.rollback, context)},
-});
-
-const serializeIgnoredDifference = (
-	{code, reason, ...field}: IgnoredDifference,
-	serializers: FieldSerializers,
-	{output}: RenderContext,
-): SafeJson => ({
-	path: output.text(formatFieldPath(field.path)),
-	reason: output.text(reason),
-	code: output.name(code),
-	...serializeSides(field, serializers),
-});
-
-const serializeExtraField = (
-	{path, after, blame}: ExtraField,
-	serializers: FieldSerializers,
-	context: RenderContext,
-): SafeJson => ({
-	path: context.output.text(formatFieldPath(path)),
-	live: serializers.live(path, after),
-	...serializeFieldManager(blame, context),
-});
-
-const serializeHealth = ({status, reason, pods, events, log}: Health, context: RenderContext): SafeJson => ({
+const serializeHealth = ({status, reason, pods, events, log}: Health, output: Output): SafeJson => ({
 	status: safeLiteral(status),
-	reason: context.output.text(reason),
+	reason: output.text(reason),
 	pods: pods.map(pod => ({
-		name: context.output.name(pod.name),
-		phase: context.output.text(pod.phase),
+		name: output.name(pod.name),
+		phase: output.text(pod.phase),
 		ready: pod.ready,
 		restarts: pod.restarts,
-		reason: context.output.text(pod.reason),
+		reason: output.text(pod.reason),
 	})),
 	events: events.map(event => ({
-		object: context.output.text(event.object),
-		reason: context.output.text(event.reason),
-		message: context.output.text(event.message),
+		object: output.text(event.object),
+		reason: output.text(event.reason),
+		message: output.text(event.message),
 		count: event.count,
-		time: context.output.text(event.time),
+		time: output.text(event.time),
 	})),
-	log: log.map(context.output.text),
+	log: log.map(output.text),
 });
 
 /** `all` includes ignored differences and fields added by other field managers. */
-type DriftTextOptions = {readonly output: Output; readonly redactor: Redactor; readonly all: boolean};
-
-const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTextOptions): SafeText => {
+const formatDriftOutput = (report: DriftReport, {output, redactor}: RenderContext, all: boolean): SafeText => {
 	const {release, method, headline, counts, harmless, outlook, sections, footer} = formatDrift(report, redactor, {
 		withHarmless: all,
 		allRules: all,
@@ -181,7 +138,7 @@ const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTe
 	]);
 	const suffix = safeLiteral(method === 'server' ? ' (server-side dry run)' : '');
 	const title = safeText`${formatReleaseReference(release, output)}, revision ${release.revision ?? 0} → live${suffix}`;
-	return joinSafeText([title, ...renderStyledLines(lines, output)], safeLiteral('\n'));
+	return joinLines([title, ...renderStyledLines(lines, output)]);
 };
 
 export const driftCommand: Command = {
@@ -203,23 +160,17 @@ export const driftCommand: Command = {
 	outputs: ['text', 'json'],
 	async run(context) {
 		const release = unwrap(resolveReleaseArgument(context, driftCommand, {revisions: true}));
-		return runDrift(release, context);
+		const {output, open, format, flags, signal} = context;
+		const session = unwrap(await open());
+		const result = await output.finish(inspectDrift(session, {...release, server: flags.isSet('server')}, signal));
+		const {redactor} = session;
+
+		if (format === 'json') {
+			output.json(serializeDriftReport(result, {output, redactor}));
+		} else {
+			output.print(formatDriftOutput(result, {output, redactor}, flags.isSet('all')));
+		}
+
+		return result.objects.some(object => hasDrifted(object)) ? 3 : 0;
 	},
-};
-
-const runDrift = async (
-	release: ReleaseArgument,
-	{output, open, format, flags, signal}: CommandContext,
-): Promise<ExitCode> => {
-	const session = unwrap(await open());
-	const result = await output.finish(inspectDrift(session, {...release, server: flags.isSet('server')}, signal));
-	const {redactor} = session;
-
-	if (format === 'json') {
-		output.json(serializeDriftReport(result, {output, redactor}));
-	} else {
-		output.print(formatDriftOutput(result, {output, redactor, all: flags.isSet('all')}));
-	}
-
-	return result.objects.some(object => hasDrifted(object)) ? 3 : 0;
 };

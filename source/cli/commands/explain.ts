@@ -1,16 +1,16 @@
-import {runbookRules} from '../../explain/catalog/runbook.ts';
+import {getRule} from '../../explain/catalog/runbook.ts';
 import {describeFinding, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
 import type {ExplainFinding} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
-import {formatSafeCount} from '../../shared/format.ts';
-import type {ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {formatCount} from '../../shared/format.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import type {Command, CommandContext} from '../command.ts';
+import type {Command} from '../command.ts';
 import {colorize, severityTones} from '../output/color.ts';
+import {wrapLine, joinLines, joinBlocks, getTextWidth, formatSection, type Lines} from '../output/layout.ts';
 import type {Output, SafeJson} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -59,9 +59,6 @@ const confidenceLabels: Readonly<Record<ExplainFinding['confidence'], SafeText>>
 	'cannot-tell': safeLiteral('inconclusive from the log alone'),
 };
 
-const newline = safeLiteral('\n');
-const emptyText = safeLiteral('');
-
 /** Longer messages are truncated in text output, but not in JSON. */
 const maxExcerptLength = 1000;
 
@@ -78,132 +75,68 @@ const groupRepeatedFindings = (
 
 const formatLogFindings = ({findings, lines, chartError, errorLine}: ExplainedLog, output: Output): SafeText => {
 	if (findings.length > 0) {
-		return joinSafeText(
-			groupRepeatedFindings(findings, output).map(group => formatLogFinding(group, output)),
-			safeLiteral('\n\n'),
-		);
+		return joinBlocks(...groupRepeatedFindings(findings, output).map(group => formatLogFinding(group, output)));
 	}
 
 	if (lines === 0) {
 		return safeLiteral('The log is empty.');
 	}
 
-	const [summary, label] =
+	const summary =
 		chartError === undefined
-			? [
-					safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`,
-					safeLiteral('Likeliest error, line'),
-				]
-			: [output.text(`${chartError.title}. ${chartError.meaning} ${chartError.fix}.`), safeLiteral('Line')];
+			? `Not recognized: no known Helm errors in ${formatCount(lines, 'line')}. The log may still contain other errors.`
+			: `${chartError.title}. ${chartError.meaning} ${chartError.fix}.`;
+	const label = chartError === undefined ? 'Likeliest error, line' : 'Line';
 	const quote =
-		errorLine === undefined
-			? []
-			: [
-					formatFindingSection(
-						safeText`${label} ${errorLine.line}`,
-						[truncateExcerpt(output.text(errorLine.text))],
-						output,
-					),
-				];
-	return joinSafeText([formatFindingSection(null, [summary], output), ...quote], newline);
+		errorLine &&
+		formatSection(`${label} ${errorLine.line}`, [truncateExcerpt(output.text(errorLine.text))], output);
+	return joinLines([...wrapLine(summary, output), ...(quote ?? [])]);
 };
-
-const getWrapWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
-
-/** Paragraphs are indented only when there is a title. */
-const formatFindingSection = (title: SafeText | null, paragraphs: readonly SafeText[], output: Output): SafeText =>
-	joinSafeText(
-		[
-			...(title === null ? [] : [title]),
-			...paragraphs.flatMap(text =>
-				title === null
-					? wrapText(text, getWrapWidth(output))
-					: indentLines(wrapText(text, getWrapWidth(output) - 2)),
-			),
-		],
-		newline,
-	);
 
 /** Keeps both ends, because the reason comes last. */
-const truncateExcerpt = (text: SafeText): SafeText =>
+const truncateExcerpt = (text: SafeText): string =>
 	text.length > maxExcerptLength
-		? safeText`${sliceSafeText(text, 0, maxExcerptLength / 2)} … ${sliceSafeText(text, text.length - maxExcerptLength / 2, text.length)}`
+		? `${text.slice(0, maxExcerptLength / 2)} … ${text.slice(-maxExcerptLength / 2)}`
 		: text;
 
-const formatLogFinding = (group: readonly ExplainFinding[], output: Output): SafeText => {
+function formatLogFinding(group: readonly ExplainFinding[], output: Output): Lines {
 	const finding = group[0]!;
-	const {row: id, confidence, text, line} = finding;
-	const rule = runbookRules.find(candidate => candidate.id === id)!;
+	const {row: id, confidence, text, line, alternatives} = finding;
+	const rule = getRule(id);
 	const cause = describeFinding(finding, output.text);
 	const outcome = findFailureOutcome(text);
-	const heading = joinSafeText(
-		wrapText(
-			safeText`${output.text(cause?.title ?? rule.title)} (${output.name(cause?.code ?? id)}, ${confidenceLabels[confidence]})`,
-			getWrapWidth(output),
-		),
-		newline,
-	);
-	const affected = formatAffected(group, output);
-	const otherCauses = cause === null ? formatAlternativeCauses(finding, output) : null;
+	const title = safeText`${output.text(cause?.title ?? rule.title)} (${output.name(cause?.code ?? id)}, ${confidenceLabels[confidence]})`;
+	const heading = joinLines(wrapText(title, getTextWidth(output)));
+	const otherRules = cause === null ? alternatives.map(other => `${getRule(other).title} (${other})`) : [];
 	const commands = listNextCommands(group, cause);
-	return joinSafeText(
-		[
-			output.color ? colorize(heading, severityTones[rule.severity]) : heading,
-			formatFindingSection(
-				null,
-				[
-					output.text(cause?.meaning ?? rule.page.meaning),
-					...(outcome === null ? [] : [output.text(outcome.summary)]),
-				],
-				output,
-			),
-			formatFindingSection(safeText`Line ${line}`, [truncateExcerpt(output.text(text))], output),
-			...(affected.length === 0 ? [] : [formatFindingSection(safeLiteral('Affects'), affected, output)]),
-			...(otherCauses === null
-				? []
-				: [formatFindingSection(safeLiteral('Other possible causes'), [otherCauses], output)]),
-			formatFindingSection(
-				safeLiteral('Mitigation'),
-				[output.text(cause === null ? rule.page.safe : `${cause.fix}.`)],
-				output,
-			),
-			...(cause === null
-				? [formatFindingSection(safeLiteral('Avoid'), [output.text(rule.page.dangerous)], output)]
-				: []),
-			...(commands.length === 0 ? [] : [safeLiteral('Next steps')]),
-			// Commands are not wrapped, so that they can be copied.
-			...commands.map(command => safeText`  ${output.command(quoteCommand(command))}`),
-		],
-		newline,
-	);
-};
-
-const formatAffected = (group: readonly ExplainFinding[], output: Output): readonly SafeText[] => {
-	const {release, namespace} = group[0]!;
 	return [
-		release === null ? emptyText : safeText`release ${output.name(release)}`,
-		namespace === null ? emptyText : safeText`namespace ${output.name(namespace)}`,
-		...group.flatMap(({object, path, manager}) => [
-			object === null ? emptyText : safeText`resource ${output.text(object)}`,
-			path === null ? emptyText : safeText`field ${output.text(path)}`,
-			manager === null ? emptyText : safeText`managed by ${output.text(manager)}`,
-		]),
-	].filter(line => line !== emptyText);
-};
+		output.color ? colorize(heading, severityTones[rule.severity]) : heading,
+		...wrapLine(cause?.meaning ?? rule.page.meaning, output),
+		...(outcome === null ? [] : wrapLine(outcome.summary, output)),
+		...formatSection(`Line ${line}`, [truncateExcerpt(output.text(text))], output),
+		...formatAffected(group, output),
+		...formatSection('Other possible causes', otherRules.length === 0 ? [] : [otherRules.join('; ')], output),
+		...formatSection('Mitigation', [cause === null ? rule.page.safe : `${cause.fix}.`], output),
+		...formatSection('Avoid', cause === null ? [rule.page.dangerous] : [], output),
+		...(commands.length === 0 ? [] : [safeLiteral('Next steps')]),
+		// Commands are not wrapped, so that they can be copied.
+		...commands.map(command => safeText`  ${output.command(quoteCommand(command))}`),
+	];
+}
 
-/** Lists the other rules that match the same message. */
-const formatAlternativeCauses = ({alternatives}: ExplainFinding, output: Output): SafeText | null =>
-	alternatives.length === 0
-		? null
-		: joinSafeText(
-				alternatives.map(id => {
-					const rule = runbookRules.find(candidate => candidate.id === id);
-					return rule === undefined
-						? output.name(id)
-						: safeText`${output.text(rule.title)} (${output.name(id)})`;
-				}),
-				safeLiteral('; '),
-			);
+function formatAffected(group: readonly ExplainFinding[], output: Output): Lines {
+	const {release, namespace} = group[0]!;
+	const lines = [
+		release && safeText`release ${output.name(release)}`,
+		namespace && safeText`namespace ${output.name(namespace)}`,
+		...group.flatMap(({object, path, manager}) => [
+			object && safeText`resource ${output.text(object)}`,
+			path && safeText`field ${output.text(path)}`,
+			manager && safeText`managed by ${output.text(manager)}`,
+		]),
+	].flatMap(text => (text ? wrapText(text, getTextWidth(output) - 2) : []));
+	return lines.length === 0 ? [] : [safeLiteral('Affects'), ...indentLines(lines)];
+}
 
 /** After these errors there is no release record to triage. */
 const missingReleasePattern =
@@ -238,25 +171,21 @@ export const explainCommand: Command = {
 	],
 	flags: [],
 	outputs: ['text', 'json'],
-	async run(context) {
-		const positionals = checkArgumentCount(context.positionals, 1, 1, explainCommand);
-		return runExplain(positionals[0]!, context);
+	async run({positionals, output, openLocal, format, signal}) {
+		const path = checkArgumentCount(positionals, 1, 1, explainCommand)[0]!;
+		const result = await output.finish(explainLogFile(await openLocal(), {path}, signal));
+		const {findings, chartError, isWhole: isComplete} = result;
+
+		if (format === 'json') {
+			output.json(serializeLogFindings(result, output));
+		} else {
+			output.print(formatLogFindings(result, output));
+		}
+
+		if (!isComplete) {
+			output.remark(safeText`The log contains too many distinct errors, so the rest of it was not analyzed.`);
+		}
+
+		return findings.length === 0 && chartError === undefined ? 0 : 3;
 	},
-};
-
-const runExplain = async (path: string, {output, openLocal, format, signal}: CommandContext): Promise<ExitCode> => {
-	const result = await output.finish(explainLogFile(await openLocal(), {path}, signal));
-	const {findings, chartError, isWhole: isComplete} = result;
-
-	if (format === 'json') {
-		output.json(serializeLogFindings(result, output));
-	} else {
-		output.print(formatLogFindings(result, output));
-	}
-
-	if (!isComplete) {
-		output.remark(safeText`The log contains too many distinct errors, so the rest of it was not analyzed.`);
-	}
-
-	return findings.length === 0 && chartError === undefined ? 0 : 3;
 };

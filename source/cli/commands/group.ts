@@ -23,9 +23,8 @@ const parseGroupReleases = (
 	positionals: readonly string[],
 	action: Action,
 	namespace: string | null,
-): readonly GroupMemberRequest[] => {
-	const requests: GroupMemberRequest[] = [];
-	for (const argument of positionals) {
+): readonly GroupMemberRequest[] =>
+	positionals.map(argument => {
 		const parsed = unwrap(parseReleaseArgument(argument, {namespace, revisions: true}));
 		if (action.target !== 'revision' && parsed.revision !== null) {
 			throw new CommandError(
@@ -35,19 +34,12 @@ const parseGroupReleases = (
 			);
 		}
 
-		requests.push({namespace: parsed.namespace, name: parsed.name, to: parsed.revision});
-	}
-
-	return requests;
-};
+		return {namespace: parsed.namespace, name: parsed.name, to: parsed.revision};
+	});
 
 /** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing. */
-const parseGroupAcknowledgments = ({
-	flags,
-	options,
-}: Pick<CommandContext, 'flags' | 'options'>): readonly ReleaseAcknowledgment[] => {
-	const acknowledgments: ReleaseAcknowledgment[] = [];
-	for (const value of flags.list('acknowledge')) {
+const parseGroupAcknowledgments = ({flags, options}: CommandContext): readonly ReleaseAcknowledgment[] =>
+	flags.list('acknowledge').map(value => {
 		const colon = value.lastIndexOf(':');
 		const code = value.slice(colon + 1);
 		const release = unwrap(
@@ -55,11 +47,8 @@ const parseGroupAcknowledgments = ({
 				? fail('usage', `--acknowledge "${value}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
 				: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false}),
 		);
-		acknowledgments.push({namespace: release.namespace, name: release.name, code});
-	}
-
-	return acknowledgments;
-};
+		return {namespace: release.namespace, name: release.name, code};
+	});
 
 /** Validates the arguments of `group` before the cluster is contacted. Errors: `usage`. */
 const parseGroupArguments = (context: CommandContext): GroupArguments => {

@@ -1,4 +1,4 @@
-import {buildAuditEntries, formatAuditResult} from '../../audit/entries.ts';
+import {buildAuditEntries, formatAuditResult, type AuditEntry} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
 import {getRowVerdict} from '../../health/release-state.ts';
@@ -8,53 +8,36 @@ import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';
 import {getLockPolicyTimeout} from '../../release/history/timeout.ts';
-import type {History, Lock, Revision} from '../../release/history/types.ts';
+import type {Lock, Revision} from '../../release/history/types.ts';
 import type {ReleaseQuery} from '../../session/find-release.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import {loadHistory, type LoadedHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral} from '../../shared/safe-text.ts';
 import {findExternalOwners} from '../../triage/ownership/gitops.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {formatHistoryOutput, serializeHistory, type HistoryState} from '../output/history.ts';
+import {formatRevisionTable, describeHistory, serializeHistory} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
+import {joinBlocks, type Lines} from '../output/layout.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable} from '../output/table.ts';
-import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
+import {formatTerminalTable, type Column} from '../output/table.ts';
+import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
-const journalColumns = [
-	{title: safeLiteral('RUN BY HELM-TRIAGE'), align: 'left', minWidth: null},
-	{title: safeLiteral('USER'), align: 'left', minWidth: 6},
-	{title: safeLiteral('ACTION'), align: 'left', minWidth: null},
-	{title: safeLiteral('RESULT'), align: 'left', minWidth: 10},
-	{title: safeLiteral('BACKUP'), align: 'left', minWidth: null},
-] as const;
-
-/**
- * Formats a table of the actions that helm-triage ran on the release from this machine, newest first. Returns no lines
- * if there are none.
- */
-const formatJournalTable = async (entries: readonly JournalEntry[], output: Output): Promise<readonly SafeText[]> => {
-	const auditEntries = buildAuditEntries(entries).toReversed();
-	return auditEntries.length === 0
-		? []
-		: [
-				await formatTerminalTable(
-					journalColumns,
-					auditEntries.map(entry => [
-						createTableCell(toUtcTimestamp(entry.began)),
-						createTableCell(output.line(entry.person)),
-						createTableCell(output.line(entry.action)),
-						createTableCell(output.line(formatAuditResult(entry))),
-						createTableCell(output.command(entry.backupId)),
-					]),
-					output,
-				),
-			];
-};
+/** The actions that helm-triage ran on the release from this machine, newest first. */
+function formatJournalTable(entries: readonly JournalEntry[], output: Output): Lines {
+	const actions = buildAuditEntries(entries).toReversed();
+	const columns: ReadonlyArray<Column<AuditEntry>> = [
+		{title: 'RUN BY HELM-TRIAGE', cell: ({began}) => toUtcTimestamp(began)},
+		{title: 'USER', minWidth: 6, cell: ({person}) => output.line(person)},
+		{title: 'ACTION', cell: ({action}) => output.line(action)},
+		{title: 'RESULT', minWidth: 10, cell: entry => output.line(formatAuditResult(entry))},
+		{title: 'BACKUP', cell: ({backupId}) => output.command(backupId)},
+	];
+	return actions.length === 0 ? [] : [formatTerminalTable(columns, actions, output)];
+}
 
 /** Keeps the journal's order, oldest first. */
 const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson =>
@@ -68,8 +51,6 @@ const serializeJournalEntries = (entries: readonly JournalEntry[], output: Outpu
 		reason: output.text(reason),
 		details: details.map(detail => output.text(detail)),
 	}));
-
-const joinParagraphs = (texts: readonly SafeText[]): SafeText => joinSafeText(texts, safeLiteral('\n\n'));
 
 /** Exits 0 whenever the history can be read, even if the release is unhealthy. */
 export const historyCommand: Command = {
@@ -89,10 +70,7 @@ export const historyCommand: Command = {
 		defineBooleanFlag('no-health', 'Do not read workloads and pods'),
 	],
 	outputs: ['table', 'json'],
-	async run(context) {
-		const release = unwrap(resolveReleaseArgument(context, historyCommand, {revisions: true}));
-		return runHistory(release, context);
-	},
+	run: async context => runHistory(context),
 };
 
 /** Reads the records and, at the same time, checks the pods as `list` does. */
@@ -119,7 +97,8 @@ async function readHistory(
 	}
 }
 
-const runHistory = async ({namespace, name, revision}: ReleaseArgument, context: CommandContext): Promise<ExitCode> => {
+const runHistory = async (context: CommandContext): Promise<ExitCode> => {
+	const {namespace, name, revision} = unwrap(resolveReleaseArgument(context, historyCommand, {revisions: true}));
 	const {output, open, flags, format} = context;
 	const max = flags.text('max') ?? '0';
 	if (!/^\d+$/u.test(max)) {
@@ -128,15 +107,10 @@ const runHistory = async ({namespace, name, revision}: ReleaseArgument, context:
 
 	const session = unwrap(await open());
 	const {clock, staleAfter, clientDead, config, location} = session;
-	const {
-		history: releaseHistory,
-		serverTime,
-		serverTimeIsFloor,
-		current,
-	} = await readHistory(session, {namespace, name}, context);
+	const {history, serverTime, serverTimeIsFloor, current} = await readHistory(session, {namespace, name}, context);
 	const getVerdict = (item: Revision): Verdict =>
-		getRevisionVerdict(item, item === releaseHistory.revisions[0] ? current : null);
-	const start = revision === null ? 0 : releaseHistory.revisions.findIndex(entry => entry.revision === revision);
+		getRevisionVerdict(item, item === history.revisions[0] ? current : null);
+	const start = revision === null ? 0 : history.revisions.findIndex(entry => entry.revision === revision);
 	if (revision !== null && start === -1) {
 		throw new CommandError(
 			'not-found',
@@ -145,65 +119,53 @@ const runHistory = async ({namespace, name, revision}: ReleaseArgument, context:
 		);
 	}
 
-	const revisions = releaseHistory.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
+	const revisions = history.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
 	// Resolving the policy searches the whole record for owners, and only a lock needs it.
-	const lock: Lock | null = evaluateLock(releaseHistory, {
+	const lock: Lock | null = evaluateLock(history, {
 		now: serverTime,
 		nowIsFloor: serverTimeIsFloor,
 		staleAfter,
 		clientDead,
-		policyTimeout: releaseHistory.revisions.every(({status}) => status === 'deployed' || status === 'superseded')
+		policyTimeout: history.revisions.every(({status}) => status === 'deployed' || status === 'superseded')
 			? null
 			: getLockPolicyTimeout(
 					resolveAllPolicies(
 						{
 							context: location.context,
-							namespace: releaseHistory.release.namespace ?? location.namespace,
-							name: releaseHistory.release.name,
-							isOwned: findExternalOwners(releaseHistory).length > 0,
+							namespace: history.release.namespace ?? location.namespace,
+							name: history.release.name,
+							isOwned: findExternalOwners(history).length > 0,
 						},
 						config.policies,
 					),
-					releaseHistory,
+					history,
 				),
 	});
-	const entries = await readReleaseJournal(session, releaseHistory.release);
+	const entries = await readReleaseJournal(session, history.release);
 	if (!entries.ok) {
 		output.remark(output.text(entries.problem.message));
 	}
 
-	await printHistory(
-		{read: {...releaseHistory, revisions}, lock, getVerdict, entries: entries.ok ? entries.value : []},
-		{localNow: serverTimeIsFloor ? clock.now() : (serverTime ?? clock.now()), format, output},
-	);
-	return 0;
-};
-
-type HistoryOutput = HistoryState & {readonly read: History; readonly entries: readonly JournalEntry[]};
-
-const printHistory = async (
-	{read: releaseHistory, entries, ...state}: HistoryOutput,
-	{
-		localNow: nowMs,
-		format,
-		output,
-	}: {readonly localNow: number; readonly format: string; readonly output: CommandContext['output']},
-): Promise<void> => {
+	const listed = {...history, revisions};
+	const journal = entries.ok ? entries.value : [];
 	if (format === 'json') {
 		output.json({
-			...serializeHistory(releaseHistory, state.lock, output, state.getVerdict),
-			journal: serializeJournalEntries(entries, output),
+			...serializeHistory(listed, lock, output, getVerdict),
+			journal: serializeJournalEntries(journal, output),
 		});
 	} else {
+		const now = serverTimeIsFloor ? clock.now() : (serverTime ?? clock.now());
 		output.print(
-			joinParagraphs([
-				await formatHistoryOutput(releaseHistory, state, {localNow: nowMs, output}),
-				...(await formatJournalTable(entries, output)),
-			]),
+			joinBlocks(
+				[formatRevisionTable(revisions, now, output)],
+				describeHistory(listed, lock, getVerdict, output),
+				formatJournalTable(journal, output),
+			),
 		);
 	}
 
-	if (!releaseHistory.complete) {
+	if (!history.complete) {
 		output.remark(safeLiteral('Some release records could not be read. Their details come from labels only.'));
 	}
+	return 0;
 };

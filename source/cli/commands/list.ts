@@ -20,15 +20,23 @@ import {listReleases} from '../../session/list-releases.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {formatAge, formatShortDuration} from '../../shared/time.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {formatShortDuration} from '../../shared/time.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {getStatusTone, sanitizeReleaseStatus} from '../output/color.ts';
+import {sanitizeReleaseStatus} from '../output/color.ts';
 import {serializeVerdict} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
+import {joinLines} from '../output/layout.ts';
 import type {Output, SafeJson} from '../output/output.ts';
-import {createTableCell, formatTerminalTable, type Cell, type Column} from '../output/table.ts';
+import {
+	formatTimeCell,
+	createStatusCell,
+	createTableCell,
+	formatTerminalTable,
+	type Cell,
+	type Column,
+} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 import {parseReleaseFilters, releaseFilterFlags} from '../parse/release-filters.ts';
 
@@ -103,71 +111,28 @@ const summarizeReleaseRow = (
 	{status, errors, created, updated, lastGood}: ReleaseSummary,
 	now: ClusterTime,
 ): string => {
-	if (errors.length > 0) {
+	if (errors.length > 0 || status === 'deployed') {
 		return errors.map(({message}) => message).join('; ');
 	}
 
 	const age = formatAgeSuffix(created, now);
 	const rollbackHint = lastGood === null ? 'no earlier good revision' : `last good rev ${lastGood}`;
 
-	switch (status) {
-		case 'pending-install': {
-			return `install pending${age}`;
-		}
-
-		case 'pending-upgrade':
-		case 'pending-rollback': {
-			return `locked${age}, ${rollbackHint}`;
-		}
-
-		case 'failed': {
-			return rollbackHint;
-		}
-
-		case 'uninstalling': {
-			// An uninstall edits the latest record instead of creating one.
-			return `uninstall pending${formatAgeSuffix(updated, now)}`;
-		}
-
-		case 'uninstalled': {
-			return 'uninstalled, history kept';
-		}
-
-		case 'deployed': {
-			return '';
-		}
-
-		case 'superseded': {
-			return 'latest revision is superseded: nothing is deployed';
-		}
-
-		default: {
-			return 'not a valid Helm status';
-		}
-	}
+	const summaries = new Map<string | null, string>([
+		['pending-install', `install pending${age}`],
+		['pending-upgrade', `locked${age}, ${rollbackHint}`],
+		['pending-rollback', `locked${age}, ${rollbackHint}`],
+		['failed', rollbackHint],
+		// An uninstall edits the latest record instead of creating one.
+		['uninstalling', `uninstall pending${formatAgeSuffix(updated, now)}`],
+		['uninstalled', 'uninstalled, history kept'],
+		['superseded', 'latest revision is superseded: nothing is deployed'],
+	]);
+	return summaries.get(status) ?? 'not a valid Helm status';
 };
 
-const baseListColumns = [
-	{title: safeLiteral('NAMESPACE'), align: 'left', minWidth: 6},
-	{title: safeLiteral('NAME'), align: 'left', minWidth: 12},
-	{title: safeLiteral('REV'), align: 'right', minWidth: null},
-	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
-	{title: safeLiteral('UPDATED'), align: 'left', minWidth: null},
-] as const;
-
-const detailsColumn = {title: safeLiteral('DETAILS'), align: 'left', minWidth: 12} as const;
-
-const readyColumn = {title: safeLiteral('READY'), align: 'right', minWidth: null} as const;
-
-const chartColumns: readonly Column[] = [
-	{title: safeLiteral('CHART'), align: 'left', minWidth: 8},
-	{title: safeLiteral('APP VERSION'), align: 'left', minWidth: 6},
-];
-
-const descriptionColumn = {title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 12} as const;
-
 /**
- * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
+ * `now` is the cluster's time, which is only a lower bound for file input. `localNow` is the time that ages are measured
  * from, in epoch milliseconds.
  */
 type ReleaseTableOptions = {
@@ -179,49 +144,36 @@ type ReleaseTableOptions = {
 };
 
 /** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
-const formatReleaseTable = async (
+function formatReleaseTable(
 	rows: readonly RowWithHealth[],
-	{isWide, hasHealth, now, localNow: today, output}: ReleaseTableOptions,
-): Promise<SafeText> =>
-	formatTerminalTable(
-		[
-			...baseListColumns,
-			...(isWide ? chartColumns : []),
-			...(hasHealth ? [readyColumn] : []),
-			detailsColumn,
-			...(isWide ? [descriptionColumn] : []),
-		],
-		rows.map(row => [
-			...buildBaseCells(row, today, output),
-			...(isWide
-				? [formatChartWithVersion(row), row.appVersion].map(text => createTableCell(output.line(text)))
-				: []),
-			...(hasHealth
-				? [createTableCell(output.line(formatReadyPods(row.health)), isUnhealthy(row.health) ? 'bad' : 'plain')]
-				: []),
-			buildDetailsCell(row, now, output),
-			...(isWide ? [createTableCell(output.line(row.description))] : []),
-		]),
+	{isWide, hasHealth, now, localNow, output}: ReleaseTableOptions,
+): SafeText {
+	const columns: ReadonlyArray<Column<RowWithHealth> | false> = [
+		{title: 'NAMESPACE', minWidth: 6, cell: ({namespace}) => output.name(namespace)},
+		{title: 'NAME', minWidth: 12, cell: ({name}) => createTableCell(output.name(name), 'strong')},
+		{title: 'REV', align: 'right', cell: ({revision}) => revision},
+		{
+			title: 'STATUS',
+			cell: ({status, newest}) => createStatusCell(status ?? (newest === null ? 'no record' : null), output),
+		},
+		{title: 'UPDATED', cell: ({updated}) => formatTimeCell(updated, localNow, output)},
+		isWide && {title: 'CHART', minWidth: 8, cell: row => output.line(formatChartWithVersion(row))},
+		isWide && {title: 'APP VERSION', minWidth: 6, cell: ({appVersion}) => output.line(appVersion)},
+		hasHealth && {
+			title: 'READY',
+			align: 'right',
+			cell: ({health}) =>
+				createTableCell(output.line(formatReadyPods(health)), isUnhealthy(health) ? 'bad' : 'plain'),
+		},
+		{title: 'DETAILS', minWidth: 12, cell: row => buildDetailsCell(row, now, output)},
+		isWide && {title: 'DESCRIPTION', minWidth: 12, cell: ({description}) => output.line(description)},
+	];
+	return formatTerminalTable(
+		columns.filter(column => column !== false),
+		rows,
 		output,
 	);
-
-const buildBaseCells = (
-	{namespace, name, revision, status, updated, newest}: ReleaseSummary,
-	today: number,
-	output: Output,
-): readonly Cell[] => {
-	const time = toUtcTimestamp(updated);
-	return [
-		createTableCell(output.name(namespace)),
-		createTableCell(output.name(name), 'strong'),
-		createTableCell(revision),
-		createTableCell(
-			sanitizeReleaseStatus(status, output) ?? (newest === null ? safeLiteral('no record') : null),
-			getStatusTone(status),
-		),
-		createTableCell(time !== null && output.isTerminal ? formatAge(Date.parse(time), today) : time),
-	];
-};
+}
 
 const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output): Cell =>
 	createTableCell(
@@ -260,10 +212,7 @@ export const listCommand: Command = {
 		defineBooleanFlag('short', 'Print release names only', 'q'),
 	],
 	outputs: ['table', 'json', 'wide'],
-	async run(context) {
-		checkArgumentCount(context.positionals, 0, 0, listCommand);
-		return runList(context);
-	},
+	run: async context => runList(context),
 };
 
 /** Searching a record for secrets costs more than decoding it. The separate cache keeps such records from other uses. */
@@ -282,11 +231,11 @@ const learnQuotedReleases = ({redactor}: Session, rows: readonly RowWithHealth[]
 	}
 };
 
-const printReleases = async (
+const printReleases = (
 	allRows: readonly RowWithHealth[],
 	{output, format, flags}: CommandContext,
 	table: ReleaseTableOptions,
-): Promise<void> => {
+): void => {
 	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
 	const rows = allRows.filter(
 		({status, fluxProblem}) =>
@@ -300,9 +249,9 @@ const printReleases = async (
 	if (format === 'json') {
 		output.json(names ?? serializeReleaseList(rows, output));
 	} else if (names) {
-		output.print(joinSafeText(names, safeLiteral('\n')));
+		output.print(joinLines(names));
 	} else {
-		output.print(await formatReleaseTable(rows, table));
+		output.print(formatReleaseTable(rows, table));
 	}
 
 	if (rows.length === 0 && allRows.length > 0 && names === null) {
@@ -312,6 +261,7 @@ const printReleases = async (
 
 const runList = async (context: CommandContext): Promise<ExitCode> => {
 	const {output, open, format, flags, signal} = context;
+	checkArgumentCount(context.positionals, 0, 0, listCommand);
 	const matchesFilters = parseReleaseFilters(flags);
 	const session = unwrap(await open());
 	const {location, clock, staleAfter} = session;
@@ -356,7 +306,7 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		output.remark(safeText`No releases match --filter and --selector.`);
 	}
 
-	await printReleases(matching, context, {
+	printReleases(matching, context, {
 		isWide: format === 'wide',
 		hasHealth: health !== null,
 		now: {time, isFloor: isLowerBound},
@@ -368,23 +318,14 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 		const isChecked = scope.check || result.value.rows.length <= maxReleasesToCheck;
 		printHealthWarnings(health, allRows, isChecked, output);
 		if (allRows.length === 0) {
-			await printArgoApplications(session, listing, context);
+			const applications = await findArgoApplications(session, scope.namespace ?? narrowedTo, signal);
+			if (applications.length > 0) {
+				output.remark(output.line(describeArgoApplications(applications)));
+			}
 		}
 	}
 
 	return 0;
-};
-
-const printArgoApplications = async (
-	session: Session,
-	{narrowedTo}: ReleaseRecordListing,
-	{output, signal}: CommandContext,
-): Promise<void> => {
-	const {allNamespaces, namespace} = session.location;
-	const applications = await findArgoApplications(session, allNamespaces ? narrowedTo : namespace, signal);
-	if (applications.length > 0) {
-		output.remark(output.line(describeArgoApplications(applications)));
-	}
 };
 
 const printHealthWarnings = (

@@ -3,23 +3,18 @@ import {createReleaseReport} from '../../report/collect.ts';
 import {formatReportMarkdown} from '../../report/markdown.ts';
 import type {IncidentReport, ReportedAction, ReportedRevision} from '../../report/report.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
-import type {ExitCode} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
 import {unwrap} from '../command-error.ts';
-import type {Command, CommandContext} from '../command.ts';
+import type {Command} from '../command.ts';
+import {serializeRollbackTarget} from '../output/findings.ts';
 import {serializeReleaseReference, toUtcTimestamp} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
-import {resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
+import {resolveReleaseArgument} from '../parse/arguments.ts';
 
 const serializeReportedRevision = (
 	{revision, status, description, decodeError}: ReportedRevision,
 	{text}: Output,
-): SafeJson => ({
-	revision,
-	status: status === null ? null : text(status),
-	description: description === null ? null : text(description),
-	fault: decodeError === null ? null : text(decodeError),
-});
+): SafeJson => ({revision, status: text(status), description: text(description), fault: text(decodeError)});
 
 const serializeDiagnosis = (
 	{time, verdict, findings, recommended, target}: SavedDiagnosis,
@@ -35,78 +30,54 @@ const serializeDiagnosis = (
 		meaning: output.text(meaning),
 		evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
 	})),
-	recommended:
-		recommended === null
-			? null
-			: {
-					title: output.text(recommended.title),
-					command: output.command(recommended.command),
-					needs: output.text(recommended.needs),
-				},
-	target: {
-		revision: target.revision,
-		why: output.text(target.why),
-		passedOver: target.passedOver.map(({revision, why}) => ({revision, why: output.text(why)})),
+	recommended: recommended && {
+		title: output.text(recommended.title),
+		command: output.command(recommended.command),
+		needs: output.text(recommended.needs),
 	},
+	target: serializeRollbackTarget(target, output),
 });
 
-const serializeAuditEntry = (entry: ReportedAction, output: Output): SafeJson => {
-	const sanitizeOptional = (text: string | null): SafeJson => output.text(text);
-	return {
-		began: toUtcTimestamp(entry.began),
-		ended: toUtcTimestamp(entry.ended),
-		person: sanitizeOptional(entry.person),
-		action: output.text(entry.action),
-		about: sanitizeOptional(entry.about),
-		clientDead: sanitizeOptional(entry.clientDead),
-		digest: output.name(entry.digest),
-		result: sanitizeOptional(entry.result),
-		why: sanitizeOptional(entry.why),
-		details: (entry.details ?? []).map(detail => output.text(detail)),
-		backup: output.command(entry.backupId),
-		commands: entry.commands.map(output.command),
-		steps: entry.steps.map(({time, step, result, reason}) => ({
-			time: toUtcTimestamp(time),
-			step: output.text(step),
-			result: output.text(result),
-			reason: sanitizeOptional(reason),
-		})),
-		seen: entry.seen === null ? null : serializeDiagnosis(entry.seen, output),
-		before: entry.before?.map(revision => serializeReportedRevision(revision, output)) ?? null,
-		recheck: toSafeJson(entry.recheck ?? null, output.text),
-	};
-};
+const serializeAuditEntry = (entry: ReportedAction, output: Output): SafeJson => ({
+	began: toUtcTimestamp(entry.began),
+	ended: toUtcTimestamp(entry.ended),
+	person: output.text(entry.person),
+	action: output.text(entry.action),
+	about: output.text(entry.about),
+	clientDead: output.text(entry.clientDead),
+	digest: output.name(entry.digest),
+	result: output.text(entry.result),
+	why: output.text(entry.why),
+	details: (entry.details ?? []).map(detail => output.text(detail)),
+	backup: output.command(entry.backupId),
+	commands: entry.commands.map(output.command),
+	steps: entry.steps.map(({time, step, result, reason}) => ({
+		time: toUtcTimestamp(time),
+		step: output.text(step),
+		result: output.text(result),
+		reason: output.text(reason),
+	})),
+	seen: entry.seen === null ? null : serializeDiagnosis(entry.seen, output),
+	before: entry.before?.map(revision => serializeReportedRevision(revision, output)) ?? null,
+	recheck: toSafeJson(entry.recheck ?? null, output.text),
+});
 
 /**
  * The documented format of `report -o json`. In `acts` (the audit entries), `result` is null if none was recorded, and
  * `seen` (the diagnosis) and `before` are null if the backup lacks them. `now` and `after` describe the current state.
  */
-const serializeReport = (
-	{
-		release,
-		cluster,
-		acts: auditEntries,
-		older: omittedCount,
-		now,
-		after,
-		left: followUps,
-		summary,
-		timeline,
-		comparison,
-	}: IncidentReport,
-	output: Output,
-): SafeJson => ({
+const serializeReport = (report: IncidentReport, output: Output): SafeJson => ({
 	format: safeLiteral('helm-triage/report/v1'),
-	release: serializeReleaseReference(release, output),
-	cluster: {context: output.command(cluster.context), server: output.text(cluster.server)},
-	acts: auditEntries.map(entry => serializeAuditEntry(entry, output)),
-	olderActs: omittedCount,
-	now: serializeDiagnosis(now, output),
-	after: after.map(revision => serializeReportedRevision(revision, output)),
-	left: followUps.map(({what, command}) => ({what: output.text(what), command: output.command(command)})),
-	summary: toSafeJson(summary, output.text),
-	timeline: toSafeJson(timeline, output.text),
-	comparison: toSafeJson(comparison, output.text),
+	release: serializeReleaseReference(report.release, output),
+	cluster: {context: output.command(report.cluster.context), server: output.text(report.cluster.server)},
+	acts: report.acts.map(entry => serializeAuditEntry(entry, output)),
+	olderActs: report.older,
+	now: serializeDiagnosis(report.now, output),
+	after: report.after.map(revision => serializeReportedRevision(revision, output)),
+	left: report.left.map(({what, command}) => ({what: output.text(what), command: output.command(command)})),
+	summary: toSafeJson(report.summary, output.text),
+	timeline: toSafeJson(report.timeline, output.text),
+	comparison: toSafeJson(report.comparison, output.text),
 });
 
 /** Exits 0 whenever the release can be read, even if it is unhealthy. */
@@ -125,26 +96,20 @@ export const reportCommand: Command = {
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const release = unwrap(resolveReleaseArgument(context, reportCommand, {revisions: 'ignore'}));
-		return runReport(release, context);
+		const {flags, output, open, format, signal} = context;
+		const {namespace, name} = unwrap(resolveReleaseArgument(context, reportCommand, {revisions: 'ignore'}));
+		// Open the snapshot first, because output uses the redactor of the session opened last.
+		const earlier = flags.given('compare')
+			? unwrap(await open({from: flags.text('compare'), demo: false, trace: null}))
+			: undefined;
+		const session = unwrap(await open());
+		const result = await output.finish(createReleaseReport(session, {namespace, name, earlier}, signal));
+		if (format === 'json') {
+			output.json(serializeReport(result, output));
+		} else {
+			output.print(formatReportMarkdown(result, output));
+		}
+
+		return 0;
 	},
-};
-
-const runReport = async (
-	{namespace, name}: ReleaseArgument,
-	{flags, output, open, format, signal}: CommandContext,
-): Promise<ExitCode> => {
-	// Open the snapshot first, because output uses the redactor of the session opened last.
-	const earlier = flags.given('compare')
-		? unwrap(await open({from: flags.text('compare'), demo: false, trace: null}))
-		: undefined;
-	const session = unwrap(await open());
-	const result = await output.finish(createReleaseReport(session, {namespace, name, earlier}, signal));
-	if (format === 'json') {
-		output.json(serializeReport(result, output));
-	} else {
-		output.print(formatReportMarkdown(result, output));
-	}
-
-	return 0;
 };

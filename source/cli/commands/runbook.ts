@@ -2,16 +2,17 @@ import {summarizeTeamNote, type TeamNote, type TeamNotes} from '../../config/typ
 import {listRuleSections, runbookRules} from '../../explain/catalog/runbook.ts';
 import type {Rule} from '../../explain/catalog/types.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
-import {wrapText} from '../../shared/text-layout.ts';
+import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {formatRuleIndexMarkdown, formatRuleMarkdown} from '../../triage/render/markdown.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {severityTones} from '../output/color.ts';
 import {formatTeamNote, serializeTeamNote} from '../output/findings.ts';
+import {joinBlocks} from '../output/layout.ts';
 import type {Output} from '../output/output.ts';
-import {createTableCell, formatTerminalTable} from '../output/table.ts';
+import {createTableCell, formatTerminalTable, type Column} from '../output/table.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 export const runbookCommand: Command = {
@@ -33,7 +34,7 @@ export const runbookCommand: Command = {
 	},
 };
 
-const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes): Promise<ExitCode> => {
+const printRuleList = ({output, format}: CommandContext, notes: TeamNotes): ExitCode => {
 	if (format === 'json') {
 		output.json({
 			rows: runbookRules.map(({id, severity, title}) => ({
@@ -51,24 +52,13 @@ const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes)
 		return 0;
 	}
 
-	const header = [
-		{title: safeLiteral('RULE'), align: 'left', minWidth: null},
-		{title: safeLiteral('SEVERITY'), align: 'left', minWidth: null},
-		{title: safeLiteral('TITLE'), align: 'left', minWidth: 20},
-		...(notes.size === 0 ? [] : ([{title: safeLiteral('TEAM NOTES'), align: 'left', minWidth: null}] as const)),
-	] as const;
-	output.print(
-		await formatTerminalTable(
-			header,
-			runbookRules.map(({id, severity, title}) => [
-				createTableCell(output.name(id), 'strong'),
-				createTableCell(safeLiteral(severity), severityTones[severity]),
-				createTableCell(output.line(title)),
-				...(notes.size === 0 ? [] : [createTableCell(output.line(formatTeamNoteCell(notes.get(id))))]),
-			]),
-			output,
-		),
-	);
+	const columns: ReadonlyArray<Column<Rule>> = [
+		{title: 'RULE', cell: ({id}) => createTableCell(output.name(id), 'strong')},
+		{title: 'SEVERITY', cell: ({severity}) => createTableCell(safeLiteral(severity), severityTones[severity])},
+		{title: 'TITLE', minWidth: 20, cell: ({title}) => output.line(title)},
+		{title: 'TEAM NOTES', cell: ({id}) => output.line(formatTeamNoteCell(notes.get(id)))},
+	];
+	output.print(formatTerminalTable(notes.size === 0 ? columns.slice(0, -1) : columns, runbookRules, output));
 	return 0;
 };
 
@@ -115,18 +105,14 @@ const printRule = (id: string, {output, format}: CommandContext, notes: TeamNote
 
 const formatRunbookPage = (rule: Rule, note: TeamNote | null, output: Output): SafeText => {
 	const {id, title, severity, page} = rule;
-	const formatSection = (header: SafeText, text: string): SafeText =>
-		joinSafeText(
-			[header, ...wrapText(output.text(text), (output.columns ?? 80) - 2).map(line => safeText`  ${line}`)],
-			safeLiteral('\n'),
-		);
-	return joinSafeText(
-		[
-			safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`,
-			...(note === null ? [] : [formatTeamNote(note, output, output.columns ?? 80)]),
-			...listRuleSections(rule).map(([label, text]) => formatSection(output.name(label), text)),
-			formatSection(safeLiteral('Sources'), page.sources.join('\n')),
-		],
-		safeLiteral('\n\n'),
+	const width = output.columns ?? 80;
+	const sections = [...listRuleSections(rule), ['Sources', page.sources.join('\n')] as const];
+	return joinBlocks(
+		[safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`],
+		note === null ? [] : [formatTeamNote(note, output, width)],
+		...sections.map(([label, text]) => [
+			output.name(label),
+			...indentLines(wrapText(output.text(text), width - 2)),
+		]),
 	);
 };

@@ -9,13 +9,14 @@ import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {createGlob, matchesGlob} from '../../shared/glob.ts';
 import {createMarkdownWriter} from '../../shared/markdown.ts';
 import {getErrorExitCode} from '../../shared/result.ts';
-import {joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {severitiesDescending} from '../../triage/link/rank.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize} from '../output/color.ts';
+import {joinBlocks} from '../output/layout.ts';
 import {toSafeJson, type Output} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -56,14 +57,8 @@ function matchContexts(patterns: readonly string[], options: SessionOptions): re
 	return [...new Set(patterns.flatMap(pattern => match(pattern)))];
 }
 
-async function runScan({
-	positionals,
-	flags,
-	options,
-	open,
-	output,
-	signal,
-}: CommandContext): Promise<readonly ClusterScan[]> {
+async function runScan(context: CommandContext): Promise<readonly ClusterScan[]> {
+	const {positionals, flags, options, open, output, signal} = context;
 	checkArgumentCount(positionals, 0, 0, scanCommand);
 	if (options.clientDead !== null) {
 		throw new CommandError(
@@ -84,7 +79,7 @@ async function runScan({
 	const scanOptions = {kubeMinor: minor, sampleLogs: flags.isSet('logs')};
 	if (flags.given('contexts')) {
 		const contexts = matchContexts(flags.list('contexts'), options);
-		return output.finish(scanContexts(contexts, async context => open({context}), scanOptions, signal));
+		return output.finish(scanContexts(contexts, async name => open({context: name}), scanOptions, signal));
 	}
 
 	const session = unwrap(await open());
@@ -195,10 +190,7 @@ function formatText(scans: readonly ClusterScan[], output: Output): SafeText {
 				: [safeLiteral('Run `helm-triage triage NAMESPACE/NAME` for evidence and options.')]),
 		],
 	];
-	return joinSafeText(
-		blocks.map(lines => joinSafeText(lines, safeLiteral('\n'))),
-		safeLiteral('\n\n'),
-	);
+	return joinBlocks(...blocks);
 }
 
 function formatMarkdown(scans: readonly ClusterScan[], output: Output): SafeText {

@@ -12,7 +12,7 @@ import {maxDecodeInputBytes, type LocalSession} from '../../session/decode-file.
 import {loadHistory} from '../../session/load-history.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {wrapText} from '../../shared/text-layout.ts';
 import {applyValueChanges} from '../../values/changes.ts';
 import {maskQuotedSecrets} from '../../values/secrets.ts';
@@ -20,6 +20,7 @@ import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {renderStyledLines} from '../output/color.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
+import {joinLines} from '../output/layout.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 import {readChartTree} from '../read-chart.ts';
@@ -177,15 +178,10 @@ const formatText = (report: Report, output: Output): SafeText => {
 	const lines = formatSequence(report).flatMap(line =>
 		wrapText(output.text(line.text), output.columns ?? Infinity).map(text => ({...line, text})),
 	);
-	return joinSafeText(
-		[
-			...(release === null
-				? []
-				: [safeText`${formatReleaseReference(release, output)}, revision ${release.revision ?? 0}`]),
-			...renderStyledLines(lines, output),
-		],
-		safeLiteral('\n'),
-	);
+	const body = joinLines(renderStyledLines(lines, output));
+	return release === null
+		? body
+		: safeText`${formatReleaseReference(release, output)}, revision ${release.revision ?? 0}\n${body}`;
 };
 
 export const sequenceCommand: Command = {

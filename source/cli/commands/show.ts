@@ -1,55 +1,39 @@
 import {readReleasePart, recoverValues, releaseParts, type ReleasePart} from '../../session/show-part.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatSafeCount} from '../../shared/format.ts';
-import {fail, type ExitCode} from '../../shared/result.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import {safeLiteral, safeText} from '../../shared/safe-text.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatReleaseReference, serializeReleaseReference} from '../output/json.ts';
-import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
+import {reportDecodeError, parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
 import {checkArgumentCount, resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
 
 /** Writes a revision's values to a file. Exits 8 if the values were recovered from a corrupt record. */
 const runRecoverValues = async (
-	release: ReleaseArgument,
-	file: string,
+	query: ReleaseArgument,
+	path: string,
 	{open, output, flags, format, options: {environment}, signal}: CommandContext,
 ): Promise<ExitCode> => {
 	const session = unwrap(await open());
-	const {
-		release: recoveredRelease,
-		file: outputFile,
-		keys,
-		decodeError,
-	} = await output.finish(
-		recoverValues(
-			session,
-			{
-				...release,
-				file,
-				overwrite: flags.isSet('overwrite'),
-				person: environment['USER'] ?? environment['LOGNAME'] ?? null,
-			},
-			signal,
-		),
-	);
+	const person = environment['USER'] ?? environment['LOGNAME'] ?? null;
+	const request = {...query, file: path, overwrite: flags.isSet('overwrite'), person};
+	const {release, file, keys, decodeError} = await output.finish(recoverValues(session, request, signal));
 
 	if (format === 'json') {
 		output.json({
-			release: serializeReleaseReference(recoveredRelease, output),
+			release: serializeReleaseReference(release, output),
 			part: safeLiteral('values'),
-			file: output.text(outputFile),
+			file: output.text(file),
 			keys,
 		});
 	} else {
 		output.print(
-			safeText`${formatReleaseReference(recoveredRelease, output)}: wrote the values of revision ${recoveredRelease.revision ?? 0} (${formatSafeCount(keys, 'key')}) to ${output.line(outputFile)}. The file is unredacted and readable only by you.`,
+			safeText`${formatReleaseReference(release, output)}: wrote the values of revision ${release.revision ?? 0} (${formatSafeCount(keys, 'key')}) to ${output.line(file)}. The file is unredacted and readable only by you.`,
 		);
 	}
 
-	return decodeError === null
-		? 0
-		: output.problem(fail('record-fault', decodeError.message, decodeError.hint).problem);
+	return reportDecodeError(decodeError, output);
 };
 
 /** Exits 8 if the release record is corrupt. */
@@ -179,8 +163,5 @@ export const showReleasePart = async (
 	}
 
 	printRecordPart(result, {format, reveal, output});
-	const {decodeError} = result;
-	return decodeError === null
-		? 0
-		: output.problem(fail('record-fault', decodeError.message, decodeError.hint).problem);
+	return reportDecodeError(result.decodeError, output);
 };

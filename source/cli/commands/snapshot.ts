@@ -3,13 +3,14 @@ import {takeSnapshot} from '../../report/snapshot/collect.ts';
 import {saveFile} from '../../shared/files.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {formatBytes, formatCount} from '../../shared/format.ts';
+import type {ExitCode} from '../../shared/result.ts';
 import {safeText} from '../../shared/safe-text.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {resolveReleaseArgument} from '../parse/arguments.ts';
 import {readTriageLog} from './triage.ts';
 
-async function saveSnapshot(context: CommandContext): Promise<void> {
+async function saveSnapshot(context: CommandContext): Promise<ExitCode> {
 	const {positionals, flags, format, open, output, signal} = context;
 	const release =
 		positionals.length === 0
@@ -39,10 +40,15 @@ async function saveSnapshot(context: CommandContext): Promise<void> {
 	const warnings = snapshot.warnings.map(warning => output.line(warning));
 	if (format === 'json') {
 		output.json({file: output.command(saved), bytes: archive.length, ...counts, warnings});
-		return;
+		return 0;
 	}
 
-	const contents = Object.entries(counts).map(([name, count]) => formatCount(count, name.slice(0, -1)));
+	const contents = [
+		formatCount(counts.releases, 'release'),
+		formatCount(counts.records, 'record'),
+		formatCount(counts.objects, 'object'),
+		formatCount(counts.logs, 'log'),
+	];
 	output.print(
 		safeText`Saved ${output.command(file)} (${formatBytes(archive.length)}): ${output.line(contents.join(', '))}.`,
 	);
@@ -50,6 +56,8 @@ async function saveSnapshot(context: CommandContext): Promise<void> {
 	for (const warning of warnings) {
 		output.remark(warning);
 	}
+
+	return 0;
 }
 
 export const snapshotCommand: Command = {
@@ -68,8 +76,5 @@ export const snapshotCommand: Command = {
 		defineBooleanFlag('overwrite', 'Replace an existing file'),
 	],
 	outputs: ['text', 'json'],
-	async run(context) {
-		await saveSnapshot(context);
-		return 0;
-	},
+	run: saveSnapshot,
 };

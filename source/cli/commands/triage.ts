@@ -142,7 +142,7 @@ const printDiagnosis = (
 ): void => {
 	if (format === 'json') {
 		output.json({
-			...(serializeTriage(result, output, notes) as Record<string, SafeJson>),
+			...serializeTriage(result, output, notes),
 			...(!isRelease && {release: null, target: null}),
 			resolved: serializeTarget(target, output),
 		});

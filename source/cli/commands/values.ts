@@ -119,12 +119,8 @@ export const valuesCommand: Command = {
 	flags: [revisionFlag],
 	outputs: ['text', 'json'],
 	async run(context) {
-		const {
-			output,
-			format,
-			positionals: [, key],
-			signal,
-		} = context;
+		const {output, format, positionals, signal} = context;
+		const key = positionals[1];
 		const target = await loadTarget(context);
 		const report = key === undefined ? reportMistakes(target, signal) : reportFields(target, key, signal);
 		const {lines, json, hasProblems} = await report.finally(() => {

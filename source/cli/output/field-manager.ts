@@ -4,10 +4,7 @@ import type {Output, SafeJson} from './output.ts';
 const unknownFieldManager: FieldOwner = {manager: null, operation: null, subresource: null, time: null, label: null};
 
 /** Describes a field's manager, using the same keys in every JSON output. */
-export const serializeFieldManager = (
-	blame: FieldOwner | null,
-	{output}: {readonly output: Output},
-): Readonly<Record<string, SafeJson>> => {
+export const serializeFieldManager = (blame: FieldOwner | null, output: Output): Readonly<Record<string, SafeJson>> => {
 	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
 	return {
 		manager: output.text(manager),

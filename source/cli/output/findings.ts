@@ -1,6 +1,6 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {formatChange} from '../../triage/changes.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
@@ -18,6 +18,7 @@ import type {Change, Finding, Option, ResourceReference, Triage} from '../../tri
 import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
 import {serializeLock, serializeVerdict} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
+import {wrapLine, joinLines, joinBlocks, getTextWidth, formatSection, type Lines} from './layout.ts';
 import type {Output, SafeJson} from './output.ts';
 
 type LiveRevisionMatch = Triage['match'][number];
@@ -58,13 +59,13 @@ const formatRevisionMatches = (match: Triage['match']): readonly string[] =>
 		].join(', ');
 	});
 
-const serializeRollbackTarget = ({revision, why, passedOver}: Recommendation, output: Output): SafeJson => ({
+export const serializeRollbackTarget = (
+	{revision, why, passedOver}: Pick<Recommendation, 'revision' | 'why' | 'passedOver'>,
+	output: Output,
+): SafeJson => ({
 	revision,
 	why: output.text(why),
-	passedOver: passedOver.map(({revision: skippedRevision, why: reason}) => ({
-		revision: skippedRevision,
-		why: output.text(reason),
-	})),
+	passedOver: passedOver.map(skipped => ({revision: skipped.revision, why: output.text(skipped.why)})),
 });
 
 /** Explains the rollback target, but only if a rollback is offered and a newer revision was skipped. */
@@ -77,70 +78,50 @@ const formatRollbackTarget = ({findings, target}: Triage): readonly string[] =>
 			];
 
 export const serializeTeamNote = (note: TeamNote | null, output: Output): SafeJson =>
-	note === null
-		? null
-		: {
-				note: output.text(note.note),
-				links: note.links.map(link => output.text(link)),
-				commands: note.commands.map(command => output.text(command)),
-			};
+	note && {
+		note: output.text(note.note),
+		links: note.links.map(link => output.text(link)),
+		commands: note.commands.map(command => output.text(command)),
+	};
 
 /** Links and commands each get their own line and are never wrapped. */
 export const formatTeamNote = ({note, links, commands}: TeamNote, output: Output, columns: number): SafeText =>
-	joinSafeText(
-		[
-			safeLiteral('Team notes'),
-			...(note === null ? [] : indentLines(wrapText(output.text(note), columns - 2))),
-			...indentLines([...links, ...commands].map(line => output.line(line))),
-		],
-		safeLiteral('\n'),
-	);
+	joinLines([
+		safeLiteral('Team notes'),
+		...(note === null ? [] : indentLines(wrapText(output.text(note), columns - 2))),
+		...indentLines([...links, ...commands].map(line => output.line(line))),
+	]);
 
 /**
  * Builds the documented `triage -o json` output. `recommended` is null if no action is needed or the diagnosis is
  * inconclusive. An option without a `command` explains why in `needs`. `target` is the rollback target. `match`
  * compares recent revisions with live resources, and is empty if those were not read.
  */
-export const serializeTriage = (
-	{
-		release,
-		verdict,
-		observed,
-		workloads,
-		lock,
-		findings,
-		recommended,
-		lastUpgrade,
-		target,
-		match,
-		checked,
-		unproven,
-		unknown,
-	}: Triage,
-	output: Output,
-	notes: TeamNotes,
-): SafeJson => ({
-	release: serializeReleaseReference(release, output),
-	verdict: safeLiteral(verdict),
-	observed: serializeVerdict(observed, output),
-	workloads: workloads.map(workload => ({
-		resource: serializeResource(workload, output),
-		observed: serializeVerdict(workload, output),
-	})),
-	findings: findings.map(finding => serializeTriageFinding(finding, output, notes.get(finding.row) ?? null)),
-	recommended: recommended === null ? null : serializeTriageOption(recommended, output),
-	unknown: unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),
-	lock: serializeLock(lock, output),
-	target: serializeRollbackTarget(target, output),
-	match: serializeRevisionMatches(match, output),
-	checked: checked.map(text => output.text(text)),
-	unproven: unproven.map(text => output.text(text)),
-	lastUpgrade: lastUpgrade && {
-		revision: lastUpgrade.revision,
-		changes: lastUpgrade.changes.map(change => serializeChange(change, output)),
-		rollback: lastUpgrade.rollback && serializeTriageOption(lastUpgrade.rollback, output),
-	},
-});
+export function serializeTriage(triage: Triage, output: Output, notes: TeamNotes): Readonly<Record<string, SafeJson>> {
+	const {findings, recommended, lastUpgrade} = triage;
+	return {
+		release: serializeReleaseReference(triage.release, output),
+		verdict: safeLiteral(triage.verdict),
+		observed: serializeVerdict(triage.observed, output),
+		workloads: triage.workloads.map(workload => ({
+			resource: serializeResource(workload, output),
+			observed: serializeVerdict(workload, output),
+		})),
+		findings: findings.map(finding => serializeTriageFinding(finding, output, notes.get(finding.row) ?? null)),
+		recommended: recommended && serializeTriageOption(recommended, output),
+		unknown: triage.unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),
+		lock: serializeLock(triage.lock, output),
+		target: serializeRollbackTarget(triage.target, output),
+		match: serializeRevisionMatches(triage.match, output),
+		checked: triage.checked.map(text => output.text(text)),
+		unproven: triage.unproven.map(text => output.text(text)),
+		lastUpgrade: lastUpgrade && {
+			revision: lastUpgrade.revision,
+			changes: lastUpgrade.changes.map(change => serializeChange(change, output)),
+			rollback: lastUpgrade.rollback && serializeTriageOption(lastUpgrade.rollback, output),
+		},
+	};
+}
 
 const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
 	kind: output.name(kind),
@@ -164,7 +145,6 @@ const serializeChange = (change: Change, output: Output): SafeJson => ({
 
 const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
 	const {row, severity, confidence, title, cause, impact, changes = [], upstream, evidence, options, avoid} = finding;
-	const optional = (text: string | null = null): SafeText | null => output.text(text);
 	return {
 		row: output.name(row),
 		severity: safeLiteral(severity),
@@ -175,13 +155,13 @@ const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote
 				? null
 				: {
 						code: output.name(cause.code),
-						reason: optional(cause.reason),
+						reason: output.text(cause.reason),
 						summary: output.text(cause.summary),
 						resource: serializeResource(cause.resource, output),
 					},
 		impact: {level: safeLiteral(impact.level), summary: output.text(impact.summary)},
 		changes: changes.map(change => serializeChange(change, output)),
-		symptomOf: optional(finding.symptomOf),
+		symptomOf: output.text(finding.symptomOf ?? null),
 		upstream: upstream ? {namespace: output.name(upstream.namespace), name: output.name(upstream.name)} : null,
 		evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
 		options: options.map(option => serializeTriageOption(option, output)),
@@ -200,28 +180,14 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	undo: output.text(undo),
 });
 
-type Lines = readonly SafeText[];
-
-const getTextWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
-
-/** `margin` is the number of columns that the caller needs for indentation. */
-export const wrapLine = (text: string, output: Output, margin = 0): Lines =>
-	wrapText(output.text(text), getTextWidth(output) - margin);
-
 /** Puts the release above the blocks, and blank lines between them. */
 export function formatBlocks({release}: Triage, blocks: readonly Lines[], output: Output): SafeText {
 	const name = formatReleaseReference(release, output);
-	return joinSafeText(
-		[
-			release.revision === null ? name : safeText`${name}, latest revision ${release.revision}`,
-			...blocks.filter(lines => lines.length > 0).map(lines => joinSafeText(lines, safeLiteral('\n'))),
-		],
-		safeLiteral('\n\n'),
+	return joinBlocks(
+		[release.revision === null ? name : safeText`${name}, latest revision ${release.revision}`],
+		...blocks,
 	);
 }
-
-export const formatSection = (label: string, lines: readonly string[], output: Output): Lines =>
-	lines.length === 0 ? [] : [output.name(label), ...indentLines(lines.flatMap(line => wrapLine(line, output, 2)))];
 
 export function formatHealth(triage: Triage, output: Output): Lines {
 	const [verdict, checks] = [getHealthVerdict(triage), describeChecks(triage)];

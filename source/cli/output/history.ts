@@ -1,9 +1,9 @@
 import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {formatChartWithVersion} from '../../release/history/revisions.ts';
-import type {Anomaly, History, Lock, Revision} from '../../release/history/types.ts';
-import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {formatAge, formatDuration} from '../../shared/time.ts';
-import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
+import type {History, Lock, Revision} from '../../release/history/types.ts';
+import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {formatDuration} from '../../shared/time.ts';
+import {sanitizeReleaseStatus} from './color.ts';
 import {
 	formatDecodeErrorCell,
 	formatReleaseReference,
@@ -11,10 +11,18 @@ import {
 	serializeReleaseReference,
 	toUtcTimestamp,
 } from './json.ts';
+import type {Lines} from './layout.ts';
 import type {Output, SafeJson} from './output.ts';
-import {createTableCell, formatTerminalTable, unknownMarker, type Cell} from './table.ts';
+import {
+	formatTimeCell,
+	createStatusCell,
+	createTableCell,
+	formatTerminalTable,
+	unknownMarker,
+	type Cell,
+} from './table.ts';
 
-export type HistoryState = {readonly lock: Lock | null; readonly getVerdict: (revision: Revision) => Verdict};
+type GetVerdict = (revision: Revision) => Verdict;
 
 export const serializeVerdict = ({status, reason}: Verdict, output: Output): SafeJson => ({
 	status: safeLiteral(status),
@@ -29,7 +37,7 @@ export const serializeHistory = (
 	{release, revisions, helmView, anomalies}: History,
 	lock: Lock | null,
 	output: Output,
-	getVerdict: HistoryState['getVerdict'] = revision => getRevisionVerdict(revision, null),
+	getVerdict: GetVerdict = revision => getRevisionVerdict(revision, null),
 ): Readonly<Record<string, SafeJson>> => ({
 	release: serializeReleaseReference(release, output),
 	revisions: revisions.map(revision => serializeHistoryRevision(revision, getVerdict(revision), output)),
@@ -68,57 +76,30 @@ const serializeHistoryRevision = (revision: Revision, verdict: Verdict, output: 
 	fault: serializeDecodeError(revision.decodeError, output),
 });
 
-const historyColumns = [
-	{title: safeLiteral('REV'), align: 'right', minWidth: null},
-	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
-	{title: safeLiteral('CREATED'), align: 'left', minWidth: null},
-	{title: safeLiteral('TOOK'), align: 'right', minWidth: null},
-	{title: safeLiteral('CHART'), align: 'left', minWidth: 10},
-	{title: safeLiteral('APP VERSION'), align: 'left', minWidth: 8},
-	{title: safeLiteral('WRITER'), align: 'left', minWidth: 4},
-	{title: safeLiteral('DESCRIPTION'), align: 'left', minWidth: 20},
-] as const;
-
-/**
- * Formats the revision table, newest first, followed by Helm's view of the release, the lock and any inconsistencies.
- */
-export const formatHistoryOutput = async (
-	history: History,
-	{lock, getVerdict}: HistoryState,
-	{localNow: nowMs, output}: {readonly localNow: number; readonly output: Output},
-): Promise<SafeText> => {
-	const rows = history.revisions.map(revision => buildRevisionRow(revision, nowMs, output));
-	return joinSafeText(
+/** `now` is the time that ages are measured from, in epoch milliseconds. */
+export const formatRevisionTable = (revisions: readonly Revision[], now: number, output: Output): SafeText =>
+	formatTerminalTable(
 		[
-			await formatTerminalTable(historyColumns, rows, output),
-			joinSafeText(
-				[
-					formatHelmView(history, output),
-					...history.revisions.flatMap(revision => formatFailure(revision, getVerdict(revision), output)),
-					...formatLockLines(lock, output),
-					...history.anomalies.map(anomaly => formatAnomaly(anomaly, output)),
-				],
-				safeLiteral('\n'),
-			),
+			{title: 'REV', align: 'right', cell: ({revision}) => createTableCell(revision, 'strong')},
+			{title: 'STATUS', cell: ({status}) => createStatusCell(status, output)},
+			{title: 'CREATED', cell: ({created}) => formatTimeCell(created, now, output)},
+			{title: 'TOOK', align: 'right', cell: ({took}) => formatDuration(took)},
+			{title: 'CHART', minWidth: 10, cell: revision => output.line(formatChartWithVersion(revision))},
+			{title: 'APP VERSION', minWidth: 8, cell: ({appVersion}) => output.line(appVersion)},
+			{title: 'WRITER', minWidth: 4, cell: ({writer}) => output.line(writer)},
+			{title: 'DESCRIPTION', minWidth: 20, cell: revision => buildDescriptionCell(revision, output)},
 		],
-		safeLiteral('\n\n'),
+		revisions,
+		output,
 	);
-};
 
-const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): readonly Cell[] => {
-	const created = toUtcTimestamp(revision.created);
-	const chart = formatChartWithVersion(revision);
-	return [
-		createTableCell(revision.revision, 'strong'),
-		createTableCell(sanitizeReleaseStatus(revision.status, output), getStatusTone(revision.status)),
-		createTableCell(created !== null && output.isTerminal ? formatAge(Date.parse(created), nowMs) : created),
-		createTableCell(formatDuration(revision.took)),
-		createTableCell(output.line(chart)),
-		createTableCell(output.line(revision.appVersion)),
-		createTableCell(output.line(revision.writer)),
-		buildDescriptionCell(revision, output),
-	];
-};
+/** Helm's view of the release, the revisions that fail, the lock and any inconsistencies. */
+export const describeHistory = (history: History, lock: Lock | null, getVerdict: GetVerdict, output: Output): Lines => [
+	formatHelmView(history, output),
+	...history.revisions.flatMap(revision => formatFailure(revision, getVerdict(revision), output)),
+	...formatLockLines(lock, output),
+	...history.anomalies.map(({code, message}) => safeText`${safeLiteral(code)}: ${output.text(message)}`),
+];
 
 const buildDescriptionCell = ({decodeError, abandoned, description}: Revision, {line}: Output): Cell => {
 	if (decodeError !== null) {
@@ -168,6 +149,3 @@ const formatLockLines = (lock: Lock | null, {text}: Output): readonly SafeText[]
 		...lock.reasons.map(reason => safeText`  ${text(reason)}`),
 	];
 };
-
-const formatAnomaly = ({code, message}: Anomaly, {text}: Output): SafeText =>
-	safeText`${safeLiteral(code)}: ${text(message)}`;

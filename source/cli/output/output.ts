@@ -160,6 +160,9 @@ export type Output = {
 	readonly redactWith: (redactor: Redactor) => void;
 };
 
+/** For output that redacts values by their field path. */
+export type RenderContext = {readonly output: Output; readonly redactor: Redactor};
+
 /**
  * Matches an RFC 1123 subdomain, the format of Kubernetes names. Tokens and connection strings are not expected to
  * match it.

@@ -1,4 +1,5 @@
 import type {ReleaseReference} from '../../release/history/types.ts';
+import type {DecodeError} from '../../release/record/types.ts';
 import {loadUsername} from '../../session/identity.ts';
 import {
 	releaseParts,
@@ -10,7 +11,7 @@ import {
 import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
-import type {Result} from '../../shared/result.ts';
+import type {Result, ExitCode} from '../../shared/result.ts';
 import {safeLiteral, stripControlCharacters, type SafeText} from '../../shared/safe-text.ts';
 import {suggestClosestMatch} from '../../shared/suggest.ts';
 import {formatUtcTime} from '../../shared/time.ts';
@@ -48,6 +49,10 @@ export const recordRevealInJournal = async (
 		...entry,
 	});
 };
+
+/** Returns exit code 8 for a corrupt record, and otherwise 0. */
+export const reportDecodeError = (error: Pick<DecodeError, 'message' | 'hint'> | null, output: Output): ExitCode =>
+	error === null ? 0 : output.problem({code: 'record-fault', message: error.message, hint: error.hint});
 
 /** The parts that a user may pass on to Helm or kubectl. */
 const deployableParts: ReadonlySet<ReleasePart> = new Set(['values', 'manifest', 'hooks', 'record', 'crds']);

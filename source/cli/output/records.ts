@@ -6,10 +6,10 @@ import type {DecodedRecord, Helm2Metadata, LayerReport, RecordMismatch} from '..
 import {formatBytes} from '../../shared/format.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
+import {sanitizeReleaseStatus} from './color.ts';
 import {describeHelmReaction, formatDecodeErrorCell, serializeDecodeError, toUtcTimestamp} from './json.ts';
 import {toSafeJson, type Output, type SafeJson} from './output.ts';
-import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
+import {createStatusCell, createTableCell, formatTerminalTable, type Cell} from './table.ts';
 
 /** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
 export const serializeDecodedRecords = (
@@ -66,38 +66,21 @@ const serializeMismatch = ({field, body, label, object}: RecordMismatch, output:
 
 const slash = safeLiteral('/');
 
-const recordColumns = [
-	{title: safeLiteral('OBJECT'), align: 'left', minWidth: 16},
-	{title: safeLiteral('NAMESPACE'), align: 'left', minWidth: 8},
-	{title: safeLiteral('NAME'), align: 'left', minWidth: 8},
-	{title: safeLiteral('REV'), align: 'right', minWidth: null},
-	{title: safeLiteral('STATUS'), align: 'left', minWidth: null},
-	{title: safeLiteral('CHART'), align: 'left', minWidth: 8},
-	{title: safeLiteral('RESULT'), align: 'left', minWidth: 12},
-] as const;
-
 /**
  * Formats a table of records, followed by details of any decode errors and mismatches. A single record also shows its
  * content and encoding layers.
  */
-export const formatDecodedRecords = async (
+export const formatDecodedRecords = (
 	records: readonly DecodedRecord[],
 	output: Output,
 	redactor: Redactor,
-): Promise<SafeText> => {
-	const rows = records.map(record => buildRecordRow(record, output));
+): SafeText => {
 	const details = records
 		.filter(({decodeError, mismatches}) => records.length === 1 || decodeError !== null || mismatches.length > 0)
 		.map(record => formatRecordDetails(record, output));
 	const release = records.length === 1 ? records[0]!.release : null;
-	return joinSafeText(
-		[
-			await formatTerminalTable(recordColumns, rows, output),
-			...(release === null ? [] : formatContent(release, output, redactor)),
-			...details,
-		],
-		safeLiteral('\n\n'),
-	);
+	const content = release === null ? [] : formatContent(release, output, redactor);
+	return joinSafeText([formatRecordTable(records, output), ...content, ...details], safeLiteral('\n\n'));
 };
 
 const formatSection = (title: SafeText, lines: readonly SafeText[]): SafeText =>
@@ -140,27 +123,42 @@ const formatStorageObjectName = ({object}: DecodedRecord, {name}: Output): SafeT
 				slash,
 			);
 
-const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] => {
-	const {release, helm2, decodeError} = record;
-	const status = release?.status ?? helm2?.status ?? null;
-	const name = release?.name ?? helm2?.name ?? null;
-	const revision = release?.version ?? helm2?.version ?? null;
-	return [
-		createTableCell(formatStorageObjectName(record, output)),
-		createTableCell(output.name(release?.namespace ?? null)),
-		createTableCell(output.name(name === '' ? null : name), 'strong'),
-		createTableCell(revision),
-		createTableCell(sanitizeReleaseStatus(status, output), getStatusTone(status)),
-		createTableCell(
-			output.name(
-				release && formatChartWithVersion({chart: release.chart.name, chartVersion: release.chart.version}),
-			),
-		),
-		decodeError === null ? buildResultCell(record) : createTableCell(formatDecodeErrorCell(decodeError), 'bad'),
-	];
-};
+function getReleaseName({release, helm2}: DecodedRecord): string | null {
+	const name = (release ?? helm2)?.name ?? '';
+	return name === '' ? null : name;
+}
 
-const buildResultCell = ({helm2, mismatches}: DecodedRecord): Cell => {
+const formatRecordTable = (records: readonly DecodedRecord[], output: Output): SafeText =>
+	formatTerminalTable(
+		[
+			{title: 'OBJECT', minWidth: 16, cell: record => formatStorageObjectName(record, output)},
+			{title: 'NAMESPACE', minWidth: 8, cell: ({release}) => output.name(release?.namespace ?? null)},
+			{
+				title: 'NAME',
+				minWidth: 8,
+				cell: record => createTableCell(output.name(getReleaseName(record)), 'strong'),
+			},
+			{title: 'REV', align: 'right', cell: ({release, helm2}) => (release ?? helm2)?.version ?? null},
+			{title: 'STATUS', cell: ({release, helm2}) => createStatusCell((release ?? helm2)?.status ?? null, output)},
+			{
+				title: 'CHART',
+				minWidth: 8,
+				cell: ({release}) =>
+					release &&
+					output.name(
+						formatChartWithVersion({chart: release.chart.name, chartVersion: release.chart.version}),
+					),
+			},
+			{title: 'RESULT', minWidth: 12, cell: buildResultCell},
+		],
+		records,
+		output,
+	);
+
+const buildResultCell = ({decodeError, helm2, mismatches}: DecodedRecord): Cell => {
+	if (decodeError !== null) {
+		return createTableCell(formatDecodeErrorCell(decodeError), 'bad');
+	}
 	if (helm2 !== null) {
 		return createTableCell(safeLiteral('Helm 2 (labels only)'), 'attention');
 	}
@@ -172,19 +170,16 @@ const buildResultCell = ({helm2, mismatches}: DecodedRecord): Cell => {
 
 const formatRecordDetails = (record: DecodedRecord, output: Output): SafeText => {
 	const {decodeError, mismatches, helm2, layers, sizes} = record;
+	const helm2Notice = safeLiteral(
+		'This is a Helm 2 (Tiller) record. Its body uses a different format and is not decoded.',
+	);
 	return joinSafeText(
 		[
-			joinSafeText([formatStorageObjectName(record, output), safeLiteral(':')]),
+			safeText`${formatStorageObjectName(record, output)}:`,
 			...(decodeError === null
 				? []
 				: [output.text(decodeError.message), describeHelmReaction(decodeError), output.text(decodeError.hint)]),
-			...(helm2 === null
-				? []
-				: [
-						safeLiteral(
-							'This is a Helm 2 (Tiller) record. Its body uses a different format and is not decoded.',
-						),
-					]),
+			...(helm2 === null ? [] : [helm2Notice]),
 			...mismatches.map(mismatch => formatMismatch(mismatch, output)),
 			...(layers.length === 0
 				? []

@@ -1,12 +1,17 @@
 import {formatSafeNumber, joinSafeText, safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../shared/text-layout.ts';
-import {colorize, type Tone} from './color.ts';
+import {formatAge} from '../../shared/time.ts';
+import {sanitizeReleaseStatus, getStatusTone, colorize, type Tone} from './color.ts';
+import {toUtcTimestamp} from './json.ts';
+import {joinLines} from './layout.ts';
+import type {Output} from './output.ts';
 
-export type Column = {
-	readonly title: SafeText;
-	readonly align: 'left' | 'right';
-	/** The minimum width on a terminal, or null if the column is never truncated. */
-	readonly minWidth: number | null;
+export type Column<Row> = {
+	readonly title: Uppercase<string>;
+	readonly align?: 'right';
+	/** The width to which the column may shrink on a terminal. Without it, the column is never truncated. */
+	readonly minWidth?: number;
+	readonly cell: (row: Row) => Cell | SafeText | number | null;
 };
 
 export type Cell = {readonly text: SafeText; readonly tone: Tone};
@@ -35,7 +40,7 @@ const getMaxDisplayWidth = (texts: readonly SafeText[]): number => {
 /** Repeatedly narrows the widest shrinkable column, so that narrow columns stay intact. */
 const fitColumnWidths = (
 	contentWidths: readonly number[],
-	columns: readonly Column[],
+	columns: ReadonlyArray<Column<never>>,
 	available: number,
 ): readonly number[] => {
 	const widths = [...contentWidths];
@@ -43,8 +48,8 @@ const fitColumnWidths = (
 
 	while (excess > 0) {
 		const widestShrinkable = widths
-			.map((width, index) => ({width, index, minWidth: columns[index]!.minWidth}))
-			.filter(({width, minWidth}) => minWidth !== null && width > minWidth)
+			.map((width, index) => ({width, index, minWidth: columns[index]!.minWidth ?? Infinity}))
+			.filter(({width, minWidth}) => width > minWidth)
 			.toSorted((left, right) => right.width - left.width)[0];
 
 		if (widestShrinkable === undefined) {
@@ -62,17 +67,22 @@ const fitColumnWidths = (
  * Lays out single-line cells by display width, without padding the last column. `columns` is the terminal width. If it
  * is null, nothing is truncated, so that `grep` and `awk` see complete values.
  */
-export const formatTerminalTable = async (
-	headers: readonly Column[],
-	rows: ReadonlyArray<readonly Cell[]>,
-	{columns, color}: {readonly columns: number | null; readonly color: boolean},
-): Promise<SafeText> => {
-	const lines = [headers.map(({title}) => createTableCell(title, 'quiet')), ...rows];
+export const formatTerminalTable = <Row>(
+	headers: ReadonlyArray<Column<Row>>,
+	rows: readonly Row[],
+	{columns, color}: Pick<Output, 'columns' | 'color'>,
+): SafeText => {
+	const toCell = (value: ReturnType<Column<Row>['cell']>): Cell =>
+		typeof value === 'object' && value !== null ? value : createTableCell(value);
+	const lines = [
+		headers.map(({title}) => createTableCell(title as SafeText, 'quiet')),
+		...rows.map(row => headers.map(({cell}) => toCell(cell(row)))),
+	];
 	const contentWidths = headers.map((_, index) => getMaxDisplayWidth(lines.map(cells => cells[index]!.text)));
 	const widths = columns === null ? contentWidths : fitColumnWidths(contentWidths, headers, columns);
 
 	const fitCell = ({text}: Cell, index: number): SafeText => {
-		const {align} = headers[index]!;
+		const {align = 'left'} = headers[index]!;
 		const isShort = index === headers.length - 1 && align === 'left' && getDisplayWidth(text) <= widths[index]!;
 		return isShort ? text : fitToWidth(text, widths[index]!, align);
 	};
@@ -84,5 +94,14 @@ export const formatTerminalTable = async (
 			),
 			columnGap,
 		).trimEnd() as SafeText;
-	return joinSafeText(lines.map(formatRow), safeLiteral('\n'));
+	return joinLines(lines.map(cells => formatRow(cells)));
 };
+
+export const createStatusCell = (status: string | null, output: Output): Cell =>
+	createTableCell(sanitizeReleaseStatus(status, output), getStatusTone(status));
+
+/** A terminal gets the age, and a pipe the time in RFC 3339. */
+export function formatTimeCell(timestamp: string | null, now: number, {isTerminal}: Output): SafeText | null {
+	const time = toUtcTimestamp(timestamp);
+	return time !== null && isTerminal ? formatAge(Date.parse(time), now) : time;
+}

@@ -12,9 +12,8 @@ import {
 	formatHealth,
 	formatLastUpgrade,
 	formatOptions,
-	formatSection,
-	wrapLine,
 } from './findings.ts';
+import {formatSection, wrapLine} from './layout.ts';
 import type {Output} from './output.ts';
 
 const maxSummarizedChanges = 5;

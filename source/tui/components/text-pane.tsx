@@ -124,9 +124,7 @@ export const createContentView = <Content extends {readonly kind: 'list' | 'text
 	render: RenderLines<SafeModel<Content>>,
 ) =>
 	createLinesView<Content | NoticeModel>((model, columns, height, glyphs) =>
-		model.kind === 'said'
-			? renderNotice(model as SafeModel<NoticeModel>, columns)
-			: render(model as SafeModel<Content>, columns, height, glyphs),
+		model.kind === 'said' ? renderNotice(model, columns) : render(model, columns, height, glyphs),
 	);
 
 /** Renders scrollable text such as values, a manifest or a diff. */

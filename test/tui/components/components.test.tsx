@@ -12,6 +12,7 @@ import {
 	piece,
 	truncatePieces,
 	type LineSpec,
+	type SafeModel,
 } from '../../../source/tui/components/span.ts';
 import {renderTextPane} from '../../../source/tui/components/text-pane.tsx';
 import {getGlyphs} from '../../../source/tui/theme.ts';
