@@ -102,7 +102,7 @@ async function journalRecheck(
 	const failure =
 		sample !== null && assessment.outlook === 'failing' ? findRevisionFailure(sample.triage) : undefined;
 	if (sample !== null && (verdict === 'recovered' || failure !== undefined)) {
-		await recordObservation(session, sample.facts.history, failure?.title ?? null);
+		await recordObservation(session, sample.facts.history, failure ?? null);
 	}
 
 	const reason = session.redactor.text(summary);

@@ -38,6 +38,8 @@ export type JournalEntry = {
 	readonly details?: readonly string[];
 	/** On a `recheck` entry: `recovered`, `as-planned`, `not-recovered` or `not-confirmed`. */
 	readonly verdict?: string;
+	/** On the observation of a failing revision, such as `OOMKilled`. Older journals do not have it. */
+	readonly kubernetesReason?: string;
 	/** On an action's first entry. Older journals do not have it. */
 	readonly intent?: Intent;
 	/** The machine and helm-triage process that wrote the entry. Missing in unversioned entries. */
@@ -80,7 +82,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		return null;
 	}
 
-	const {format = journalFormat, details = null, verdict, intent, host, pid} = value;
+	const {format = journalFormat, details = null, verdict, kubernetesReason, intent, host, pid} = value;
 	if (format !== journalFormat) {
 		return null;
 	}
@@ -102,6 +104,7 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		reason: reason!,
 		...(isList(details) && {details: details.filter(detail => typeof detail === 'string')}),
 		...(typeof verdict === 'string' && {verdict}),
+		...(typeof kubernetesReason === 'string' && {kubernetesReason}),
 		...(isIntent(intent) && {intent: intent as Intent}),
 		...(typeof host === 'string' && typeof pid === 'number' && {host, pid}),
 	};

@@ -27,17 +27,23 @@ export async function markFailingRevisions(session: Session, history: History): 
 	const revisions = history.revisions.map(revision => {
 		const entry = observations.findLast(({step}) => step === identifyRevision(revision));
 		return entry?.result === 'failing'
-			? {...revision, seenFailing: `it was seen failing at ${entry.time} (${entry.reason})`}
+			? {
+					...revision,
+					seenFailing: `it was seen failing at ${entry.time} (${entry.reason})`,
+					seenReason: entry.kubernetesReason,
+				}
 			: revision;
 	});
 	return {...history, revisions};
 }
 
+type Failure = {readonly title: string; readonly cause?: {readonly reason: string | null}};
+
 /**
  * Journals that the deployed revision fails, or that it works again if `failure` is null. The same holds for the
  * revisions just before it that have the same manifest. Only changes are written.
  */
-export async function recordObservation(session: Session, history: History, failure: string | null): Promise<void> {
+export async function recordObservation(session: Session, history: History, failure: Failure | null): Promise<void> {
 	const revisions = getRevisionsVisibleToHelm(history);
 	if (session.readOnly || session.backend === 'folder' || revisions[0]?.status !== 'deployed') {
 		return;
@@ -61,7 +67,8 @@ export async function recordObservation(session: Session, history: History, fail
 				digest: null,
 				step: identifyRevision(revision),
 				result: failure === null ? 'working' : 'failing',
-				reason: failure === null ? null : session.redactor.text(failure).replace(/\.$/u, ''),
+				reason: failure === null ? null : session.redactor.text(failure.title).replace(/\.$/u, ''),
+				...(failure?.cause?.reason && {kubernetesReason: session.redactor.text(failure.cause.reason)}),
 			});
 		}
 	}

@@ -1,4 +1,5 @@
 import {formatShortDuration} from '../shared/time.ts';
+import {commandLineVocabulary, type Vocabulary} from '../shared/vocabulary.ts';
 
 /** What must happen before an option can run. A string is a manual step, which completes "Requires …". */
 export type Prerequisite =
@@ -7,6 +8,8 @@ export type Prerequisite =
 	| {readonly kind: 'pause'; readonly text: string}
 	/** The lock must become stale, unless the user knows that its client has exited. */
 	| {readonly kind: 'stale-lock'; readonly seconds: number}
+	/** The user must supply corrected values or a chart. */
+	| {readonly kind: 'new-values'}
 	/** The command to run once the earlier steps are done. */
 	| {readonly kind: 'run'; readonly command: string};
 
@@ -16,10 +19,14 @@ export const hasKind = <Kind extends Exclude<Prerequisite, string>['kind']>(
 ): prerequisite is Extract<Prerequisite, {kind: Kind}> =>
 	typeof prerequisite === 'object' && prerequisite.kind === kind;
 
-function formatPrerequisite(prerequisite: Prerequisite): string {
+function formatPrerequisite(prerequisite: Prerequisite, vocabulary: Vocabulary): string {
 	if (hasKind(prerequisite, 'stale-lock')) {
 		const time = formatShortDuration(prerequisite.seconds, 'sentence');
-		return `${time} more, or --client-dead REASON if you know that the client has exited`;
+		return `${time} more, or ${vocabulary.clientDead} if you know that the client has exited`;
+	}
+
+	if (hasKind(prerequisite, 'new-values')) {
+		return `the corrected values or chart: ${vocabulary.setValues}`;
 	}
 
 	if (hasKind(prerequisite, 'run')) {
@@ -30,7 +37,9 @@ function formatPrerequisite(prerequisite: Prerequisite): string {
 }
 
 /** Returns null if nothing is needed. */
-export const formatNeeds = (needs: readonly Prerequisite[] = []): string | null =>
+export const formatNeeds = (needs: readonly Prerequisite[] = [], vocabulary = commandLineVocabulary): string | null =>
 	needs
-		.map((item, index) => (hasKind(needs[index - 1], 'pause') ? 'then ' : '') + formatPrerequisite(item))
+		.map(
+			(item, index) => (hasKind(needs[index - 1], 'pause') ? 'then ' : '') + formatPrerequisite(item, vocabulary),
+		)
 		.join('; ') || null;

@@ -270,7 +270,7 @@ export type Triage = {
 	readonly lock: Lock | null;
 	/** Whether the release works. One that does may still have findings, such as drift. */
 	readonly observed: Verdict;
-	readonly workloads: ReadonlyArray<ResourceReference & Verdict>;
+	readonly workloads: ReadonlyArray<ResourceReference & Verdict & {readonly isYoung?: true}>;
 	readonly findings: readonly Finding[];
 	readonly recommended: Option | null;
 	/** Set if nothing visible fails. The changes are riskiest first, and the rollback is offered but not recommended. */

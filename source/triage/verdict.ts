@@ -90,7 +90,9 @@ function judgeWorkloads(facts: Facts, failures: readonly Diagnosis[], all: reado
 			);
 			const quiet = logsErrors ? unknown('errors in the log, with unknown effect') : working;
 			const unconfirmed = doubt === null ? quiet : unknown(doubtLabels[doubt]);
-			return {...toReference(workload), ...(cause === undefined ? unconfirmed : failing(labelCause(cause)))};
+			return cause === undefined
+				? {...toReference(workload), ...unconfirmed, ...(doubt === 'young' && {isYoung: true})}
+				: {...toReference(workload), ...failing(labelCause(cause))};
 		});
 }
 

@@ -53,7 +53,7 @@ describe('the risk of a plan', () => {
 		writeAs(fixture, 'helm', first);
 		writeAs(fixture, 'helm', second);
 		const before = await plan(fixture, {kind: 'rollback', to: 1});
-		await recordObservation(fixture.session, history, 'Deployment/web crashes.');
+		await recordObservation(fixture.session, history, {title: 'Deployment/web crashes.'});
 		expect(await plan(fixture, {kind: 'rollback', to: 1})).toMatchObject({
 			digest: before.digest,
 			risk: {level: 'high', reasons: [{code: 'target-seen-failing'}]},

@@ -8,6 +8,6 @@ import {isRunningSteadily} from './evaluate.ts';
 export async function rememberDiagnosis(session: Session, facts: Facts, triage: Triage): Promise<void> {
 	const failure = findRevisionFailure(triage);
 	if (failure !== undefined || isRunningSteadily({facts, triage})) {
-		await recordObservation(session, facts.history, failure?.title ?? null);
+		await recordObservation(session, facts.history, failure ?? null);
 	}
 }

@@ -167,5 +167,6 @@ const runHistory = async (context: CommandContext): Promise<ExitCode> => {
 	if (!history.complete) {
 		output.remark(safeLiteral('Some release records could not be read. Their details come from labels only.'));
 	}
+
 	return 0;
 };

@@ -159,6 +159,7 @@ const buildResultCell = ({decodeError, helm2, mismatches}: DecodedRecord): Cell 
 	if (decodeError !== null) {
 		return createTableCell(formatDecodeErrorCell(decodeError), 'bad');
 	}
+
 	if (helm2 !== null) {
 		return createTableCell(safeLiteral('Helm 2 (labels only)'), 'attention');
 	}

@@ -1,3 +1,4 @@
+import {commandLineVocabulary} from '../../shared/vocabulary.ts';
 import {ruleIds} from '../types.ts';
 import {changeRules} from './rules/changes.ts';
 import {lockRules} from './rules/locks.ts';
@@ -9,9 +10,12 @@ import type {Rule} from './types.ts';
 
 const pages = {...lockRules, ...recordRules, ...ownershipRules, ...operationRules, ...changeRules, ...resourceRules};
 
-export function getRule(id: Rule['id']): Rule {
+export function getRule(id: Rule['id'], vocabulary = commandLineVocabulary): Rule {
 	const {title, severity, ...page} = pages[id];
-	return {id, title, severity, page};
+	const [evidence, safe] = [page.evidence, page.safe].map(advice =>
+		typeof advice === 'string' ? advice : advice(vocabulary),
+	);
+	return {id, title, severity, page: {...page, evidence: evidence!, safe: safe!}};
 }
 
 export const runbookRules: readonly Rule[] = ruleIds.map(id => getRule(id));

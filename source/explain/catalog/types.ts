@@ -1,3 +1,4 @@
+import type {Vocabulary} from '../../shared/vocabulary.ts';
 import type {RuleId, Severity} from '../types.ts';
 
 type RulePage = {
@@ -12,7 +13,14 @@ type RulePage = {
 /** A class of problems with a page in the runbook. `severity` is the usual severity of its findings. */
 export type Rule = {readonly id: RuleId; readonly title: string; readonly severity: Severity; readonly page: RulePage};
 
-export type RulePages = Partial<Record<RuleId, Pick<Rule, 'title' | 'severity'> & RulePage>>;
+/** Advice that names a command or a flag takes its words from the front end. */
+type Advice = string | ((vocabulary: Vocabulary) => string);
+
+type RuleEntry = Pick<Rule, 'title' | 'severity'> &
+	Omit<RulePage, 'evidence' | 'safe'> &
+	Readonly<Record<'evidence' | 'safe', Advice>>;
+
+export type RulePages = Partial<Record<RuleId, RuleEntry>>;
 
 /** A specific reason for a problem. The texts have no final period, except for `meaning`. */
 export type CauseEntry = {

@@ -72,6 +72,8 @@ export type Revision = {
 	readonly completed: boolean | null;
 	/** Why this machine knows that the revision did not work, although Helm may have recorded success. */
 	readonly seenFailing?: string;
+	/** Kubernetes' reason for that failure, such as `OOMKilled`, if the journal has it. */
+	readonly seenReason?: string;
 	/** Set if this is an abandoned pending revision. */
 	readonly abandoned: AbandonedPendingRevision | null;
 	readonly decodeError: DecodeError | null;

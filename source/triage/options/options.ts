@@ -163,7 +163,7 @@ export const buildUpgradeOption = (effect: string, helmCommand = 'helm upgrade')
 	command: null,
 	needs: [
 		helmCommand === 'helm upgrade'
-			? 'the corrected values or chart: pass them to helm-triage upgrade with --set, -f or --chart'
+			? {kind: 'new-values'}
 			: 'the chart and values to install: pass them to helm-triage upgrade --install with --chart and -f',
 	],
 	effect,

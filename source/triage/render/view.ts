@@ -1,4 +1,5 @@
 /** What the CLI and the terminal UI show of a diagnosis. They only lay it out. */
+import type {Vocabulary} from '../../shared/vocabulary.ts';
 import {formatChange} from '../changes.ts';
 import {supportingRuleIds} from '../link/rank.ts';
 import {formatNeeds} from '../prerequisites.ts';
@@ -99,8 +100,8 @@ export function listOptions({options, recommended}: Pick<Finding, 'options' | 'r
 		}));
 }
 
-export const describeOption = ({needs, effect, undo}: Option): readonly string[] => [
-	...(needs.length === 0 ? [] : [`Requires ${formatNeeds(needs)}.`]),
+export const describeOption = ({needs, effect, undo}: Option, vocabulary: Vocabulary): readonly string[] => [
+	...(needs.length === 0 ? [] : [`Requires ${formatNeeds(needs, vocabulary)}.`]),
 	effect,
 	`Undo: ${undo}`,
 ];

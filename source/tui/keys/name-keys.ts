@@ -20,37 +20,22 @@ const keysByFlag: Readonly<Record<string, readonly [verb: KeyCommand, setting?: 
 const advicePattern =
 	/\b(plan again with|pass|use|add|(?<!ed )with) --([a-z-]+)(?:=(\w+)(?:\/[\w.-]*\w)?| (?:REASON|DURATION|(?<=acknowledge )[a-z-]+))?/giu;
 
-/** Where the UI shows what a command prints. */
-const viewsByCommand: Readonly<Record<string, string>> = {
-	drift: 'the Drift tab',
-	history: 'the History tab',
-	sequence: 'the Order part of the Record tab',
-	'show NAME crds': 'the chart files on the Record tab',
-};
-
 /** A command with further flags or resources is left as it is, because its key would not pass them. */
 const commandPattern =
-	/(?<lead>\b[Rr]un |the output of )?`?helm-triage (?<command>undo(?: \d[\w-]+)?|repair|upgrade|adopt|flux NAME suspend|drift|history|sequence|show NAME crds)(?:`|(?=[,.;)]| (?:restores|removes|deletes|lists|shows|with the)\b))/gu;
+	/(?<lead>\b[Rr]un )?`?helm-triage (?<command>undo(?: \d[\w-]+)?|repair|upgrade|adopt|flux NAME suspend)(?:`|(?=[,.;)]| (?:restores|removes|deletes|lists|with the)\b))/gu;
 
 function nameCommand(lead: string | undefined, command: string, textBefore: string): string {
 	const [verb] = command.split(' ') as [KeyCommand];
-	const view = viewsByCommand[command];
 	const isRun = lead?.toLowerCase() === 'run ';
-	const name =
-		view === undefined
-			? `${isRun ? 'press' : 'the key'} ${formatKeyName(keyTable[verb].keys[0])}`
-			: `${isRun ? 'open ' : ''}${view}`;
+	const name = `${isRun ? 'press' : 'the key'} ${formatKeyName(keyTable[verb].keys[0])}`;
 	return /(?:^|\. )$/u.test(textBefore) && lead !== 'run ' ? capitalize(name) : name;
 }
 
-/** Names the key or tab of a release that does the job of a command. */
+/** Names the key of a release that does the job of a command. */
 const nameCommands = (text: string): string =>
-	text
-		.replaceAll(commandPattern, (_, lead: string | undefined, command: string, offset: number) =>
-			nameCommand(lead, command, text.slice(0, offset)),
-		)
-		.replaceAll('Run helm-triage upgrade NAME --values-from=REVISION', 'Press V and enter @REVISION')
-		.replaceAll(/ with --watch-for \w+/gu, ' on the Triage tab');
+	text.replaceAll(commandPattern, (_, lead: string | undefined, command: string, offset: number) =>
+		nameCommand(lead, command, text.slice(0, offset)),
+	);
 
 const releaseKeys: ReadonlySet<KeyCommand> = new Set(['client-dead', 'force']);
 
@@ -61,7 +46,6 @@ const releaseKeys: ReadonlySet<KeyCommand> = new Set(['client-dead', 'force']);
  */
 export const nameKeys = (text: string, available = releaseKeys): string =>
 	(available === releaseKeys ? nameCommands(text) : text)
-		.replaceAll('pass them to helm-triage upgrade with --set, -f or --chart', 'press V to set values')
 		.replaceAll(advicePattern, (advice: string, verb: string, flag: string, value: string | undefined) => {
 			const [command, setting] = (Object.hasOwn(keysByFlag, flag) ? keysByFlag[flag] : undefined) ?? [];
 			if (command === undefined || !available.has(command)) {
@@ -72,5 +56,4 @@ export const nameKeys = (text: string, available = releaseKeys): string =>
 			const choice = setting === undefined ? '' : ` (${setting}${value === undefined ? '' : `: ${value}`})`;
 			return `${lead} ${formatKeyName(keyTable[command].keys[0])}${choice}`;
 		})
-		.replaceAll('helm-triage flux NAME suspend', available.has('flux') ? 'press Y' : '$&')
-		.replaceAll('--client-dead REASON', available.has('client-dead') ? 'K' : '$&');
+		.replaceAll('helm-triage flux NAME suspend', available.has('flux') ? 'press Y' : '$&');

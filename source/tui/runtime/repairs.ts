@@ -8,6 +8,7 @@ import {ok} from '../../shared/result.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
 import type {Option} from '../../triage/types.ts';
+import {uiVocabulary} from '../keys/vocabulary.ts';
 import type {EffectSignatures, RepairChoice} from '../state/effect.ts';
 
 const fromSuggestion = ({command, fix, choice, ...repair}: RepairSuggestion): RepairChoice => ({
@@ -20,7 +21,7 @@ const fromOptions = (options: readonly Option[]): readonly RepairChoice[] =>
 	options.map(option => ({
 		...option,
 		evidence: [],
-		needs: formatNeeds(option.needs),
+		needs: formatNeeds(option.needs, uiVocabulary),
 		request: optionToActionRequest(option),
 	}));
 

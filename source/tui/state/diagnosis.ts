@@ -1,7 +1,6 @@
 import type {ChangePhrase} from '../../diff/revision-changes.ts';
 import type {ReleaseState, TriagedState} from '../../health/release-state.ts';
 import {getRevisionVerdict} from '../../health/verdict.ts';
-import {doubtLabels} from '../../triage/facts/doubts.ts';
 import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {describeChecks, getHealthVerdict} from '../../triage/render/view.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
@@ -85,6 +84,6 @@ export function summarizeRelease(
 		option: triage.recommended && {title: triage.recommended.title, risk: triage.recommended.risk},
 		avoid: finding?.avoid[0] ?? null,
 		requests,
-		isProvisional: triage.workloads.some(({reason}) => reason === doubtLabels.young),
+		isProvisional: triage.workloads.some(({isYoung}) => isYoung === true),
 	};
 }

@@ -36,6 +36,11 @@ const inferOperation = ({revision, status, description, record}: Revision): stri
 	return revision === 1 || kind === 'install-complete' || kind === 'install-underway' ? 'install' : 'upgrade';
 };
 
+const uninstallStatuses: ReadonlyMap<string | null, readonly string[]> = new Map([
+	['uninstalling', ['deployed', 'uninstalling']],
+	['uninstalled', ['deployed', 'uninstalling', 'uninstalled']],
+]);
+
 /** Infers the statuses that followed the pending one from the current status and description. */
 const inferLaterStatuses = ({status, description, completed, abandoned}: Revision): readonly string[] => {
 	const failed = parseDescription(description).kind.endsWith('-failed');
@@ -47,8 +52,7 @@ const inferLaterStatuses = ({status, description, completed, abandoned}: Revisio
 		return completed === false || abandoned !== null ? ['superseded'] : ['deployed', 'superseded'];
 	}
 
-	const uninstall = ['deployed', 'uninstalling', 'uninstalled'];
-	return status === 'failed' ? [status] : uninstall.slice(0, uninstall.indexOf(status ?? '') + 1);
+	return status === 'deployed' || status === 'failed' ? [status] : (uninstallStatuses.get(status) ?? []);
 };
 
 const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {

@@ -263,7 +263,7 @@ export const createNotice = (title: string, tone: Tone = 'quiet', hint: string |
 export const createLoadingNotice = ({problem}: Pick<LoadState<unknown>, 'problem'>, activity: string): NoticeModel =>
 	problem === null ? createNotice(`${activity} …`) : createNotice(problem.message, 'bad', problem.hint);
 
-/** Handles the commands shared by text screens: jumping between changes, searching, scrolling and going back. Returns null for any other. */
+/** Jumps between changes, searches, scrolls or goes back. Returns null for any other command. */
 export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 	state: S,
 	lines: ReadonlyArray<{readonly change?: boolean}>,

@@ -1,7 +1,8 @@
 import {expect, it} from 'vitest';
-import {listRuleSections, runbookRules} from '../../../source/explain/catalog/runbook.ts';
+import {getRule, listRuleSections, runbookRules} from '../../../source/explain/catalog/runbook.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
 import {nameKeys} from '../../../source/tui/keys/name-keys.ts';
+import {uiVocabulary} from '../../../source/tui/keys/vocabulary.ts';
 
 const available = new Set<KeyCommand>(['client-dead', 'force', 'options', 'keep-history', 'acknowledge', 'recreate']);
 
@@ -29,13 +30,14 @@ it.each([
 	['Undo: helm-triage undo restores the record.', 'Undo: the key Z restores the record.'],
 	['Saved. `helm-triage undo 20261102T03-shop-web` restores them.', 'Saved. The key Z restores them.'],
 	['Roll back, or run helm-triage upgrade.', 'Roll back, or press V.'],
-	['helm-triage drift shows the values.', 'The Drift tab shows the values.'],
 	['Run `helm-triage undo 2026 --values` first.', 'Run `helm-triage undo 2026 --values` first.'],
-])('names the key or tab of a release in "%s"', (text, expected) => {
+])('names the key of a release in "%s"', (text, expected) => {
 	expect(nameKeys(text)).toBe(expected);
 });
 
 it('leaves no flag of its own in the runbook', () => {
-	const pages = runbookRules.flatMap(rule => listRuleSections(rule).map(([, text]) => nameKeys(text)));
+	const pages = runbookRules.flatMap(rule =>
+		listRuleSections(getRule(rule.id, uiVocabulary)).map(([, text]) => text),
+	);
 	expect(pages.filter(text => /--client-dead|--watch-for|--values-from/v.test(text))).toEqual([]);
 });

@@ -13,9 +13,9 @@ export const changeRules = {
 		evidence:
 			'Compare the user-supplied values and chart versions of the latest and the last successful revision. ' +
 			'Check whether the computed values fell back to chart defaults.',
-		safe:
-			'Run helm-triage upgrade NAME --values-from=REVISION, which restores the missing values and keeps the ' +
-			'intended change. Then correct the values in your pipeline.',
+		safe: ({restoreValues}) =>
+			`${restoreValues}, which restores the missing values and keeps the intended change. Then correct the ` +
+			'values in your pipeline.',
 		dangerous:
 			'Using --reuse-values across chart versions, which ignores new defaults and can break templates. Using ' +
 			'--reset-then-reuse-values, which reuses the incomplete values. Passing only some values again.',

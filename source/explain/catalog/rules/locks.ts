@@ -10,12 +10,12 @@ export const lockRules = {
 			'activity: a change while it was watched, a write by Helm within the last timeout period, or a running ' +
 			'client pod or local Helm process.',
 		impact: 'Helm rejects other upgrades until the operation finishes. This is the purpose of the lock.',
-		evidence:
+		evidence: ({watchLock}) =>
 			"Check the record's age by the server's clock, Helm's latest write, and the hook Jobs. Watch for " +
-			'changes with --watch-for 20s. Find the pod, CI job, controller or colleague that started the operation.',
-		safe:
+			`changes ${watchLock}. Find the pod, CI job, controller or colleague that started the operation.`,
+		safe: ({confirmClientDead}) =>
 			'Wait until the operation finishes or becomes stale, or ask whoever started it. If you know that the ' +
-			'client has exited, pass --client-dead REASON.',
+			`client has exited, ${confirmClientDead}.`,
 		dangerous: 'Rolling back while the client is running: both commands succeed and leave two deployed revisions.',
 		sources: [
 			'helm/helm issues 8987 and 11863',
@@ -58,11 +58,11 @@ export const lockRules = {
 			'Every further upgrade fails with "another operation (install/upgrade/rollback) is in progress". Helm ' +
 			'checks only the latest revision, regardless of its age. The cluster may run the old revision, the new ' +
 			'one or a mix.',
-		evidence:
+		evidence: ({watchLock}) =>
 			"Check the record's age in server time and Helm's last write to the record, hooks and resources. Look " +
-			'for CI runner or controller pods from that time, and watch for activity with --watch-for 20s. Check ' +
-			'the hook Jobs, how much of the manifest is applied, and which images are in use. A waiting client ' +
-			'writes nothing, so only a terminated pod or your own confirmation proves that it has stopped.',
+			`for CI runner or controller pods from that time, and watch for activity ${watchLock}. Check the hook ` +
+			'Jobs, how much of the manifest is applied, and which images are in use. A waiting client writes ' +
+			'nothing, so only a terminated pod or your own confirmation proves that it has stopped.',
 		safe:
 			'Once the client has stopped, roll back to the last successful revision by number, with ' +
 			'--history-max=0. A rollback ignores the lock. If a hook ran, a PVC would be deleted or an API was ' +

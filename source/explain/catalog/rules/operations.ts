@@ -67,10 +67,10 @@ export const operationRules = {
 			'chart were not deleted.',
 		evidence:
 			"For each conflicting field, check the field manager, the path, the live value and the chart's value.",
-		safe:
+		safe: ({forceConflicts}) =>
 			'If a controller or autoscaler owns the field, omit it from the chart. For a manual edit, find out who ' +
 			'made it and why. Then copy the value into your values, or review every conflict and run once with ' +
-			'--force-conflicts.',
+			`${forceConflicts}.`,
 		dangerous: 'Leaving --force-conflicts on permanently. Forcing server-side apply for every release.',
 		sources: ['k3s-io/helm-controller issue 343', 'elastic/cloud-on-k8s issue 8975', 'verified on Helm 4.3.1'],
 	},
@@ -179,8 +179,8 @@ export const operationRules = {
 			'The release is deployed in ordered batches (HIP-0025), and one of them did not become ready. No ' +
 			'released Helm implements this proposal.',
 		impact: 'Later batches were not applied. Their resources do not exist yet or still run the previous revision.',
-		evidence:
-			'helm-triage sequence shows the batch, its readiness conditions with live values, and what waits on it.',
+		evidence: ({viewSequence}) =>
+			`${viewSequence} shows the batch, its readiness conditions with live values, and what waits on it.`,
 		safe: 'Fix the resource or its readiness condition, then upgrade with a Helm that supports --wait=ordered.',
 		dangerous:
 			'Creating the waiting resources manually. Upgrading or rolling back with a released Helm, which ignores ' +

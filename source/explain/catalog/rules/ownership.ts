@@ -15,11 +15,11 @@ export const ownershipRules = {
 			"Check the live resource's ownership label and annotations, whether the other release's latest revision " +
 			'includes it, and the Helm version. Uninstall reads the keep policy from the stored manifest; upgrade ' +
 			'and rollback read it from the live resource.',
-		safe:
+		safe: ({repair}) =>
 			'Do not upgrade or roll back while the manifest includes the resource. To stop either from deleting it, ' +
 			'annotate the live resource with exactly helm.sh/resource-policy: keep. To protect it from an ' +
-			'uninstall, add that policy to the stored manifest with helm-triage repair, or use Helm 4.3 or later. ' +
-			'Then remove it from one of the charts.',
+			`uninstall, add that policy to the stored manifest with ${repair}, or use Helm 4.3 or later. Then ` +
+			'remove it from one of the charts.',
 		dangerous: 'Uninstalling the old release after a chart split. Upgrading the two releases alternately.',
 		sources: ['helm/helm issues 31333, 32218, 12683 and 10983', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
@@ -64,9 +64,9 @@ export const ownershipRules = {
 		impact:
 			'The next upgrade reverts the change, keeps it or fails. Server-side apply rejects a field that another ' +
 			'field manager owns. Client-side apply overwrites it, except on custom resources.',
-		evidence:
+		evidence: ({viewDrift}) =>
 			'Check which field changed, which field manager changed it and when, and what the next upgrade will do. ' +
-			'helm-triage drift shows the values.',
+			`${viewDrift} shows the values.`,
 		safe:
 			'Find out who made the change and why. Copy intended changes into your values, and revert other fields ' +
 			'with a JSON patch that tests the old value. Then upgrade.',

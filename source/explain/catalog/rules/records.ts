@@ -65,9 +65,9 @@ export const recordRules = {
 		evidence:
 			"Check each revision's status in both label and body, look for the release in other namespaces and " +
 			'drivers, and see which revision best matches the live resources.',
-		safe:
+		safe: ({runUpgrade}) =>
 			'First check whether the release exists elsewhere. Then roll back to the last successful revision, or ' +
-			'run helm-triage upgrade.',
+			`${runUpgrade}.`,
 		dangerous:
 			'Uninstalling in production to clean up. Editing a label manually. Running upgrade --install when the ' +
 			'release is in another namespace, which installs a duplicate.',
@@ -153,10 +153,10 @@ export const recordRules = {
 		evidence:
 			'Check the number and size of the records, the oldest and the largest, and how many recent revisions ' +
 			'succeeded.',
-		safe:
-			'Back up and prune the oldest records with helm-triage repair, and set --history-max on the next ' +
-			'upgrade. Keep at least three successful revisions. Never delete the latest revision, the deployed one ' +
-			'or a rollback target.',
+		safe: ({repair}) =>
+			`Back up and prune the oldest records with ${repair}, and set --history-max on the next upgrade. Keep ` +
+			'at least three successful revisions. Never delete the latest revision, the deployed one or a rollback ' +
+			'target.',
 		dangerous: 'Deleting records in bulk by label. Setting --history-max=1.',
 		sources: [
 			'helm/helm issues 8008, 11875 and 7997',

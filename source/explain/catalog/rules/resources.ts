@@ -65,7 +65,7 @@ export const resourceRules = {
 		severity: 'warning',
 		meaning: 'Helm installs the crds/ directory once and never upgrades it.',
 		impact: 'Server-side apply rejects new fields. With client-side apply, the API server drops them.',
-		evidence: 'Compare the output of helm-triage show NAME crds with the installed CRDs.',
+		evidence: ({storedCrds}) => `Compare ${storedCrds} with the installed CRDs.`,
 		safe: 'Apply the new CRDs with kubectl apply --server-side, then apply the custom resources again.',
 		dangerous: 'Deleting a CRD, which deletes all of its resources in every namespace.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],

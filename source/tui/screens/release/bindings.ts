@@ -3,6 +3,7 @@ import {listActions} from '../../../actions/registry.ts';
 import {formatNeeds} from '../../../triage/prerequisites.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
+import {uiVocabulary} from '../../keys/vocabulary.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
 import {getDriftBindings} from './drift.ts';
 import {getLiveBindings} from './live/update.ts';
@@ -90,7 +91,7 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 			const unavailable =
 				line.option.needs.length === 0
 					? 'this option is manual; press y to copy its command, if any'
-					: `this option requires ${nameKeys(formatNeeds(line.option.needs)!)}`;
+					: `this option requires ${nameKeys(formatNeeds(line.option.needs, uiVocabulary)!)}`;
 			return bind('open', {
 				hint: 'preview',
 				label: 'preview the plan for this option',
@@ -118,7 +119,9 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 		bind('copy', {
 			hint: true,
 			unavailable:
-				command === null ? nameKeys(formatNeeds(option?.needs) ?? 'there is no command to copy') : null,
+				command === null
+					? nameKeys(formatNeeds(option?.needs, uiVocabulary) ?? 'there is no command to copy')
+					: null,
 		}),
 		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),

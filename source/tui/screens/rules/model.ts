@@ -1,8 +1,8 @@
 import {getTeamNoteLines, type TeamNotes} from '../../../config/types.ts';
-import {runbookRules} from '../../../explain/catalog/runbook.ts';
+import {getRule, runbookRules} from '../../../explain/catalog/runbook.ts';
 import type {Rule} from '../../../explain/catalog/types.ts';
-import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
+import {uiVocabulary} from '../../keys/vocabulary.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone} from '../../state/model.ts';
 import {nextState, withIntents, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
@@ -77,7 +77,7 @@ function updateRules(state: RulesState, event: ScreenEvent, context: ScreenConte
 
 function selectRules({query, rules, position}: RulesState, context: ScreenContext): RulesModel {
 	const {cursor, top} = clampListPosition(position, rules.length, getPageSize(context));
-	const page = rules[cursor]?.page;
+	const page = rules[cursor] && getRule(rules[cursor].id, uiVocabulary).page;
 	return {
 		title:
 			query === ''
@@ -102,7 +102,7 @@ function selectRules({query, rules, position}: RulesState, context: ScreenContex
 			rules.slice(top, top + getPageSize(context)),
 			(_, index) => ({selected: top + index === cursor}),
 		),
-		advice: page === undefined ? null : {safe: nameKeys(page.safe), dangerous: page.dangerous},
+		advice: page === undefined ? null : {safe: page.safe, dangerous: page.dangerous},
 	};
 }
 

@@ -7,6 +7,7 @@ import type {Finding} from '../../../triage/types.ts';
 import {clampToReadableWidth} from '../../components/span.ts';
 import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
+import {uiVocabulary} from '../../keys/vocabulary.ts';
 import {advanceAges} from '../../state/ages.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
@@ -16,10 +17,10 @@ import type {TextPane} from '../../state/text-rows.ts';
 import {selectTextScreen, updatePane} from '../../state/text-screen.ts';
 
 const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] =>
-	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(nameKeys(text)))];
+	texts.length === 0 ? [] : [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
 
 const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedText[] => {
-	const rule = getRule(id);
+	const rule = getRule(id, uiVocabulary);
 	return [
 		...(note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note))),
 		...listRuleSections(rule).flatMap(section => buildRunbookSection(...section)),
@@ -32,16 +33,19 @@ const buildFindingLines = (finding: Finding, note: TeamNote | null): readonly To
 	const {title, meaning, avoid} = finding;
 	return [
 		withTone(title),
-		...buildRunbookSection('Impact', meaning),
+		...buildRunbookSection('Impact', nameKeys(meaning)),
 		...listFindingSections(finding).flatMap(({label, lines}) =>
-			buildRunbookSection(label, ...lines.map(line => `- ${line}`)),
+			buildRunbookSection(label, ...lines.map(line => `- ${nameKeys(line)}`)),
 		),
 		...buildRunbookSection('Team notes', ...(note === null ? [] : getTeamNoteLines(note))),
 		...listOptions(finding).flatMap(option => [
-			...buildRunbookSection(`Option: ${option.heading}`, ...describeOption(option)),
+			...buildRunbookSection(
+				`Option: ${option.heading}`,
+				...describeOption(option, uiVocabulary).map(text => nameKeys(text)),
+			),
 			...(option.command === null ? [] : [withTone(`  ${option.command}`, 'accent')]),
 		]),
-		...buildRunbookSection('Avoid', ...avoid),
+		...buildRunbookSection('Avoid', ...avoid.map(text => nameKeys(text))),
 	];
 };
 

@@ -129,17 +129,24 @@ function summarizeRevision(
 	return {groups: [mismatch, changes], message: repeatsStatus ? undefined : message};
 }
 
+/** Kubernetes' reasons that name a failure, such as `CrashLoopBackOff` or `CreateContainerConfigError`. */
+const specificReasonPattern = /OOMKilled|\w+(?:BackOff|Error)\b/u;
+const maxLabelLength = 18;
+
 /** Helm calls a revision deployed whether or not it works, so this says what was observed. */
 function describeResult(revision: Revision, {triage, history}: LoadedRelease): TonedText {
-	const {status, reason} = getRevisionVerdict(revision, revision === history.revisions[0] ? triage.observed : null);
-	if (status !== 'unknown') {
+	const current = revision === history.revisions[0] ? triage.observed : null;
+	const {status, reason} = getRevisionVerdict(revision, current);
+	if (status === 'working') {
+		return withTone('✔ working', 'fine');
+	}
+
+	if (status === 'failing') {
+		const kubernetesReason =
+			current?.status === 'failing' ? triage.findings[0]?.cause?.reason : revision.seenReason;
 		// A sentence would be cut off before it says anything.
-		return status === 'failing'
-			? withTone(
-					`✖ ${/OOMKilled|\w+(?:BackOff|Error)\b/u.exec(reason)?.[0] ?? (/^.{1,18}$/u.test(reason) ? reason : status)}`,
-					'bad',
-				)
-			: withTone('✔ working', 'fine');
+		const label = reason !== '' && reason.length <= maxLabelLength ? reason : status;
+		return withTone(`✖ ${specificReasonPattern.exec(kubernetesReason ?? '')?.[0] ?? label}`, 'bad');
 	}
 
 	return revision.revision !== null && revision.revision === triage.target.revision

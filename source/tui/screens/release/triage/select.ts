@@ -11,6 +11,7 @@ import {
 } from '../../../../triage/render/view.ts';
 import type {Evidence} from '../../../../triage/types.ts';
 import {nameKeys} from '../../../keys/name-keys.ts';
+import {uiVocabulary} from '../../../keys/vocabulary.ts';
 import {advanceAges} from '../../../state/ages.ts';
 import {getFindingGlyph} from '../../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
@@ -187,7 +188,9 @@ function selectOptions(state: ReleaseState): Pick<TriageModel, 'options' | 'deta
 		detail:
 			option === null
 				? []
-				: describeOption(isQuestion ? {...option, needs: []} : option).map(text => nameKeys(text)),
+				: describeOption(isQuestion ? {...option, needs: []} : option, uiVocabulary).map(text =>
+						nameKeys(text),
+					),
 		command: option?.command ?? null,
 	};
 }
